@@ -1173,6 +1173,28 @@ Changes of the Service and pod network:
     title: A node has IPVS state from an earlier kube-proxy mode
     explanation: Nothing updates these rules, so they can send connections to the IP addresses of deleted pods.
 
+Before an adoption:
+  E1320:
+    title: The inventory does not have exactly the hosts of the cluster to adopt
+    explanation: adopt.yml changes every node and etcd member, so all must be listed and reachable. Add new hosts afterwards.
+  E1321:
+    title: The cluster to adopt is unhealthy
+    explanation: The adoption restarts every component once. That is safe only while all others work and run the same version.
+  E1322:
+    title: A kubespray option cannot be adopted
+    explanation: The collection has no equivalent for it. Most such options can be changed with kubespray before the adoption.
+  E1323:
+    title: Control planes or etcd members have different settings
+    explanation: After the adoption they share one configuration. Decide which is right, so that no setting is lost unnoticed.
+  E1324:
+    title: The inventory does not describe the cluster to adopt
+    explanation: >-
+      An adoption keeps all settings. Either the cluster has changed since adopt.yml --check wrote the inventory, or another
+      file overrides a variable. Change settings afterwards, with cluster.yml.
+  E1325:
+    title: The API on localhost needs the node-local load balancer
+    explanation: With load balancer hosts or your own endpoint, workers run no haproxy that could serve that port.
+
 The API server and kubectl:
   E2011:
     title: The API server is unreachable
@@ -2111,26 +2133,8 @@ Firewall rules:
   W2953:
     title: Other firewall rules block cluster traffic
     explanation: Your own deny rules, and other nftables tables, take precedence over the rules that the collection adds.
-  E1320:
-    title: The inventory does not have exactly the hosts of the cluster to adopt
-    explanation: adopt.yml changes every node and etcd member, so all must be listed and reachable. Add new hosts afterwards.
-  E1321:
-    title: The cluster to adopt is unhealthy
-    explanation: The adoption restarts every component once. That is safe only while all others work and run the same version.
-  E1322:
-    title: A kubespray option cannot be adopted
-    explanation: The collection has no equivalent for it. Most such options can be changed with kubespray before the adoption.
-  E1323:
-    title: Control planes or etcd members have different settings
-    explanation: After the adoption they share one configuration. Decide which is right, so that no setting is lost unnoticed.
-  E1324:
-    title: The inventory does not describe the cluster to adopt
-    explanation: >-
-      An adoption keeps all settings. Either the cluster has changed since adopt.yml --check wrote the inventory, or another
-      file overrides a variable. Change settings afterwards, with cluster.yml.
-  E1325:
-    title: The API on localhost needs the node-local load balancer
-    explanation: With load balancer hosts or your own endpoint, workers run no haproxy that could serve that port.
+
+Adoption of a kubespray cluster:
   E2970:
     title: A step of the adoption failed
     explanation: If the step had changed the host, it was rolled back. The cluster works in this state, and the next run continues.

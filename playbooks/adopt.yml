@@ -7,7 +7,7 @@
 - name: Validate the inventory
   ansible.builtin.import_playbook: steps/inventory.yml
   vars:
-    __operation: "{{ 'adopt' if adopt_inventory | default(false) else 'check' }}"
+    __operation: "{{ 'adopt' if adopt_inventory | default(false) | bool else 'check' }}"
     __warnings: false  # cluster.yml prints them
 
 - name: Inspect the cluster
@@ -42,7 +42,7 @@
   vars:
     __skip_backup: "{{ 'quorum_adopt_backup' not in groups }}"
 
-- name: Download packages and images
+- name: Download what the adoption needs
   hosts: "{{ groups['quorum_adopt_unfinished'] | default([]) }}"
   gather_facts: false
   become: true

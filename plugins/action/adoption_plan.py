@@ -93,7 +93,7 @@ class ActionModule(ControllerAction):
         etcd = [etcd_client_url(inventory.declared_addresses(host)[0]) for host in inventory.etcd_hosts]
         sans = api_server_sans([], extra=inventory.strings("kube_cert_extra_sans"))
         plan = {
-            "groups": cluster.groups(),
+            "steps": cluster.groups(),
             "documents": documents.existing_cluster_documents(documents.settings(inventory, "", sans, etcd)),
             "containerd": {
                 name: f"{host.containerd_version}-*"

@@ -50,7 +50,7 @@ plan:
   returned: with O(described), unless the cluster is adopted already
   type: dict
   contains:
-    groups: {type: dict, description: "The hosts of each step, in rollout order."}
+    steps: {type: dict, description: "The hosts of each step, in rollout order."}
     documents: {type: list, elements: dict, description: "kubeadm's new configuration, without the endpoint."}
     containerd: {type: dict, description: "The package version that matches each node's containerd."}
     etcd: {type: dict, description: "The version of kubespray's etcd on each host, or an empty string."}

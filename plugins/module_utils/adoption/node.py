@@ -18,6 +18,7 @@ from ..core.errors import QuorumError
 from ..host import probes, rollout
 from ..host.runtime import CONTAINERD
 from ..kubeadm import disk_facts, drift, kubelet_patch
+from ..kubeadm.documents import CRI_SOCKET
 from . import layout
 from .machine import Machine
 from .transaction import write
@@ -36,7 +37,7 @@ _REMOVED = (
 _INSTANCE_CONFIG = f"""\
 apiVersion: kubelet.config.k8s.io/v1beta1
 kind: KubeletConfiguration
-containerRuntimeEndpoint: {CONTAINERD.cri_socket}
+containerRuntimeEndpoint: {CRI_SOCKET}
 """
 
 
@@ -96,7 +97,7 @@ def _passing_probes(machine: Machine, services: Sequence[str]) -> Sequence[probe
     on_disk = disk_facts.read(machine.disk)
     options = probes.Options(
         step="apply",
-        cri_socket=CONTAINERD.cri_socket,
+        cri_socket=CRI_SOCKET,
         image="",
         node_name=on_disk.node_name,
         services=list(services),

@@ -6,6 +6,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping
 
+from ..checks.common import socket_path
 from ..checks.findings import Finding
 from ..core import paths, versions
 from ..core.addresses import etcd_peer_url
@@ -13,7 +14,8 @@ from ..host.runtime import CONTAINERD
 from ..inventory.model import Inventory
 from ..inventory.variables import default_of
 from ..kubeadm import drift, kubelet_environment
-from ..plan import control_plane, documents
+from ..kubeadm.documents import CRI_SOCKET
+from ..plan import container_runtime, control_plane, documents
 from . import component_settings, layout, node, proxy
 from .cluster import Cluster
 from .description import addresses
@@ -25,7 +27,7 @@ DESCRIBING = (
     *(f"kube_{name}" for name in documents.SETTINGS if name != "timeouts"),
     *control_plane.VARIABLES,
     *("kube_node_ip", "kube_node_name", "kube_kubelet_extra_args", "kube_node_kubelet_config", "kube_swap_off"),
-    *("kube_containerd_config", "kube_container_runtime", "kube_network_plugin", "kube_addons"),
+    *("kube_containerd_config", container_runtime.VARIABLE, "kube_network_plugin", "kube_addons"),
     *("kube_cert_extra_sans", "kube_api_on_localhost", "kube_etcd_data_directory", "kube_etcd_compaction_retention"),
 )
 
@@ -85,9 +87,9 @@ def _options(cluster: Cluster) -> Iterator[Finding]:
 
 
 def _runtime_problems(host: Survey) -> Iterator[tuple[str, str, str]]:
-    endpoint = str(host.documents.get(layout.KUBELET_CONFIG, {}).get("containerRuntimeEndpoint", CONTAINERD.socket))
+    endpoint = str(host.documents.get(layout.KUBELET_CONFIG, {}).get("containerRuntimeEndpoint", CRI_SOCKET))
     version = versions.parse(host.containerd_version)
-    if not endpoint.endswith(CONTAINERD.socket) or layout.CONTAINERD_UNIT not in host.texts:
+    if socket_path(endpoint) != socket_path(CRI_SOCKET) or layout.CONTAINERD_UNIT not in host.texts:
         yield "container_manager", "is not kubespray's containerd", "migrate to containerd with kubespray first"
     elif version is None or version.major < versions.CONTAINERD_CONFIG_MAJOR:
         yield "containerd_version", "is older than 2.0", "upgrade it with kubespray first"
@@ -118,7 +120,7 @@ def _node_problems(host: Survey) -> Iterator[tuple[str, str, str]]:
 def _etcd(cluster: Cluster) -> Iterator[Finding]:
     members, listed = cluster.members, cluster.api.etcd["members"] if cluster.api.etcd else []
     if not drift.value_at(cluster.api.stored.cluster, drift.EXTERNAL_ETCD) or any(
-        "docker" in host.texts.get(layout.ETCD_UNIT, "") for host in members.values()
+        "docker.socket" in host.texts.get(layout.ETCD_UNIT, "") for host in members.values()
     ):
         yield Finding("E1322", "etcd_deployment_type", "", "is not host", _MIGRATE)
         return

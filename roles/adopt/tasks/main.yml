@@ -1,11 +1,15 @@
 ---
-- name: Read kubespray's settings
-  quorum.kubernetes.adoption_info:
-  register: __adopt_survey
-  no_log: true
-  # The next task reports these hosts, because no_log hides the reason here.
-  failed_when: false
-  ignore_unreachable: true
+- name: Inspect the host
+  block:
+    - name: Read kubespray's settings
+      quorum.kubernetes.adoption_info:
+      register: __adopt_survey
+      no_log: true
+      ignore_unreachable: true  # the plan reports it
+  rescue:
+    - name: Report the failure that no_log hides
+      ansible.builtin.fail:
+        msg: "{{ ansible_failed_result.msg }}"
 
 - name: Check and describe the cluster
   quorum.kubernetes.adoption_plan:
@@ -24,7 +28,7 @@
   ansible.builtin.add_host:
     name: "{{ item.1 }}"
     groups: "quorum_adopt_{{ item.0.key }}"
-  loop: "{{ [] if ansible_check_mode else __adopt_plan.plan.groups | default({}) | dict2items | subelements('value') }}"
+  loop: "{{ [] if ansible_check_mode else __adopt_plan.plan.steps | default({}) | dict2items | subelements('value') }}"
   loop_control:
     label: "{{ item.1 }}"
   changed_when: false  # only changes the in-memory inventory

@@ -38,6 +38,23 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
         "module_utils/core/disk.py Disk.remove: os.remove",
         "module_utils/core/disk.py Disk.remove_if_empty: os.rmdir",
     ),
+    "Fixed paths of kubespray on a host that is being adopted, after a backup; and a new inventory's own files.": (
+        "module_utils/adoption/leftovers.py remove: clear, empty, os.chown, remove",
+        "module_utils/adoption/member.py to_service: remove",
+        "module_utils/adoption/member.py to_static_pod: remove",
+        "module_utils/adoption/node.py swap_pki: os.rename, remove",
+        "module_utils/adoption/node.py switch: remove",
+        "module_utils/adoption/proxy.py finish: remove",
+        "module_utils/adoption/proxy.py stop: remove",
+        "module_utils/adoption/transaction.py Transaction._archive: shutil.copy",
+        "module_utils/adoption/transaction.py Transaction._link: remove",
+        "module_utils/adoption/transaction.py Transaction.end: remove",
+        "module_utils/adoption/transaction.py Transaction.restore: remove",
+        "module_utils/adoption/transaction.py write: os.chmod",
+        "modules/adoption_step.py Steps.clean: remove",
+        "modules/adoption_step.py Steps.release: remove",
+        "plugin_utils/adopted_inventory.py write: os.chmod",
+    ),
     "The DNS canary, and kubeadm patches with quorum in their name.": (
         "module_utils/api/dns_canary.py _delete: delete",
         "module_utils/kubeadm/dns_patch.py write: open, remove",
@@ -283,6 +300,7 @@ IN_TASKS: dict[str, tuple[str, ...]] = {
     "No file, but the lock of this run, or a member or node that was asked for by name.": (
         "control_plane/join_control_plane.yml: "
         "Join | Remove the stale etcd member left by an interrupted join or a lost disk",
+        "adopt/clean.yml: Clean | Release the cluster lock",
         "preflight/unlock.yml: Release the lock",
         "patch/end.yml: End | Release the cluster lock on all control planes",
         "remove_node/main.yml: Delete the Node object",
