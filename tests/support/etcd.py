@@ -11,15 +11,18 @@ from tests.support.inventory import Inventory
 from tests.support.remote import RemoteError, on_all
 from tests.support.waiting import PATIENCE
 
-# Stacked etcd as kubeadm lays it out, or external as role etcd does. Without linearizable a view is the member's own.
+# The certificates of the role etcd, of kubeadm, or of kubespray. Without linearizable a view is the member's own.
 _CLIENT = """
 import json, os, ssl, sys, urllib.request
 pki, client = "/etc/etcd/pki/", "client"
 if not os.path.exists(pki + "client.crt"):
     pki, client = "/etc/kubernetes/pki/etcd/", "healthcheck-client"
-context = ssl.create_default_context(cafile=pki + "ca.crt")
+crt, key = ".crt", ".key"
+if not os.path.exists(pki + client + crt) and os.path.exists("/etc/etcd.env"):
+    pki, client, crt, key = "/etc/ssl/etcd/ssl/", "admin-" + os.uname().nodename, ".pem", "-key.pem"
+context = ssl.create_default_context(cafile=pki + "ca" + crt)
 context.verify_flags |= ssl.VERIFY_X509_PARTIAL_CHAIN
-context.load_cert_chain(pki + client + ".crt", pki + client + ".key")
+context.load_cert_chain(pki + client + crt, pki + client + key)
 def ask(path, body):
     request = urllib.request.Request("https://127.0.0.1:2379/v3/" + path, json.dumps(body).encode())
     return json.load(urllib.request.urlopen(request, context=context, timeout=float(sys.argv[1])))

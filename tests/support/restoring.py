@@ -46,12 +46,16 @@ class RestoreSite(Site):
 
     saved: frozenset[str] = frozenset()
 
+    @property
+    def cluster_name(self) -> str:
+        return str(self.inventory.variable("kube_cluster_name", "kubernetes"))
+
     def back_up(self) -> Path:
         """Write something that is acknowledged, run backup.yml, and return the file that it fetched."""
         self.saved |= self._write(BEFORE)
         outcome, errors = self.run("backup.yml")
         assert errors == ""
-        found = sorted((self.inventory.path.parent / "backups").glob("kubernetes-*.tar"))
+        found = sorted((self.inventory.path.parent / "backups").glob(f"{self.cluster_name}-*.tar"))
         assert found, "no backup was fetched"
         print(f"figure: backup.yml took {outcome.seconds:.0f} s, {found[-1].stat().st_size >> 20} MiB")
         return found[-1]

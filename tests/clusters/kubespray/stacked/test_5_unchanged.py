@@ -1,0 +1,17 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""The adoption leaves nothing to do."""
+
+from __future__ import annotations
+
+import pytest
+
+from tests.support.kubespray.site import KubespraySite
+from tests.support.playbook import changed_tasks
+
+
+@pytest.mark.parametrize("playbook", ["cluster.yml", "check.yml", "adopt.yml"])
+def test_a_further_run_changes_nothing(site: KubespraySite, playbook: str) -> None:
+    outcome, errors = site.run_harmless(playbook)
+    assert errors == ""
+    assert outcome.changed == {}, changed_tasks(site.last_log())

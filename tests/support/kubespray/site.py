@@ -1,0 +1,163 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""A kubespray cluster before and after its adoption.
+
+All state is in the lab cluster's directory, so tests can be rerun one by one. If it has kubespray/inventory.ini,
+nothing is built: that is how the tests run on a cluster of the real kubespray.
+"""
+
+from __future__ import annotations
+
+import base64
+import contextlib
+import json
+import time
+from collections.abc import Iterator, Mapping
+from dataclasses import replace
+from pathlib import Path
+from types import MappingProxyType
+
+import yaml
+
+from bench.upgrade import API_PORT, is_ready
+from lab.cache import write_file
+from tests.support import etcd, failover, remote, snapshot
+from tests.support.inventory import Inventory, part, read_inventory
+from tests.support.kube_api import read_kubeconfig
+from tests.support.kubespray import build, settings
+from tests.support.kubespray import inventory as kubespray_inventory
+from tests.support.nodes import Lab
+from tests.support.patching import PatchSite
+from tests.support.playbook import Outcome, PlaybookRun
+from tests.support.pods import SERVICE_NAME, NetworkPods
+from tests.support.restoring import RestoreSite, passphrase
+from tests.support.waiting import wait_until
+
+NEW_WORKER = "w2"
+_SECRETS, _OLD_SECRET = "/api/v1/namespaces/default/secrets", "before-adoption"
+_SECRET_DATA = {"password": "c2VjcmV0"}
+#: Prefixes of the lab's variables that describe the site. All others must come from adopt.yml.
+_SITE = (
+    *("kube_package_", "kube_containerd_repository", "kube_containerd_key_", "kube_registry_mirrors"),
+    *("kube_etcd_archive_", "kube_etcd_version", "kube_ignore_preflight_errors", "kube_swap_off", "node_sysctls"),
+    "ansible_control_path_dir",
+)
+_MORE_FILES = "/usr/local/bin /etc/etcd.env /etc/ssl/etcd /etc/nginx /etc/resolv.conf /etc/sysctl.conf /var/lib/quorum"
+
+
+class KubespraySite(PatchSite, RestoreSite):
+    """It uses kubespray's inventory until `use_new_inventory` is called."""
+
+    def __init__(self, lab: Lab, whole: Inventory, folder: Path) -> None:
+        super().__init__(lab, whole, folder)
+        self.name = "kubespray"
+        self.old_directory = whole.path.parent / "kubespray"
+        self.new_directory = whole.path.parent / "adopted"
+        self._baseline = whole.path.parent / "baseline.json"
+
+    @contextlib.contextmanager
+    def running(self) -> Iterator[None]:
+        """Build the cluster unless it exists, connect to all API servers, and record the original settings once."""
+        if not (path := self.old_directory / "inventory.ini").exists():
+            hosts, begin = part(self._whole, self._whole.hosts.keys() - {NEW_WORKER}), time.monotonic()
+            build.build(hosts)
+            kubespray_inventory.write(hosts, path)
+            print(f"figure: kubespray's layout built in {time.monotonic() - begin:.0f} s")
+        self.use_old_inventory()
+        path = self._baseline.with_name("admin.conf")
+        write_file(path, remote.output(self.host("cp1"), "cat /etc/kubernetes/admin.conf"), 0o600)
+        config = read_kubeconfig(path)
+        backends = [(host.address, API_PORT) for host in self.inventory.control_planes]
+        with passphrase(), failover.balancer(backends, lambda backend: is_ready(config, backend[0])) as port:
+            self.config = replace(config, server=f"https://127.0.0.1:{port}")
+            if not self._baseline.exists():
+                self._write_secret(_OLD_SECRET)
+                write_file(self._baseline, json.dumps({name: read(self) for name, read in settings.READERS.items()}))
+            yield
+
+    def start(self, playbook: str, *arguments: str, more: Mapping[str, str] = MappingProxyType({})) -> PlaybookRun:
+        """Add the site's etcd archive to runs with kubespray's inventory, which does not name it."""
+        if self.inventory.path.parent == self.old_directory:
+            arguments += (f"--extra-vars={json.dumps(self._lab_variables('kube_etcd_archive_'))}",)
+        return super().start(playbook, *arguments, more=more)
+
+    def use_old_inventory(self) -> None:
+        self.inventory = read_inventory(self.old_directory / "inventory.ini")
+
+    def use_new_inventory(self) -> None:
+        """Use the directory that `adopt.yml --check` wrote, and add the site's settings that it does not have."""
+        variables = self.new_directory / "group_vars/all"
+        described = yaml.safe_load((variables / "cluster.yml").read_bytes())
+        site = {name: value for name, value in self._lab_variables(*_SITE).items() if name not in described}
+        write_file(variables / "site.yml", yaml.safe_dump(site))
+        self.inventory = read_inventory(self.new_directory / "hosts.yml")
+
+    def _lab_variables(self, *prefixes: str) -> dict[str, object]:
+        variables = yaml.safe_load((self._whole.path.parent / "group_vars/all/lab.yml").read_bytes())
+        return {name: value for name, value in variables.items() if name.startswith(prefixes)}
+
+    def ask_for(self, kubernetes: str) -> None:
+        """Fill the mirror with this version, and edit kube_version in the new inventory."""
+        self.lab.offer(kubernetes)
+        path = self.new_directory / "group_vars/all/cluster.yml"
+        write_file(path, yaml.safe_dump({**yaml.safe_load(path.read_bytes()), "kube_version": kubernetes}))
+        self.use_new_inventory()
+
+    def add_worker(self) -> None:
+        """Add the spare host to the new inventory, with nothing but its connection variables."""
+        path = self.new_directory / "hosts.yml"
+        groups = yaml.safe_load(path.read_bytes())
+        workers = groups.get("kube_node") or groups["all"]["children"]["kube_node"]
+        workers["hosts"][NEW_WORKER] = {
+            "ansible_host": self.host(NEW_WORKER).address,
+            **self._lab_variables("ansible_"),
+        }
+        write_file(path, yaml.safe_dump(groups, sort_keys=False))
+        self.use_new_inventory()
+
+    def run_harmless(self, playbook: str, *arguments: str) -> tuple[Outcome, str]:
+        """Like `run`, and assert that no managed file changed and no daemon restarted."""
+        script = snapshot.SCRIPT.replace(snapshot.FOLDERS, f"{snapshot.FOLDERS} {_MORE_FILES}")
+
+        def take() -> snapshot.Snapshot:
+            return {host: snapshot.parse(text) for host, text in self.on_all(script).items()}
+
+        before = take()
+        result = self.run(playbook, *arguments)
+        assert snapshot.differences(before, take()) == []
+        return result
+
+    def lost(self, reader: str) -> dict[str, tuple[str, str | None]]:
+        """The original settings that differ now, with their old and new values."""
+        before, now = json.loads(self._baseline.read_bytes())[reader], settings.READERS[reader](self)
+        assert before
+        return {key: (value, now.get(key)) for key, value in before.items() if now.get(key) != value}
+
+    def _write_secret(self, name: str) -> None:
+        secret = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": name}, "data": _SECRET_DATA}
+        self.api.apply(f"{_SECRETS}/{name}", secret)
+
+    def assert_secrets_are_encrypted(self) -> None:
+        """A Secret from before the adoption and a new one are readable through the API, but not in etcd."""
+        new = f"new-{time.time_ns()}"
+        self._write_secret(new)
+        for name in (_OLD_SECRET, new):
+            assert self.api.get(f"{_SECRETS}/{name}")["data"] == _SECRET_DATA
+            query = {"key": base64.b64encode(f"/registry/secrets/default/{name}".encode()).decode()}
+            script = etcd.script(f"print(ask('kv/range', {query})['kvs'][0]['value'])")
+            assert base64.b64decode(remote.output(self.inventory.etcd_hosts[0], script)).startswith(b"k8s:enc:")
+
+    def assert_api_on_localhost(self, worker: str) -> None:
+        """haproxy serves nginx-proxy's former port, which kubespray's Calico and Cilium depend on."""
+        script = "curl -fsS --cacert /etc/kubernetes/pki/ca.crt https://localhost:6443/livez && ss -lntp sport 6443"
+        assert "haproxy" in remote.output(self.host(worker), script)
+
+    def assert_pod_traffic(self) -> None:
+        """A new pod on each node reaches all others, and a Service by its DNS name."""
+        with NetworkPods(self.api, len(self.inventory.kubernetes_hosts)) as pods:
+            targets = [*((pod.address, pods.port) for pod in pods.pods), (SERVICE_NAME, pods.service_port)]
+
+            def failure() -> str:
+                return next(filter(None, (pods.dial(pod, *target) for pod in pods.pods for target in targets)), "")
+
+            wait_until(failure, timeout=60, what="pod traffic and DNS", interval=2)
