@@ -69,12 +69,15 @@ LONG = {
     "take_over": ("a cluster built by kubeadm's instructions is adopted, upgraded and scaled down", 40),
     "take_over_ha": ("three control planes that an administrator's script built are adopted under load", 30),
     "take_over_external": ("a control plane with external etcd from kubeadm's phases is adopted", 30),
+    "take_over_kubespray": ("a kubespray cluster is adopted under load, upgraded, scaled, patched and restored", 75),
+    "take_over_kubespray_external": ("a kubespray cluster with a dedicated etcd host is adopted", 30),
     "resume": ("a run that was killed is finished by the next one", 30),
 }
 
 #: Those on virtual machines, which begin with their group.
 MACHINES = {
     "vagrant_single": ("vm", "a virtual machine becomes a cluster, which survives a reboot", 75),
+    "vagrant_ipvs": ("vm", "a virtual machine runs kube-proxy in ipvs mode, and migrates to nftables", 45),
     "vagrant_worker": ("vm", "patch.yml drains a virtual machine and reboots it into a new kernel", 60),
     "vagrant_lab": ("vm", "make lab works on a machine with cgroup v2 and swap, and without Go", 75),
     "vagrant_pair": ("vm", "haproxy and etcd serve a cluster from a virtual machine, also after a reboot", 90),
