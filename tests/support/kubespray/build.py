@@ -20,7 +20,13 @@ from tests.support.inventory import Host, Inventory
 from tests.support.kubespray import etcd_files, flannel, kubeadm_files
 
 _TIMEOUT = 420.0  # seconds for one step
-_MODES = {"kubelet-config.yaml": "600", "kubescheduler-config.yaml": "644", "kubeadm-images.yaml": "644"}
+_MODES = {
+    "kubelet-config.yaml": "600",
+    "kubescheduler-config.yaml": "644",
+    "kubeadm-images.yaml": "644",
+    "cni-flannel.yml": "644",
+    "nginx.conf": "755",
+}
 
 
 def build(inventory: Inventory) -> None:
@@ -60,7 +66,7 @@ def _files(inventory: Inventory, host: Host, credentials: kubeadm_files.Credenti
     files["/etc/containerd/config.toml"] = _template("containerd.toml", pause=release.pause)
     if host == inventory.control_planes[0]:
         coredns = _template("coredns.yml", address=kubeadm_files.DNS_ADDRESS, version=release.coredns)
-        files["/etc/kubernetes/coredns-deployment.yml"] = coredns
+        files["/tmp/releases/coredns.yml"] = coredns
         files["/etc/kubernetes/cni-flannel.yml"] = flannel.manifest(inventory)
     elif host not in inventory.control_planes:
         servers = "\n    ".join(f"server {one.address}:6443;" for one in inventory.control_planes)

@@ -51,7 +51,7 @@ prepare_node() {
   ln -s /etc/kubernetes/ssl /etc/kubernetes/pki
   for url in $BINARY_PACKAGES; do curl -fsS "$url" | unpack $BIN './usr/bin/?*'; done
   curl -fsS "$CNI_PACKAGE" | unpack /opt/cni/bin './opt/cni/bin/?*'
-  chown -R kube /opt/cni/bin
+  chown -R kube /opt/cni/bin /usr/libexec/kubernetes
   (cd /tmp/releases && apt-get -qq download runc && cat runc_*.deb | unpack $BIN ./usr/sbin/runc)
   put $BIN/nerdctl 755 '#!/bin/sh' 'exit 1' # the lab does not build it
   put /etc/nerdctl/nerdctl.toml 644 'namespace = "k8s.io"'
@@ -129,6 +129,9 @@ start_etcd() {
     "ExecStart=$BIN/etcd" LimitNOFILE=40000 RestartSec=10s
   systemctl start etcd
   sed -i 's/STATE=new/STATE=existing/' /etc/etcd.env
+  backup=/var/backups/etcd-$(date +%F_%T)
+  mkdir -p -m 600 "$backup"
+  etcdctl.sh snapshot save "$backup/snapshot.db"
 }
 
 init() {
@@ -137,7 +140,8 @@ init() {
   kubectl -n kube-system get configmap kube-proxy -o yaml | sed "s|https://$ADDRESS:|https://127.0.0.1:|" |
     kubectl replace -f -
   kubectl -n kube-system delete pod -l k8s-app=kube-proxy --wait=false
-  kubectl create clusterrolebinding kubespray:system:node --clusterrole system:node --group system:nodes
+  kubectl create clusterrolebinding kubespray:system:node --clusterrole system:node --group system:nodes -o yaml |
+    install -m 640 /dev/stdin /etc/kubernetes/node-crb.yml
   kubectl create priorityclass k8s-cluster-critical --value 1000000000
   kubectl apply -f /etc/kubernetes/cni-flannel.yml
   finish_control_plane
@@ -149,6 +153,8 @@ join_control_plane() {
 }
 
 finish_control_plane() {
+  chgrp kube-cert /etc/kubernetes/ssl/secrets_encryption.yaml
+  kubeadm token create >/dev/null
   install -d -m 700 /root/.kube
   cp $KUBECONFIG /root/.kube/config
   put $BIN/k8s-certs-renew.sh 755 '#!/bin/sh' "exec $BIN/kubeadm certs renew all"
@@ -163,14 +169,14 @@ join_worker() {
   chmod 700 /etc/nginx
   kubeadm join --config /etc/kubernetes/kubeadm-client.conf \
     --ignore-preflight-errors "$IGNORED,DirAvailable--etc-kubernetes-manifests"
-  sed -i 's|server: .*|server: https://localhost:6443|' /etc/kubernetes/kubelet.conf
+  sed --in-place='.1~' 's|server: .*|server: https://localhost:6443|' /etc/kubernetes/kubelet.conf
   systemctl restart kubelet
 }
 
 install_coredns() {
   kubectl wait node --all --for condition=Ready --timeout 3m
-  sed -i "s|@upstreams@|$(awk '/^nameserver/ {printf "%s ", $2}' /etc/resolv.conf)|" /etc/kubernetes/coredns-deployment.yml
-  kubectl -n kube-system apply -f /etc/kubernetes/coredns-deployment.yml
+  sed -i "s|@upstreams@|$(awk '/^nameserver/ {printf "%s ", $2}' /etc/resolv.conf)|" /tmp/releases/coredns.yml
+  kubectl -n kube-system apply -f /tmp/releases/coredns.yml
   for workload in deployment/coredns daemonset/kube-flannel daemonset/kube-proxy; do
     kubectl -n kube-system rollout status $workload --timeout 2m
   done
@@ -178,6 +184,7 @@ install_coredns() {
 }
 
 use_cluster_dns() {
+  cp /etc/resolv.conf /etc/resolv.conf.1~
   put /etc/resolv.conf 644 '# Ansible entries BEGIN' 'domain cluster.local' \
     'search default.svc.cluster.local svc.cluster.local' "nameserver $DNS_ADDRESS" \
     "$(grep ^nameserver /etc/resolv.conf)" 'options ndots:2 timeout:2 attempts:2' '# Ansible entries END'

@@ -17,5 +17,6 @@ spec:
       volumeMounts: [{name: etc-nginx, mountPath: /etc/nginx, readOnly: true}]
   dnsPolicy: ClusterFirstWithHostNet
   hostNetwork: true
+  nodeSelector: {kubernetes.io/os: linux}
   priorityClassName: system-node-critical
   volumes: [{name: etc-nginx, hostPath: {path: /etc/nginx}}]
