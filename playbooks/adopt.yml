@@ -35,7 +35,7 @@
   ansible.builtin.import_playbook: steps/hosts.yml
   vars:
     __purpose: maintain
-  when: "'quorum_adopt_unfinished' in groups"
+    __queried_hosts: "{{ '~^(kube_control_plane|kube_node|load_balancer|etcd)$' if 'quorum_adopt_unfinished' in groups else [] }}"
 
 - name: Back up the cluster
   ansible.builtin.import_playbook: steps/backup.yml
@@ -130,7 +130,7 @@
 - name: Apply the inventory and move the API endpoint
   ansible.builtin.import_playbook: cluster.yml
   vars:
-    __load_balancer_localhost_in_use: "{{ 'quorum_adopt_proxy' in group_names }}"
+    __queried_hosts: "{{ '~^(kube_control_plane|kube_node|load_balancer|etcd)$' if 'quorum_adopt_hosts' in groups else [] }}"
   when: "'quorum_adopt_hosts' in groups"
 
 - name: Keep nginx-proxy if a host became unreachable

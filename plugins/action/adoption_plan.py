@@ -101,6 +101,7 @@ class ActionModule(ControllerAction):
                 if not inventory.has(name, "kube_containerd_version")
             },
             "etcd": {name: host.etcd_version for name, host in cluster.hosts.items()},
+            "localhost_port": inventory.number("kube_api_port") if inventory.flag("kube_api_on_localhost") else 0,
             "notes": adoption_report.notes(cluster),
         }
         return {"changed": self._task.check_mode, "lines": adoption_report.changes(cluster), "plan": plan}

@@ -54,5 +54,6 @@ plan:
     documents: {type: list, elements: dict, description: "kubeadm's new configuration, without the endpoint."}
     containerd: {type: dict, description: "The package version that matches each node's containerd."}
     etcd: {type: dict, description: "The version of kubespray's etcd on each host, or an empty string."}
+    localhost_port: {type: int, description: "The port that haproxy takes over from nginx-proxy, or 0."}
     notes: {type: list, elements: str, description: "What is left to the administrator."}
 """

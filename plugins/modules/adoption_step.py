@@ -17,8 +17,8 @@ options:
   step:
     description:
       - V(recover) verifies or rolls back a step that was interrupted.
-      - V(begin) makes the other playbooks refuse the host, and stops kubespray's certificate timer.
-      - V(node) switches containerd and the kubelet to the installed packages.
+      - V(begin) makes the other playbooks refuse the host.
+      - V(node) switches containerd and the kubelet to the packages, and stops kubespray's certificate timer.
       - V(etcd_ca) copies the CA for external etcd.
       - V(etcd) restarts the member as a static pod on a control plane, and with the new unit elsewhere.
       - V(control_plane) regenerates the other static pods, and V(store) replaces kubeadm's ConfigMaps.
@@ -135,6 +135,8 @@ class Steps:
         )
 
     def recover(self) -> list[str]:
+        if self._disk.exists(node.MASK) and self._disk.exists(paths.PKI) != self._disk.exists(layout.PKI):
+            node.swap_pki(self._disk)
         step, kubeadm = self._machine.transaction.step, self._machine.kubeadm
         if step:
             self._machine.undo(_RECOVERY[step], f"the step {step} did not finish")
@@ -146,13 +148,13 @@ class Steps:
         write(self._disk, paths.ADOPTION_UNFINISHED, "adopt.yml has not finished. Run it again.\n")
         if self._disk.exists(layout.KUBELET_ENVIRONMENT):
             write(self._disk, node.MASK, node.MASK_TEXT)
-        if self._disk.exists(f"{layout.UNITS}/{layout.RENEWAL_TIMER}"):
-            self._machine.run("systemctl", "disable", "--now", layout.RENEWAL_TIMER)
         return ["begin the adoption"]
 
     def node(self) -> list[str]:
         if not self._disk.exists(layout.KUBELET_ENVIRONMENT):
             return []
+        if self._disk.exists(f"{layout.UNITS}/{layout.RENEWAL_TIMER}"):
+            self._machine.run("systemctl", "disable", "--now", layout.RENEWAL_TIMER)
         node.switch(self._machine, self._desired, self._params["services"])
         return ["switch containerd and the kubelet to the packages"]
 

@@ -20,7 +20,7 @@ CONTAINERD_UNIT = f"{UNITS}/containerd.service"
 RUNC, ETCD_BINARY = f"{BINARIES}/runc", f"{BINARIES}/etcd"
 ETCD_UNIT, ETCD_ENVIRONMENT, ETCD_PKI = kubespray.ETCD_UNIT, kubespray.ETCD_ENVIRONMENT, kubespray.ETCD_PKI
 ETCD_CA, ETCD_CA_KEY = f"{ETCD_PKI}/ca.pem", f"{ETCD_PKI}/ca-key.pem"
-PROXY_MANIFEST, PROXY_CONFIG = f"{paths.MANIFESTS}/nginx-proxy.yml", "/etc/nginx/nginx.conf"
+PROXY_MANIFEST, PROXY_CONFIG = f"{paths.MANIFESTS}/{kubespray.NGINX_PROXY}", "/etc/nginx/nginx.conf"
 RENEWAL_TIMER = "k8s-certs-renew.timer"
 
 #: Exists on each host from its first change until its cleanup.

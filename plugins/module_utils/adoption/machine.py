@@ -34,13 +34,13 @@ class Machine:
     def run(self, *argv: str) -> None:
         run_checked(self.runner, argv, "E2970", _FIX, timeout=self.timeout)
 
-    def restart(self, *services: str) -> None:
+    def restart(self, *services: str, verb: str = "restart") -> None:
         """Enable and restart services whose unit file has changed or moved."""
         self.run("systemctl", "daemon-reload")
         for service in services:
             self.runner.run(["systemctl", "reset-failed", service], timeout=30)
             self.run("systemctl", "reenable", service)
-            self.run("systemctl", "restart", service)
+            self.run("systemctl", verb, service)
 
     def wait(self, problems: Callable[[], list[str]]) -> None:
         wait_until(problems, list, self.timeout, "E2970", _FIX)

@@ -7,40 +7,51 @@ It keeps its data, ID, peer URL and CA, so the membership never changes. etcd pu
 
 from __future__ import annotations
 
+import contextlib
 import os
 from dataclasses import replace
 
 from ..core import paths
-from ..core.addresses import ETCD_CLIENT_PORT
 from ..core.disk import Disk
+from ..core.errors import QuorumError
+from ..core.waiter import wait_until
 from ..etcd import data_guard
 from ..etcd.client import Credentials, HttpGateway
-from ..etcd.members import disagreements
+from ..etcd.members import ClusterView, disagreements
 from ..etcd.membership import Membership
-from ..host import tcp
 from ..kubeadm import drift
 from ..kubeadm.documents import merge
 from . import layout
 from .machine import Machine
-from .transaction import write
+from .transaction import original, write
 
 #: Where the etcd role writes its unit, while kubespray's is still in place.
 STAGED_UNIT = f"{layout.STATE}/etcd.service"
+_START_SECONDS = 60
 _CERTIFICATES = ("etcd-server", "etcd-peer", "etcd-healthcheck-client", "apiserver-etcd-client")
 
 
 class Member:
     """This host's member, reached with kubespray's certificate."""
 
-    def __init__(self, machine: Machine) -> None:
+    def __init__(self, machine: Machine, environment: str = layout.ETCD_ENVIRONMENT) -> None:
         self._machine = machine
-        self.flags = flags = layout.etcd_flags(machine.disk.read(layout.ETCD_ENVIRONMENT))
+        self.flags = flags = layout.etcd_flags(machine.disk.read(environment))
         self._peer_url = flags["initial-advertise-peer-urls"]
         gateway = HttpGateway(Credentials(flags["trusted-ca-file"], flags["cert-file"], flags["key-file"]))
         self._cluster = Membership(gateway, flags["advertise-client-urls"].split(","), machine.timeout)
 
     def await_health(self) -> None:
         self._machine.wait(lambda: disagreements(self._cluster.observe()))
+
+    def await_own_health(self, timeout: float) -> None:
+        """Only this may cause a rollback. If another member has failed meanwhile, etcd cannot do without this one."""
+
+        def problems(view: ClusterView) -> list[str]:
+            own = view.find(self._peer_url)
+            return [] if own and own.responds else [f"the etcd member is unhealthy: {own.error if own else view.error}"]
+
+        wait_until(self._cluster.observe, problems, timeout, "E2970")
 
     def prepare_stop(self) -> int:
         """Wait until etcd can do without this member, and move the leadership away. Return the number of members."""
@@ -69,14 +80,15 @@ def to_static_pod(machine: Machine, desired: drift.Configuration, image_tag: str
     removed = (layout.ETCD_UNIT, layout.ETCD_ENVIRONMENT)
     with machine.changing(layout.ETCD, [*removed, data_guard.MANIFEST], roll_back):
         machine.run("systemctl", "disable", "--now", "etcd")
+        for path in removed:
+            disk.remove(path)
         write(disk, data_guard.MANIFEST, manifest, 0o600)
         if is_alone:
             machine.containers.stop_api_server_for(drift.ETCD)
-        for path in removed:
-            disk.remove(path)
         machine.run("systemctl", "daemon-reload")
         machine.verifier.static_pod(drift.ETCD)
-        member.await_health()
+        member.await_own_health(machine.timeout)
+    member.await_health()
 
 
 def to_service(machine: Machine) -> None:
@@ -89,20 +101,26 @@ def to_service(machine: Machine) -> None:
         write(disk, layout.ETCD_UNIT, disk.read(STAGED_UNIT))
         disk.remove(layout.ETCD_ENVIRONMENT)
         machine.restart("etcd")
-        member.await_health()
+        member.await_own_health(machine.timeout)
+    member.await_health()
 
 
 def roll_back(machine: Machine) -> None:
     """Return to kubespray's service, on the same data. Two processes cannot use it at once: etcd locks it."""
+    disk = machine.disk
+    is_replaced = disk.read(layout.ETCD_UNIT) != disk.read(original(layout.ETCD_UNIT))
     machine.transaction.restore()
-    if machine.disk.exists(paths.API_SERVER_MANIFEST):
+    if disk.exists(paths.API_SERVER_MANIFEST):
         machine.containers.stop([drift.ETCD], 30)
-    machine.restart("etcd")
-    Member(machine).await_health()
+    machine.restart("etcd", verb="restart" if is_replaced else "start")
+    Member(machine).await_own_health(machine.timeout)
 
 
 def resume(machine: Machine) -> None:
-    """After an interruption, keep a new member that is running. A needless restart could cost etcd its quorum."""
-    is_listening = not tcp.connect("127.0.0.1", ETCD_CLIENT_PORT, 3.0)
-    if machine.disk.exists(layout.ETCD_ENVIRONMENT) or not is_listening:
-        roll_back(machine)
+    """After an interruption, keep a new member that works. A needless restart could cost etcd its quorum."""
+    if not machine.disk.exists(layout.ETCD_ENVIRONMENT):
+        with contextlib.suppress(QuorumError):
+            Member(machine, original(layout.ETCD_ENVIRONMENT)).await_own_health(min(machine.timeout, _START_SECONDS))
+            machine.run("systemctl", "daemon-reload")
+            return
+    roll_back(machine)

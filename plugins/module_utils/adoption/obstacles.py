@@ -12,7 +12,6 @@ from ..core import paths, versions
 from ..core.addresses import etcd_peer_url
 from ..host.runtime import CONTAINERD
 from ..inventory.model import Inventory
-from ..inventory.variables import default_of
 from ..kubeadm import drift, kubelet_environment
 from ..kubeadm.documents import CRI_SOCKET
 from ..plan import container_runtime, control_plane, documents
@@ -76,13 +75,14 @@ def _health(cluster: Cluster) -> Iterator[Finding]:
 
 def _options(cluster: Cluster) -> Iterator[Finding]:
     stored = cluster.api.stored.cluster
+    api_port = next(iter(cluster.control_planes.values())).flag(paths.API_SERVER, "secure-port")
     if not stored["networking"].get("podSubnet"):
         yield Finding("E1322", "kubeadm-config", "", "has no podSubnet, as with kube-ovn", _MIGRATE)
     for client in cluster.api.etcd_clients:
         fix = "move a CNI plugin to the Kubernetes datastore; remove other clients until the adoption is finished"
         yield Finding("E1322", client, "", "uses etcd directly, with certificates that the adoption deletes", fix)
     for name, host in cluster.nodes.items():
-        for subject, problem, fix in (*_runtime_problems(host), *_node_problems(host)):
+        for subject, problem, fix in (*_runtime_problems(host), *_node_problems(host, api_port)):
             yield Finding("E1322", subject, "", problem, fix, name)
 
 
@@ -97,10 +97,10 @@ def _runtime_problems(host: Survey) -> Iterator[tuple[str, str, str]]:
         yield path, "is missing or cannot be parsed", "run kubespray's cluster.yml, which writes it"
 
 
-def _node_problems(host: Survey) -> Iterator[tuple[str, str, str]]:
+def _node_problems(host: Survey, api_port: str) -> Iterator[tuple[str, str, str]]:
     if f"ExecStart={layout.BINARIES}/kubelet" not in host.texts.get(layout.KUBELET_UNIT, ""):
         yield "bin_dir", f"is not {layout.BINARIES}", _MIGRATE
-    if not host.has_pki_link:
+    if not (host.has_pki_link or host.begun):
         yield paths.PKI, f"is not a link to {layout.PKI}", "merge the two directories, and create the link"
     for path, text in host.texts.items():
         if ".service.d/" in path and text != node.MASK_TEXT and ("ExecStart=" in text or path == node.MASK):
@@ -109,8 +109,8 @@ def _node_problems(host: Survey) -> Iterator[tuple[str, str, str]]:
             yield path, "has flags that the packaged kubelet would start to use", "delete the file"
     if HAPROXY_MANIFEST in host.texts:
         yield "loadbalancer_apiserver_type", "is haproxy, whose file the package uses", "change it to nginx first"
-    if proxy.port(host.texts.get(layout.PROXY_CONFIG, "")) == default_of("kube_local_load_balancer_port"):
-        yield "loadbalancer_apiserver_port", "is the port that haproxy needs", "unset it with kubespray first"
+    if str(proxy.port(host.texts.get(layout.PROXY_CONFIG, ""))) not in ("0", api_port):
+        yield "loadbalancer_apiserver_port", "is not the API servers' port", "unset it with kubespray first"
     if host.flag(paths.API_SERVER, "etcd-servers-overrides"):
         yield "etcd_events_cluster_enabled", "is true, but only one etcd is supported", "disable it first"
     if host.running and host.flag(paths.API_SERVER, "advertise-address") != addresses(host).split(",")[0]:

@@ -13,6 +13,9 @@ from ..host import probes, tcp
 from ..host.balancer_files import HAPROXY
 from . import layout
 from .machine import Machine
+from .transaction import original
+
+RESTORE_SECONDS = 120
 
 
 def port(config: str) -> int:
@@ -24,12 +27,18 @@ def port(config: str) -> int:
 def stop(machine: Machine) -> None:
     number = port(machine.disk.read(layout.PROXY_CONFIG))
     machine.transaction.begin(layout.PROXY, [layout.PROXY_MANIFEST, layout.PROXY_CONFIG, HAPROXY])
+    # If the playbook is killed now, a timer starts nginx again. It has no effect once the transaction has ended.
+    restore = ("ln", original(layout.PROXY_MANIFEST), layout.PROXY_MANIFEST)
+    machine.run(
+        "systemd-run", f"--on-active={RESTORE_SECONDS}", "--timer-property=AccuracySec=1", "--collect", *restore
+    )
     machine.disk.remove(layout.PROXY_MANIFEST)
     machine.wait(lambda: [] if tcp.connect("127.0.0.1", number, 3.0) else [f"port {number} is still in use"])
 
 
 def finish(machine: Machine, new_port: int) -> None:
     """Commit once the API is reachable at `new_port`, or at once if that is 0."""
+    machine.disk.remove(layout.PROXY_MANIFEST)
     if new_port:
         _await_api(machine, new_port)
     machine.disk.remove(layout.PROXY_CONFIG)

@@ -99,7 +99,7 @@ def read(runner: Runner, disk: Disk) -> Survey:
         unfinished=disk.exists(paths.ADOPTION_UNFINISHED),
         interrupted=interrupted,
         node_name=on_disk.node_name,
-        ca_sha256=on_disk.ca_sha256 or "",
+        ca_sha256=on_disk.ca_sha256 or disk_facts.ca_hash(disk.read(f"{layout.PKI}/ca.crt")) or "",
         has_etcd_ca_key=disk.has_content(layout.ETCD_CA_KEY),
         has_pki_link=any(os.path.islink(disk.path(path)) for path in (paths.PKI, layout.PKI)),
         containerd_version=_version(runner, CONTAINERD.name),

@@ -33,7 +33,7 @@ def write(disk: Disk, path: str, text: str, mode: int = 0o644) -> None:
     files.replace(disk.path(path), text.encode(), lambda new: os.chmod(new, mode))
 
 
-def _original(path: str) -> str:
+def original(path: str) -> str:
     directory, name = posixpath.split(path)
     return f"{directory}/.{name}.kubespray"
 
@@ -55,7 +55,7 @@ class Transaction:
         existing = [path for path in paths if self._disk.exists(path)]
         self._save(_Journal("", existing))
         for path in existing:
-            self._link(path, _original(path))
+            self._link(path, original(path))
             if path.startswith("/etc/"):
                 self._archive(path)
         self._save(_Journal(step, existing, [path for path in paths if path not in existing]))
@@ -66,7 +66,7 @@ class Transaction:
         for path in journal.new:
             self._disk.remove(path)
         for path in journal.existing if journal.step else ():
-            self._link(_original(path), path)
+            self._link(original(path), path)
 
     def end(self) -> None:
         """Keep the files as they are now."""
@@ -74,7 +74,7 @@ class Transaction:
         if existing:
             self._save(_Journal("", existing))
         for path in existing:
-            self._disk.remove(_original(path))
+            self._disk.remove(original(path))
         self._disk.remove(JOURNAL)
 
     def _link(self, source: str, target: str) -> None:

@@ -389,7 +389,7 @@ class _Planner:
             "roles": [role for role, has_role in roles.items() if has_role],
             "is_node": is_node,
             "has_load_balancer": host in self.haproxy_hosts,
-            "localhost_port": load_balancer.localhost_port(inventory, host),
+            "localhost_port": load_balancer.localhost_port(inventory, host, host_facts),
             "state": host_facts.state if host_facts else UNKNOWN,
             "action": action,
             "groups": self._groups(host, action),

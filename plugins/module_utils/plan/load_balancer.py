@@ -8,6 +8,7 @@ from collections.abc import Mapping
 
 from ..core.addresses import join_host_port
 from ..facts.model import ExistingSetup, HaproxySection, HostFacts
+from ..host.kubespray import NGINX_PROXY
 from ..inventory.model import Inventory, in_subnet, parse_address
 from . import endpoint
 from .model import Listeners, LoadBalancer, VipHost
@@ -28,9 +29,10 @@ def hosts(inventory: Inventory, kind: str) -> list[str]:
     return list(inventory.nodes if kind == endpoint.LOCAL else inventory.load_balancers)
 
 
-def localhost_port(inventory: Inventory, host: str) -> int:
-    """haproxy's additional port on a worker, or 0. On a control plane, the API server listens there."""
-    is_needed = inventory.flag("kube_api_on_localhost") and not inventory.is_control_plane(host)
+def localhost_port(inventory: Inventory, host: str, facts: HostFacts | None) -> int:
+    """haproxy's additional port on a worker, or 0. An API server or kubespray's proxy may listen there already."""
+    is_taken = inventory.is_control_plane(host) or (facts is not None and NGINX_PROXY in facts.unknown_manifests)
+    is_needed = inventory.flag("kube_api_on_localhost") and not is_taken
     return inventory.number("kube_api_port") if is_needed else 0
 
 

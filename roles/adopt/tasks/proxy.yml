@@ -11,12 +11,14 @@
       ansible.builtin.include_role:
         name: quorum.kubernetes.load_balancer
         rolespec_validate: false
-      when: quorum_host.localhost_port > 0
+      vars:
+        load_balancer_localhost_port: "{{ __adopt_plan.plan.localhost_port }}"
+      when: __adopt_plan.plan.localhost_port > 0
 
     - name: Proxy | Verify the port
       quorum.kubernetes.adoption_step:
         step: finish_proxy
-        port: "{{ quorum_host.localhost_port }}"
+        port: "{{ __adopt_plan.plan.localhost_port }}"
         timeout: "{{ adopt_timeout }}"
   always:
     - name: Proxy | Start nginx-proxy again if that failed

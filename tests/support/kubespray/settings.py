@@ -76,7 +76,8 @@ def kubelets(site: Site) -> Settings:
 
 def control_plane_flags(site: Site) -> Settings:
     return {
-        f"{host.name} {program} {name}": _normalized(value)
+        # With a single stack, node-cidr-mask-size equals node-cidr-mask-size-ipv4.
+        f"{host.name} {program} {name.removesuffix('-ipv4')}": _normalized(value)
         for host in site.inventory.control_planes
         for program in ("kube-apiserver", "kube-controller-manager", "kube-scheduler")
         for name, value in _flags(host, program).items()

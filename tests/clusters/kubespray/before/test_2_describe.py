@@ -25,4 +25,5 @@ def test_check_mode_writes_an_inventory_and_changes_no_host(original: KubesprayS
     assert new.group("etcd") == [host for host in old.group("etcd") if host not in old.control_planes]
     key = remote.output(old.control_planes[0], f"sed -n 's/.* secret: //p' {PKI}/secrets_encryption.yaml").strip()
     files = [original.logs[-1], *directory.rglob("*")]
-    assert [path for path in files if path.is_file() and key.encode() in path.read_bytes()] == []
+    modes = {path: path.stat().st_mode & 0o777 for path in files if path.is_file() and key in path.read_text("utf-8")}
+    assert modes == {directory / "files/pki/secrets_encryption.yaml": 0o600}
