@@ -12,6 +12,9 @@ from pathlib import Path
 
 import pytest
 
+from lab.sources import DEFAULT_KUBERNETES, KUBERNETES_BEFORE
+from tests.support import tutorial
+from tests.support.pods import IMAGE
 from tools.collection_link import ROOT, ensure_link
 
 SAMPLE = ROOT / "inventory" / "sample"
@@ -59,10 +62,21 @@ def test_an_example_copied_over_the_sample_is_valid(example: Path, tmp_path: Pat
 
 def test_the_inventory_of_the_tutorial_is_valid(tmp_path: Path) -> None:
     shutil.copytree(SAMPLE, tmp_path, dirs_exist_ok=True)
-    page = ROOT.joinpath("docs/tutorial.md").read_text(encoding="utf-8")
-    for language, name in (("ini", "inventory.ini"), ("yaml", "group_vars/all/cluster.yml")):
-        tmp_path.joinpath(name).write_text(page.split(f"```{language}\n")[1].split("```")[0], encoding="utf-8")
+    blocks = dict(tutorial.steps()[1])
+    for language, name in tutorial.FILES.items():
+        tmp_path.joinpath(name).write_text(blocks[language], encoding="utf-8")
     assert validate(tmp_path) == []
+
+
+def test_the_lab_has_the_versions_and_the_image_of_the_tutorial() -> None:
+    code = "".join(text for blocks in tutorial.steps().values() for _language, text in blocks)
+    assert re.findall(r"^kube_version: (.*)", code, re.MULTILINE) == [KUBERNETES_BEFORE, DEFAULT_KUBERNETES]
+    assert re.findall(r"--image=(\S+)", code) == [IMAGE]
+
+
+def test_every_step_of_the_tutorial_has_a_cluster_test() -> None:
+    tests = ROOT.joinpath("tests/clusters/tutorial/test_tutorial.py").read_text(encoding="utf-8")
+    assert [int(step) for step in re.findall(r"\.follow\((\d+)\)", tests)] == list(tutorial.steps())
 
 
 def test_the_manual_lists_every_example() -> None:
