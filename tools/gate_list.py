@@ -64,6 +64,7 @@ LONG = {
     "failed_upgrade": ("kubeadm leaves etcd down in an upgrade, and upgrade.yml's snapshot restores it", 40),
     "firewalls": ("a cluster works behind firewalld and ufw, and a reset leaves their rules as before", 30),
     "dns": ("DNS settings survive an upgrade, and a cloud controller from kube_manifests initializes nodes", 30),
+    "tutorial": ("the commands of the tutorial work with the installed archive", 30),
     "public": ("make lab builds nothing and uses the default URLs, for which the mirror stands in", 15),
     "released": ("a cluster and a backup of the first release work with today's playbooks", 40),
     "take_over": ("a cluster built by kubeadm's instructions is adopted, upgraded and scaled down", 40),
