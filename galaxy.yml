@@ -38,6 +38,7 @@ build_ignore:
   - ansible.cfg
   - bench
   - build
+  - changelogs/.plugin-cache.yaml
   - inventory/vagrant
   - lab
   - locks

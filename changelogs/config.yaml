@@ -1,4 +1,5 @@
 ---
+changelog_nice_yaml: true
 changes_file: changelog.yaml
 changes_format: combined
 keep_fragments: false
@@ -8,6 +9,7 @@ notesdir: fragments
 output:
   - file: CHANGELOG.md
     format: md
+    global_toc: false
 prelude_section_name: release_summary
 prelude_section_title: Release summary
 sections:

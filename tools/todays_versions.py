@@ -6,6 +6,8 @@ import re
 import sys
 from pathlib import Path
 
+import yaml
+
 from lab.sources import CONTAINERD, CONTAINERD_BEFORE, DEFAULT_KUBERNETES, KUBERNETES_BEFORE
 from tools.collection_link import ROOT, ensure_link
 
@@ -25,6 +27,7 @@ def main() -> int:
 def places() -> dict[str, dict[str, str]]:
     """Return file -> what stands there, as a pattern -> what should."""
     was_run = f"{DEFAULT_KUBERNETES}, upgrades from {KUBERNETES_BEFORE}"
+    collection = yaml.safe_load(ROOT.joinpath("galaxy.yml").read_text(encoding="utf-8"))["version"]
     return {
         **{
             str(path.relative_to(ROOT)): {r"(?<=^kube_version: ).*": DEFAULT_KUBERNETES}
@@ -32,6 +35,7 @@ def places() -> dict[str, dict[str, str]]:
             for path in sorted(ROOT.glob(f"inventory/{pattern}/group_vars/all/cluster.yml"))
         },
         "Vagrantfile": {r'(?<="QUORUM_KUBERNETES", ")[^"]+': DEFAULT_KUBERNETES},
+        "docs/controller.md": {r"(?<=quorum-kubernetes-)\S+(?=\.tar\.gz)": collection},
         "docs/vagrant.md": {r"(?<=`QUORUM_KUBERNETES` \| )\S+": DEFAULT_KUBERNETES},
         "docs/support.md": {
             r"(?<=^\| Kubernetes \| )\d.*(?= \|$)": f"{was_run} | {not_run()}",

@@ -1,3 +1,0 @@
----
-bugfixes:
-  - Images that cannot be pulled are named with their cause in one short line.
