@@ -116,7 +116,7 @@ FEATURES: dict[str, str] = {
     "upgrade_node_post_upgrade_confirm upgrade_node_post_upgrade_pause_seconds": (
         "put a pause task into the before_uncordon hook of kube_hooks"
     ),
-    "auto_renew_certificates": "run renew_certs.yml on a schedule",
+    "auto_renew_certificates": "set kube_renew_schedule",
     "cloud_provider external_cloud_provider": (
         "set kube_cloud_provider to external, and list the cloud-controller-manager in kube_manifests"
     ),
