@@ -19,15 +19,15 @@ HEAD = """# Coming from kubespray, k3s-ansible or kubeadm
 
 Written by `make docs`; do not edit.
 
-Keep your inventory, and let this collection say what to change. This command asks no host:
+Keep your inventory, and validate it to see what to rename. This command connects to no host:
 
     ansible-playbook -i inventory.ini quorum.kubernetes.cluster --tags inventory
 
-A setting with another tool's name has no effect here. The run stops if it decides something that a living cluster
-cannot change (E0907); otherwise there is a warning (W0925). If you need the same variables or groups for other
+A setting with another tool's name has no effect here. The run stops if the setting must be decided before the
+installation (E0907); otherwise there is a warning (W0925). If you need the same variables or groups for other
 playbooks, name them in `kube_own_variables` and `kube_own_groups`.
 
-- **Pod networks** other than flannel, Calico and Cilium come from their own manifests. Set
+- **CNI plugins** other than flannel, Calico and Cilium come from their own manifests. Set
   `kube_network_plugin: manifests`, and name the files in `kube_network_manifests`.
 - **Add-ons**: `kube_addons` has [a few](addons.md). Install all others with kubectl or Helm.
 - **Running clusters** that were built with kubeadm [can be taken over](take-over.md). Those of
@@ -46,14 +46,14 @@ agent
 ```
 """
 
-REST = """- The group `etcd` is for etcd on hosts of its own. Leave it out if etcd is to run on the control planes.
-- The folder `group_vars/k8s_cluster` needs a group of that name (E0926). Make `kube_control_plane` and `kube_node` its
+REST = """- The group `etcd` is for external etcd. Leave it out for stacked etcd.
+- `group_vars/k8s_cluster` needs a group of that name (E0926). Make `kube_control_plane` and `kube_node` its
   children.
 
 ## Settings
 
-What they decide is on the page of [variables](variables.md). Spellings such as `podSubnet` and `k8s_pod_subnet` are
-known too.
+See the [variable reference](variables.md). Spellings such as `podSubnet` and `k8s_pod_subnet` are
+recognized too.
 """
 
 
@@ -67,14 +67,14 @@ def main() -> int:
 def render() -> str:
     """Return the whole page."""
     groups = ((code(names), code(ours)) for ours, names in other_tools.GROUPS.items())
-    parts = [HEAD, table("there | here", groups), REST]
+    parts = [HEAD, table("Group | Use instead", groups), REST]
     for tool, settings in other_tools.SETTINGS.items():
-        parts += [f"### {tool}\n", table("there | here | for ever?", rows(settings))]
+        parts += [f"### {tool}\n", table("Setting | Use instead | Set before the installation", rows(settings))]
     features = ((code(names), how) for names, how in other_tools.FEATURES.items())
     parts += [
         "## Features\n",
-        "These cannot just be renamed. Each gets W0925 if it is on.\n",
-        table("there | here", features),
+        "These cannot just be renamed. Each gets W0925 if it is enabled.\n",
+        table("Setting | What to do", features),
     ]
     return "\n".join(parts)
 

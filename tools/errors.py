@@ -31,7 +31,7 @@ run; **W** warns, and the run continues. Values of secrets are never shown.
 E0303 kube_pod_subnet (group_vars/all/cluster.yml): 10.96.0.0/11 contains kube_service_subnet 10.96.0.0/12. Fix: ...
 ```
 
-- **E01xx to E10xx are preflight checks.** Every playbook validates the whole inventory, then gathers facts from every
+- **E0xxx and E1xxx are preflight checks.** Every playbook validates the whole inventory, then gathers facts from every
   host. It reports all problems together and exits with status 2, before anything is changed.
 - **E2xxx occur while a playbook is running.** Completed steps stay in place. Apply the fix in the message and run the
   same playbook again: it resumes where it stopped.
