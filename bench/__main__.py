@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Build the ha topology on fresh, equal nodes by cluster.yml and by a plain script, in turns, and compare.
+"""Compare cluster.yml with a plain script: they alternately build the ha topology on fresh, identical nodes.
 
 On the last cluster it also measures how long changed settings take.
 
@@ -35,14 +35,14 @@ TOPOLOGY = ("--topology", "ha", "--name", "bench")
 
 
 def lab(verb: str) -> str:
-    """Run one of the lab's commands and return what it printed."""
+    """Run a lab command and return its output."""
     command = [sys.executable, "-m", "lab", verb, *TOPOLOGY]
     done = subprocess.run(command, cwd=ROOT, stdout=subprocess.PIPE, text=True, timeout=3600, check=True)
     return done.stdout
 
 
 def fresh() -> Path:
-    """New nodes without any trace of an earlier build; the path of their inventory."""
+    """Recreate the nodes, and return the path of their inventory."""
     lab("down")
     lab("up")
     return Path(lab("inventory").strip().splitlines()[-1])

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""How much memory backup.yml and restore.yml take for a large etcd, beside what they take for that of a new cluster.
+"""Compare the memory use of backup.yml and restore.yml for a large etcd and for a new cluster.
 
 python -m bench.backup [--mib 300]
 """
@@ -23,11 +23,11 @@ from tests.support.site import MINUTE, Site
 
 LAB = Lab("single", "bench-backup")
 LIMIT = 64  # MiB more for a large backup, on each machine
-TEXT = "x" * 1_000_000  # the API takes a little more in one object
+TEXT = "x" * 1_000_000  # slightly below the API's size limit for one object
 
 
 def fill(site: Site, mib: int) -> None:
-    """Write so much to etcd, as users do."""
+    """Write this much data to etcd through the API."""
     folder = f"/api/v1/namespaces/{site.make_namespace('large')}/configmaps"
     for number in range(mib):
         name = f"text-{number}"
@@ -36,16 +36,16 @@ def fill(site: Site, mib: int) -> None:
 
 
 def sshd() -> int:
-    """The process that starts what Ansible runs on the control plane. It is one of this machine, as all of the lab."""
+    """Return the parent of Ansible's processes on the control plane. Container processes are visible on the host."""
     command = ["podman", "inspect", "--format={{.State.Pid}}", container_name(LAB.name, "cp1")]
     init = int(subprocess.run(command, capture_output=True, text=True, check=True).stdout)
     return next(pid for pid in descendants(init) if Path(f"/proc/{pid}/comm").read_text(encoding="utf-8") == "sshd\n")
 
 
 def peaks(site: Site, playbook: str, *arguments: str) -> dict[str, float]:
-    """Run a playbook, which must succeed, and return the most MiB that it took on each machine.
+    """Run a playbook, which must succeed, and return its peak memory on each machine in MiB.
 
-    etcdutl maps its files into memory. That does not count, because the kernel takes it back when others need it.
+    etcdutl's memory-mapped files are excluded, because the kernel can reclaim those pages.
     """
     with site.start(playbook, *arguments) as run:
         with Memory(run.pid) as controller, Memory(sshd(), ANONYMOUS) as host:
@@ -56,7 +56,7 @@ def peaks(site: Site, playbook: str, *arguments: str) -> dict[str, float]:
 
 
 def measure(site: Site) -> tuple[dict[str, float], int]:
-    """Back up the cluster and restore it. Return what that took, and the MiB of the backup."""
+    """Back up and restore the cluster. Return the memory use, and the backup's size in MiB."""
     with passphrase():
         seen = peaks(site, "backup.yml")
         backup = max((site.inventory.path.parent / "backups").iterdir())
@@ -65,7 +65,7 @@ def measure(site: Site) -> tuple[dict[str, float], int]:
 
 
 def main() -> int:
-    """Measure both sizes, print the figures, and say whether the limit does not hold."""
+    """Measure both sizes, print the figures, and fail if the limit is exceeded."""
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--mib", type=int, default=300, help="what is written to etcd")
     written = parser.parse_args().mib

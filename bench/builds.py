@@ -36,7 +36,7 @@ SETTINGS: dict[str, dict[str, object]] = {
 
 @dataclass(frozen=True)
 class Cost:
-    """What one build took: wall time, CPU-seconds of the whole machine, and what a playbook's callback counted."""
+    """The cost of one build: wall time, CPU-seconds of the whole machine, and the callback's counters."""
 
     seconds: float
     counted: dict[str, Any] = field(default_factory=dict)
@@ -59,7 +59,7 @@ class Cost:
 
 
 class BuildError(Exception):
-    """A build failed; the text carries the end of what it printed."""
+    """A build failed. The message has the tail of its output."""
 
 
 def by_playbook(inventory: Path, folder: Path, name: str, *arguments: str, playbook: Path = CLUSTER) -> Cost:
@@ -77,19 +77,19 @@ def by_playbook(inventory: Path, folder: Path, name: str, *arguments: str, playb
 
 
 def by_ansible_alone(inventory: Path, folder: Path, name: str, run: Cost) -> Cost:
-    """What the round trips of a run cost without any work in them."""
+    """Measure the cost of a run's round trips alone."""
     playbook = _write(folder / f"{name}.yml", json.dumps(empty_plays(run.counted["round_trips"])))
     return by_playbook(inventory, folder, name, playbook=playbook)
 
 
 def by_looking_alone(inventory: Path, folder: Path, name: str) -> Cost:
-    """What no run can do without: check the inventory, ask the hosts, make the plan, and take and release the lock."""
+    """Measure the fixed cost of a run: validation, facts, plan and lock."""
     steps = [{"import_playbook": str(CLUSTER.parent / "steps" / f"{step}.yml")} for step in LOOKING]
     return by_playbook(inventory, folder, name, playbook=_write(folder / f"{name}.yml", json.dumps(steps)))
 
 
 def changed_settings(inventory: Inventory, folder: Path, unchanged: Cost) -> Iterator[str]:
-    """Apply one setting after the other, and say how much longer than a run without changes each took."""
+    """Apply each setting in turn, and report its time beyond a run without changes."""
     variables: dict[str, object] = {}
     planes = [host.name for host in inventory.control_planes]
     for number, (component, setting) in enumerate(SETTINGS.items()):
@@ -109,9 +109,9 @@ def by_script(inventory: Inventory, folder: Path, name: str, images: dict[str, l
 
 
 def machine_cpu_seconds() -> float:
-    """How long all CPUs have worked since boot (proc_stat(5)): for the controller, the nodes and everything else.
+    """Return the busy time of all CPUs since boot (proc_stat(5)), including the controller and the nodes.
 
-    Idle time, I/O wait and what the hypervisor stole are not work. Guest time is already part of user time.
+    Idle, I/O wait and steal time are excluded. Guest time is already part of user time.
     """
     user, nice, system, _idle, _iowait, irq, softirq = map(int, PROC_STAT.read_text(encoding="utf-8").split()[1:8])
     return (user + nice + system + irq + softirq) / os.sysconf("SC_CLK_TCK")
@@ -136,7 +136,7 @@ def write_settings(inventory: Inventory, folder: Path, images: dict[str, list[st
     variable = inventory.variable
     minor = ".".join(str(variable("kube_version")).split(".")[:2])
     containerd = variable("kube_containerd_repository")
-    suite = containerd["suite"].replace("{codename}", "$VERSION_CODENAME")  # the host's shell fills it in
+    suite = containerd["suite"].replace("{codename}", "$VERSION_CODENAME")  # expanded by the host's shell
     runtime = variable("kube_containerd_config", {}).get("plugins", {}).get("io.containerd.cri.v1.runtime", {})
     first = inventory.control_planes[0]
     values: dict[str, str | list[str]] = {
@@ -168,7 +168,7 @@ def write_settings(inventory: Inventory, folder: Path, images: dict[str, list[st
 
 
 def kubeadm_configuration(inventory: Inventory) -> str:
-    """kubeadm's documents as JSON, which is YAML too."""
+    """The kubeadm configuration as JSON, which is valid YAML."""
     variable = inventory.variable
     first = inventory.control_planes[0]
     documents: list[dict[str, Any]] = [
@@ -214,7 +214,7 @@ def flannel_manifest(inventory: Inventory) -> str:
 def summary(
     builds: list[Cost], seconds: list[Cost], scripts: list[Cost], alone: list[Cost], looks: list[Cost]
 ) -> list[str]:
-    """The medians as lines for people."""
+    """Format the medians."""
     ours, theirs = median(cost.seconds for cost in builds), median(cost.seconds for cost in scripts)
     return [
         f"build: cluster.yml {ours:.0f} s, plain script {theirs:.0f} s, ratio {ours / theirs:.2f} "
@@ -248,7 +248,7 @@ def _cpu_comparison(playbook: float, script: float) -> str:
 
 
 def images_of_a_cluster(inventory: Path) -> dict[str, list[str]]:
-    """The images that this build used, by kind of node, asked of a node of each kind with the CRI."""
+    """The images that this build used, by node type, queried through the CRI on one node of each type."""
     command = [sys.executable, "-m", "lab", "exec", "--topology", "ha", "--name", inventory.parent.name]
     found: dict[str, list[str]] = {}
     for kind, node in (("control_plane", "cp1"), ("worker", "w1")):

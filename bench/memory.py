@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The most memory that a process and all processes below it had together."""
+"""Measure the peak memory of a process tree."""
 
 from __future__ import annotations
 
@@ -11,11 +11,11 @@ from pathlib import Path
 from tests.support.playbook import descendants
 
 INTERVAL = 0.5  # seconds
-ALL, ANONYMOUS = "Pss", "Pss_Anon"  # the second leaves out pages of files
+ALL, ANONYMOUS = "Pss", "Pss_Anon"  # the second excludes file-backed pages
 
 
 class Memory:
-    """Looks at the processes while its `with` block runs. Pages that they share count once."""
+    """Samples the processes during its `with` block. Shared pages count once."""
 
     def __init__(self, pid: int, kind: str = ALL) -> None:
         self.mib = 0.0
@@ -37,7 +37,7 @@ class Memory:
 
 
 def share(pid: int, kind: str = ALL) -> int:
-    """KiB of a process, of shared pages only its part; 0 if it has ended."""
+    """Return a process's proportional set size in KiB, or 0 if it has exited."""
     try:
         text = Path(f"/proc/{pid}/smaps_rollup").read_text(encoding="utf-8")
     except OSError:

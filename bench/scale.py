@@ -1,8 +1,8 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""What cluster.yml costs the controller on many hosts where nothing has to change. The hosts are simulated.
+"""Measure the controller's cost of an unchanged cluster.yml on many simulated hosts.
 
-Ansible itself is measured too: as many tasks on the same hosts, each without arguments.
+The baseline is Ansible running as many tasks without arguments on the same hosts.
 
 python -m bench.scale [--hosts 50 --hosts 200]
 """
@@ -37,7 +37,7 @@ class Scale:
 
     @property
     def good(self) -> bool:
-        """Whether it reached the end and found nothing to change. Otherwise its figures mean nothing."""
+        """Whether the run finished without changes. Otherwise its figures are invalid."""
         return self.cost.rc == 0 and not self.changes and len(self.calls) == self.hosts
 
     def __str__(self) -> str:
@@ -54,7 +54,7 @@ def measure(folder: Path, hosts: int) -> Scale:
 
 
 def alone(folder: Path, cluster: Scale) -> Scale:
-    """Run as many tasks as `measure` did in this folder, and nothing of this collection."""
+    """Run the baseline: as many tasks as `measure` ran in this directory, without the collection."""
     playbook = folder / "alone.yml"
     tasks = [{"ansible.builtin.ping": None}] * cluster.tasks
     playbook.write_text(json.dumps([{"hosts": "all", "gather_facts": False, "tasks": tasks}]), encoding="utf-8")
@@ -77,7 +77,7 @@ def _run(folder: Path, playbook: Path, inventory: Path, hosts: int) -> Scale:
 
 
 def main() -> int:
-    """Measure each size and print its figures, or the output of a run that did not do what it should."""
+    """Measure each size and print its figures, or the output of an invalid run."""
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--hosts", type=int, action="append", help="a number of hosts, instead of 50, 200 and 1,000")
     for hosts in parser.parse_args().hosts or SIZES:

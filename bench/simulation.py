@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""A finished cluster of any size without a machine: an inventory, and what its hosts answer to modules."""
+"""Simulate a running cluster of any size: an inventory, and each host's module results."""
 
 from __future__ import annotations
 
@@ -38,11 +38,11 @@ ANSWERS: dict[str, dict[str, Any]] = {
     "kube_node": {"changed": False, "changed_nodes": []},
     "kubeadm_token": {"changed": False, "deleted": []},
 }
-"""What each module returns where it has nothing to change."""
+"""Return each module's result for a run without changes."""
 
 
 def write(folder: Path, hosts: int) -> Path:
-    """Write an inventory whose cluster stands, and the answers of its hosts; the inventory's path."""
+    """Write a running cluster's inventory and module results. Return the inventory's path."""
     inventory = write_inventory(folder, hosts)
     world = living(_fresh(read(inventory)))
     answers = folder / "answers"

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Upgrade a cluster by upgrade.yml, and equal nodes by kubeadm's documented procedure; what do clients see?
+"""Compare API availability during upgrade.yml and during kubeadm's documented procedure, on identical nodes.
 
 python -m bench.upgrade [--topology ha] [--way upgrade.yml] [--way kubeadm]
 
@@ -35,7 +35,7 @@ BEFORE = release_of("before")
 STEP = 1200.0  # seconds; the longest is a control plane's own upgrade
 API_PORT = 6443
 OTHER_KINDS = ("local-lb", "external-etcd")
-REST = 60.0  # seconds in which clients are watched before the upgrade
+REST = 60.0  # seconds of baseline measurement before the upgrade
 
 # https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-upgrade/
 INSTALL = "DEBIAN_FRONTEND=noninteractive apt-get install -q -y --allow-change-held-packages"
@@ -49,19 +49,19 @@ KUBELET = f"""
 systemctl daemon-reload
 systemctl restart kubelet
 """
-# As a person does whose command was cut off by an API server that went down.
+# Retry, as an administrator would after an API server restart interrupts a command.
 AGAIN = 'again() { for try in 1 2 3 4 5; do "$@" && return 0; sleep 5; done; return 1; }'
 KUBECTL = "again kubectl --kubeconfig /etc/kubernetes/admin.conf"
 
 
 def by_playbook(life: Life) -> None:
-    """As docs/upgrade.md says."""
+    """Upgrade with upgrade.yml."""
     outcome, errors = life.run("upgrade.yml", minutes=STEP / 60)
     assert outcome.rc == 0, errors
 
 
 def by_kubeadm(life: Life) -> None:
-    """As kubeadm's documentation says, node after node; the load balancers find out by their checks."""
+    """Follow kubeadm's documentation, node by node. The load balancers rely on their health checks."""
     first, *others = life.inventory.control_planes
     ignored = ",".join(life.inventory.variable("kube_ignore_preflight_errors", []))
     for host in [first, *others, *life.inventory.group("kube_node")]:
@@ -83,7 +83,7 @@ WAYS: dict[str, Callable[[Life], None]] = {"upgrade.yml": by_playbook, "kubeadm"
 
 
 def build(life: Life) -> KubeConfig:
-    """Build the cluster; how clients reach it. Without load balancer hosts they use the haproxy of a worker."""
+    """Build the cluster and return the client configuration. Without load balancers, it uses a worker's haproxy."""
     if life.inventory.load_balancers or len(life.inventory.control_planes) == 1:
         life.succeed("cluster.yml")
         return life.config
@@ -95,7 +95,7 @@ def build(life: Life) -> KubeConfig:
 
 
 def is_ready(config: KubeConfig, address: str) -> bool:
-    """Whether the API server at this address says so."""
+    """Whether the API server at this address is ready."""
     connection = http.client.HTTPSConnection(address, API_PORT, timeout=1, context=config.trust())
     with contextlib.suppress(OSError, http.client.HTTPException), contextlib.closing(connection):
         connection.request("GET", "/readyz")
@@ -104,7 +104,7 @@ def is_ready(config: KubeConfig, address: str) -> bool:
 
 
 def measure(lab: Lab, way: str, folder: Path) -> str:
-    """Build the version before on fresh nodes, upgrade it, and say what clients saw before that and meanwhile."""
+    """Install the previous version, upgrade it, and report the clients' results before and during the upgrade."""
     lab.renew()
     lab.offer(BEFORE.kubernetes)
     life = Life(lab, read_inventory(lab.inventory()), folder)
@@ -130,14 +130,14 @@ def measure(lab: Lab, way: str, folder: Path) -> str:
 
 
 def runs(topology: str | None, ways: list[str] | None) -> list[tuple[str, str]]:
-    """Each topology and way to measure."""
+    """Return the topologies and methods to measure."""
     chosen = ways or list(WAYS)
     others = OTHER_KINDS if topology is None and "upgrade.yml" in chosen else ()
     return [*((topology or "ha", way) for way in chosen), *((other, "upgrade.yml") for other in others)]
 
 
 def main() -> None:
-    """Measure and print. What failed stays as it is, to be looked at."""
+    """Measure and print. A failed cluster is kept for diagnosis."""
     parser = argparse.ArgumentParser(prog="python -m bench.upgrade", description=__doc__)
     parser.add_argument("--topology", choices=TOPOLOGIES)
     parser.add_argument("--way", action="append", choices=WAYS, help="both when none is named")

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""How long the check of a large inventory takes, and how much memory, as a user meets it: a whole ansible-playbook.
+"""Measure the time and memory of validating a large inventory, including ansible-playbook's startup.
 
 python -m bench.validator [--runs 3]
 """
@@ -24,7 +24,7 @@ LIMITS = {50: 2.0, 1000: 3.0}  # hosts -> seconds that one run may take
 PLAYBOOK = ROOT / "playbooks" / "steps" / "inventory.yml"
 """What every playbook does first."""
 
-# About a dozen decisions, as the sample inventory's, some of them templates that each host works out for itself.
+# About a dozen settings, as in the sample. Some are templates that are evaluated per host.
 VARIABLES = """\
 kube_version: "1.37.1"
 kube_cluster_name: "{{ site }}-{{ stage }}"
@@ -45,7 +45,7 @@ registry: registry.example.com
 
 @dataclass(frozen=True)
 class Cost:
-    """One run: seconds on the clock, seconds of processors, MiB of all processes together, and what it printed."""
+    """One run: wall time, CPU time, memory of all processes in MiB, and output."""
 
     seconds: float
     cpu: float
@@ -55,7 +55,7 @@ class Cost:
 
 
 def write_inventory(folder: Path, hosts: int) -> Path:
-    """A right inventory with this many hosts: two load balancers, five control planes, workers."""
+    """A valid inventory with this many hosts: two load balancers, five control planes, and workers."""
     lines = ["[load_balancer]", *(f"lb{number} ansible_host=10.0.255.{number + 1}" for number in (1, 2))]
     lines += ["[kube_control_plane]", *(f"cp{number} ansible_host=10.0.254.{number}" for number in range(1, 6))]
     lines += ["[kube_node]"]
@@ -69,7 +69,7 @@ def write_inventory(folder: Path, hosts: int) -> Path:
 
 
 def measure(folder: Path, hosts: int) -> Cost:
-    """Run the check alone on an inventory with this many hosts."""
+    """Run only the validation, on an inventory with this many hosts."""
     return run(PLAYBOOK, write_inventory(folder, hosts), folder)
 
 
@@ -78,7 +78,7 @@ def run(playbook: Path, inventory: Path, folder: Path, **more: str) -> Cost:
     ensure_link()
     command = [str(Path(sys.executable).parent / "ansible-playbook"), "-i", str(inventory), str(playbook)]
     environment = {**os.environ, "ANSIBLE_CONFIG": str(ROOT / "ansible.cfg"), "ANSIBLE_NOCOLOR": "1", **more}
-    # Users' Python keeps compiled modules. Some build machines switch that off.
+    # Cache bytecode, as users' Python does. Some build machines disable that.
     environment.pop("PYTHONDONTWRITEBYTECODE", None)
     with (folder / "output").open("w+", encoding="utf-8") as output:
         begin = time.monotonic()
@@ -86,7 +86,7 @@ def run(playbook: Path, inventory: Path, folder: Path, **more: str) -> Cost:
             command, cwd=ROOT, env=environment, stdin=subprocess.DEVNULL, stdout=output, stderr=subprocess.STDOUT
         )
         with Memory(process.pid) as memory:
-            # wait4 tells what this process used with those it waited for; those of other runs do not count.
+            # wait4 returns the resource usage of this process and its children only, not of earlier runs.
             _pid, status, usage = os.wait4(process.pid, 0)
         seconds = time.monotonic() - begin
         process.returncode = os.waitstatus_to_exitcode(status)
@@ -96,7 +96,7 @@ def run(playbook: Path, inventory: Path, folder: Path, **more: str) -> Cost:
 
 
 def main() -> int:
-    """Measure each size, print the figures, and say whether a limit does not hold."""
+    """Measure each size, print the figures, and fail if a limit is exceeded."""
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--runs", type=int, default=3, help="runs of each size; the fastest counts")
     runs = parser.parse_args().runs

@@ -1,1 +1,1 @@
-"""Helpers of the project's own development; nothing here is part of the installed collection."""
+"""Development tools. They are not part of the installed collection."""

@@ -1,4 +1,4 @@
-"""Build the collection, list what is in it, install it somewhere new and run it by its full name."""
+"""Build the collection's archive, check its content, install it, and syntax-check its playbooks by FQCN."""
 
 from __future__ import annotations
 
@@ -69,14 +69,14 @@ def names_in(tarball: Path) -> list[str]:
 
 
 def unexpected(names: list[str]) -> list[str]:
-    """Return the members that should not have been packed: what no user needs, hidden files, leftovers of programs."""
+    """Return the members that must not be packaged: development files, hidden files and temporary files."""
     leftovers = (".pyc", ".kubeconfig", ".retry", ".orig", ".rej", "~")
     return [name for name in names if _is_stray(name.split("/")) or name.endswith(leftovers)]
 
 
 def _is_stray(parts: list[str]) -> bool:
     if parts[0] not in EXPECTED_TOP or (parts[0] == "inventory" and parts[1:2] not in ([], ["sample"], ["examples"])):
-        return True  # `vagrant up` writes an inventory of the user's own beside the sample
+        return True  # `vagrant up` writes the user's inventory next to the sample
     return any(part == "__pycache__" or part.startswith(".") for part in parts)
 
 
@@ -110,7 +110,7 @@ def syntax_check_all() -> int:
 
 
 def run(*argv: str) -> None:
-    """Run a program that must succeed, seeing only the installed collection and no settings of the clone."""
+    """Run a command that must succeed, with the installed collection and without the clone's ansible.cfg."""
     environment = {name: value for name, value in os.environ.items() if name != "ANSIBLE_CONFIG"}
     environment["ANSIBLE_COLLECTIONS_PATH"] = str(INSTALLED)
     subprocess.run(argv, check=True, cwd=BUILD, env=environment)

@@ -22,7 +22,7 @@ quorum_host: "{{ quorum_plan.hosts[inventory_hostname] | default({}) }}"  # this
 
 
 class Dumper(yaml.SafeDumper):
-    """Lists are indented below their key, as yamllint wants them."""
+    """Indents lists below their key, as yamllint requires."""
 
     def increase_indent(self, flow: bool = False, indentless: bool = False) -> None:
         super().increase_indent(flow, False)

@@ -84,12 +84,12 @@ def describe(code: str, entry: Entry) -> str:
 
 
 def block(lines: list[str]) -> str:
-    """Return lines as they are printed, folded so that they fit on the page."""
+    """Return output lines, wrapped to the width of the page."""
     return "\n".join(["```text", *(part for line in lines for part in WRAPPER.wrap(line)), "```"])
 
 
 def anchor(title: str) -> str:
-    """Return the name that a heading has in links."""
+    """Return the anchor of a heading."""
     return re.sub(r"[^\w -]", "", title.lower()).replace(" ", "-")
 
 

@@ -1,4 +1,4 @@
-"""The gates as data: what each proves, its command and the longest it may take."""
+"""The test stages, called gates: what each proves, its command and its timeout."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ SCENARIOS = {
     "reset": ("a cluster is reset, leaves nothing behind, and is built again; a worker joins manually", 15),
 }
 
-#: Those of `make test-long`.
+#: Scenarios of `make test-long`.
 LONG = {
     "bad_changes": ("a wrong change costs one host at most and is rolled back; dead workers and --limit work", 75),
     "nodes": ("runtimes, kubelet settings of single nodes and graceful shutdown survive upgrade and restore", 30),
@@ -73,7 +73,7 @@ LONG = {
     "resume": ("a run that was killed is finished by the next one", 30),
 }
 
-#: Those on virtual machines, which begin with their group.
+#: Scenarios on virtual machines. The first field is the group.
 MACHINES = {
     "vagrant_single": ("vm", "a virtual machine becomes a cluster, which survives a reboot", 75),
     "vagrant_worker": ("vm", "patch.yml drains a virtual machine and reboots it into a new kernel", 60),
@@ -95,7 +95,7 @@ ASKED_FOR = ("long", "newest", "vm", "vm-ha")
 
 @dataclass(frozen=True)
 class Gate:
-    """One check: `minutes` is the limit of one attempt; an expensive one starts only if every cheap one passed."""
+    """A test stage. `minutes` is the timeout per attempt. Expensive stages start only if all cheap ones passed."""
 
     name: str
     group: str
@@ -123,8 +123,8 @@ def _scenario(name: str, group: str, proves: str, minutes: float, attempts: int 
     )
 
 
-# mypy keeps wrong answers about files that come and go, so its cache is not used. It needs one name for
-# a module, so plugins are named through the link, the rest through the clone.
+# mypy's cache goes stale when files are added or removed, so it is disabled. Each module needs a unique name,
+# so plugins are checked through the collection link, and the rest through the clone.
 _TYPED = (str(LINK.relative_to(ROOT) / "plugins"), "lab", "tools", "tests/support", "tests/clusters", "bench")
 _UNIT = (PYTHON, "-m", "pytest", "tests/unit", "-q", "--numprocesses=logical", "--maxprocesses=8", "--dist=loadfile")
 

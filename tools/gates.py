@@ -1,11 +1,11 @@
-"""Run the checks of the project and say what passed and how long each took: `make test`.
+"""Run the test stages (gates), and report their results and durations: `make test`.
 
-Cheap gates run first and all of them, so that one run shows every cheap fault; if any failed, the expensive ones
-(those that build clusters) are not started. Output goes to build/logs/<gate>.log, of which a failed gate's reasons
-and last lines are printed, because CI keeps only what is printed. One that takes too long is ended with its children.
+All cheap gates run first, so that one run shows all their failures. If any failed, the expensive gates, which build
+clusters, are skipped. Output goes to build/logs/<gate>.log. A failed gate's errors and last lines are also printed,
+because CI keeps only standard output. On a timeout, the gate's process group is killed.
 
-A gate that builds a cluster gets a second attempt (its log is <gate>-2.log), since two cores carry seven machines here:
-the first failure is shown, and the closing table says which gates needed it, so that what fails now and then is seen.
+A gate that builds a cluster is retried once (<gate>-2.log), because seven nodes may share two cores. The first
+failure is printed and the summary marks the retry, so that flaky tests stay visible.
 """
 
 from __future__ import annotations
@@ -30,16 +30,16 @@ from tools.tool_versions import print_versions
 
 ROOT = Path(__file__).resolve().parent.parent
 LOGS = ROOT / "build" / "logs"
-BUDGET = 87.0  # minutes; `make test` ends within 70 on two quiet cores, and slower machines need more
+BUDGET = 87.0  # minutes; `make test` finishes within 70 on two idle cores, and slower machines need more
 TAIL_LINES = 80
-FAILURES = ("FAILED ", "ERROR ", "E   ", "fatal: ")  # how pytest and Ansible begin the lines that say what is wrong
+FAILURES = ("FAILED ", "ERROR ", "E   ", "fatal: ")  # prefixes of pytest's and Ansible's error lines
 PASSED, PASSED_AGAIN, TIMEOUT, SKIPPED = "passed", "passed at a second attempt", "timeout", "skipped"
-KILL_AFTER = 30.0  # seconds between asking a gate's processes to end and ending them
+KILL_AFTER = 30.0  # seconds between SIGTERM and SIGKILL
 
 
 @dataclass(frozen=True)
 class Outcome:
-    """What came of one gate; `seconds` is its elapsed time, 0 when it was not run."""
+    """The result of a gate; `seconds` is its elapsed time, 0 if it was not run."""
 
     gate: Gate
     verdict: str  # PASSED, PASSED_AGAIN, TIMEOUT, SKIPPED, failed or not run
@@ -52,7 +52,7 @@ class Outcome:
 
 
 def main(arguments: Sequence[str] | None = None) -> int:
-    """Run the gates that were asked for and return 0 only if each passed or was skipped."""
+    """Run the selected gates, and return 0 only if each passed or was skipped."""
     options = parse(arguments)
     gates = select(options.gates)
     deadline = time.monotonic() + options.budget * 60
@@ -80,7 +80,7 @@ def unsupplied(gate: Gate) -> Outcome | None:
 
 
 def attempt(gate: Gate, deadline: float) -> Outcome:
-    """Run a gate as often as it may be tried; the seconds are those of all attempts."""
+    """Run a gate with its retries. The duration includes all attempts."""
     seconds = 0.0
     for number in range(1, gate.attempts + 1):
         outcome = run(gate, deadline, LOGS / f"{gate.name}{f'-{number}' if number > 1 else ''}.log")
@@ -104,7 +104,7 @@ def parse(arguments: Sequence[str] | None) -> argparse.Namespace:
 
 
 def select(names: Sequence[str]) -> list[Gate]:
-    """Return the named gates in the order of the list; a name may be a group's. Unknown names end the run."""
+    """Return the gates with these names or groups, in list order. Exit on an unknown name."""
     if not names:
         return [gate for gate in GATES if gate.group not in ASKED_FOR]
     known = {gate.name for gate in GATES} | set(GROUPS)
@@ -115,7 +115,7 @@ def select(names: Sequence[str]) -> list[Gate]:
 
 
 def run(gate: Gate, deadline: float, log: Path) -> Outcome:
-    """Run one gate with its output in the log, ended at its own limit or the whole run's deadline."""
+    """Run one gate and log its output. It is killed at its timeout or at the run's deadline."""
     started = time.monotonic()
     limit = min(gate.minutes * 60.0, deadline - started)
     print(f"\n=== {gate.name}: {gate.proves}", flush=True)
@@ -134,13 +134,13 @@ def run(gate: Gate, deadline: float, log: Path) -> Outcome:
 
 
 def environment(gate: Gate) -> dict[str, str]:
-    """Return the environment of a gate: the programs of this Python's environment come first, output has no colours."""
+    """Return a gate's environment: this virtual environment first on PATH, and no colors."""
     path = f"{Path(sys.executable).parent}{os.pathsep}{os.environ.get('PATH', os.defpath)}"
     return {**os.environ, "PATH": path, "NO_COLOR": "1", **dict(gate.environment)}
 
 
 def wait(process: subprocess.Popen[bytes], limit: float) -> str:
-    """Wait `limit` seconds for the process; then end its whole group. Return the verdict."""
+    """Wait up to `limit` seconds for the process, then kill its process group. Return the verdict."""
     try:
         status = process.wait(timeout=limit)
     except subprocess.TimeoutExpired:
@@ -153,7 +153,7 @@ def wait(process: subprocess.Popen[bytes], limit: float) -> str:
 
 
 def end_group(process: subprocess.Popen[bytes]) -> None:
-    """End what is left of the gate's process group: politely, then for good."""
+    """Stop the gate's remaining processes with SIGTERM, then SIGKILL."""
     for number, seconds in ((signal.SIGTERM, KILL_AFTER), (signal.SIGKILL, 5.0)):
         try:
             os.killpg(process.pid, number)
@@ -166,10 +166,10 @@ def end_group(process: subprocess.Popen[bytes]) -> None:
 
 
 def show(outcome: Outcome, log: Path) -> None:
-    """Print how a gate ended; after a failure the end of its log, after a success the figures it gives."""
+    """Print a gate's result, with the tail of its log after a failure, or its figures after a success."""
     lines = log.read_text(encoding="utf-8", errors="replace").splitlines()
     if not outcome.passed:
-        # A scenario takes its cluster down after the checks, so what failed is far from the end.
+        # A scenario destroys its cluster after the tests, so the failure is far from the end of the log.
         print(*(line for line in lines if line.startswith(FAILURES)), sep="\n")
         print(*deque(lines, TAIL_LINES), sep="\n")
         print(f"--- the whole output: {log.relative_to(ROOT)}")
@@ -180,7 +180,7 @@ def show(outcome: Outcome, log: Path) -> None:
 
 
 def report(outcomes: Sequence[Outcome]) -> int:
-    """Print the closing table and the counts; return the exit status."""
+    """Print the summary table and the counts; return the exit status."""
     width = max(len(outcome.gate.name) for outcome in outcomes)
     print("\nGate".ljust(width + 1), "  seconds  result")
     for outcome in outcomes:

@@ -1,4 +1,4 @@
-"""Write the lock files again, with the newest versions that the requirements allow: `make lock`."""
+"""Regenerate the lock files with the newest versions that the requirements allow: `make lock`."""
 
 from __future__ import annotations
 

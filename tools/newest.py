@@ -1,4 +1,4 @@
-"""Try the newest version of every tool, whatever bounds the requirements set, and say what breaks with it.
+"""Test with the newest version of every tool, ignoring the requirements' bounds, and report what breaks.
 
 The environment is `build/newest`; `.venv` stays as it is. The newest versions are those for the Python of `.venv`.
 """
@@ -39,13 +39,13 @@ def main() -> int:
 
 
 def requirements() -> list[Requirement]:
-    """Return what the requirement files ask for."""
+    """Return the packages in the requirement files."""
     texts = [(ROOT / name).read_text(encoding="utf-8") for name in ("requirements.txt", "requirements-dev.txt")]
     return [Requirement(found) for text in texts for found in re.findall(r"^\w[^#\n]*", text, re.MULTILINE)]
 
 
 def plain_command() -> str:
-    """Return what is wrong with a command that should print no warning; nothing if all is well."""
+    """Return the problems of a command that must print no warning, if there are any."""
     done = subprocess.run([str(BIN / PLAIN[0]), *PLAIN[1:]], cwd=ROOT, check=False, capture_output=True, text=True)
     if not done.returncode and not done.stderr:
         return ""
@@ -53,7 +53,7 @@ def plain_command() -> str:
 
 
 def differences(locked: str, installed: str) -> list[str]:
-    """Return a line for each package whose version in the lock file is another, or that is not in it."""
+    """Return a line for each package that the lock file lacks, or pins to another version."""
     before, now = versions(locked), versions(installed)
     changed = [name for name in now if now[name] != before.get(name)]
     return [f"{name} {now[name]}, locked {before.get(name, 'not at all')}" for name in changed]

@@ -1,6 +1,6 @@
-"""Make the Go modules from which the lab builds a release of Kubernetes and what goes with it.
+"""Create the Go modules from which the lab builds a Kubernetes release and its components.
 
-A module pins the exact versions and checksums of all that a program is built from.
+A module pins the versions and checksums of a binary's dependencies.
 """
 
 from __future__ import annotations
@@ -22,14 +22,14 @@ SUPPORT = 14  # months of fixes for a minor: https://kubernetes.io/releases/patc
 
 
 def published(version: str) -> dict[str, Any]:
-    """Ask the Go module proxy about a version of Kubernetes: its Time, and the path of its GoMod."""
+    """Query the Go module proxy for a Kubernetes version's Time and the path of its GoMod."""
     fix = "Name a version that the Go module proxy serves; a candidate such as 1.38.0-rc.0 can stand for 1.38.0"
     found: dict[str, Any] = json.loads(run(["go", "list", "-m", "-json", f"{KUBERNETES}@v{version}"], fix=fix))
     return found
 
 
 def end_of_life(version: str) -> str:
-    """Return the last day of a version's minor: the 28th, so many months after the first release or its candidate."""
+    """Return a minor version's end of life: the 28th of the month in which its support period ends."""
     first = version if "-" in version else f"{version.rpartition('.')[0]}.0"
     year, month, _rest = published(first)["Time"].split("-", 2)
     months = int(year) * 12 + int(month) - 1 + SUPPORT
@@ -37,9 +37,9 @@ def end_of_life(version: str) -> str:
 
 
 def pin_kubernetes(version: str) -> Path:
-    """Return the Go module of a version, making it if it is not there.
+    """Return the Go module of a version, and create it if it is missing.
 
-    Kubernetes' own go.mod finds its libraries beside it, in a clone. Here they come as modules of the same release.
+    Kubernetes' go.mod replaces its staging libraries with local paths. Here they are modules of the same release.
     """
     module = MODULES / f"kubernetes-{version}"
     if not module.is_dir():
@@ -51,12 +51,12 @@ def pin_kubernetes(version: str) -> Path:
         lines += [f"{library} => {library} v0.{version.partition('.')[2]}" for library in libraries]
         _write(module, [*lines, ")", "tool (", *kubernetes(lab).packages, *agnhost(lab).packages, ")"])
         for candidate in MODULES.glob(f"{module.name}-*"):
-            shutil.rmtree(candidate)  # it stood for this version until now
+            shutil.rmtree(candidate)  # this version supersedes its release candidate
     return module
 
 
 def pin_companion(component: Component) -> None:
-    """Make the Go module of a program that goes with Kubernetes like that of another version, unless it is there."""
+    """Create a component's Go module from that of another version, unless it exists."""
     if component.module.is_dir():
         return
     other = next(MODULES.glob(f"{component.name}-[0-9]*"))
@@ -65,13 +65,13 @@ def pin_companion(component: Component) -> None:
     def renewed(path: Path) -> str:
         return re.sub(rf"(?<![\d.]){before}(?![\d.])", now, path.read_text(encoding="utf-8"))
 
-    # What the program itself requires is found again. The versions of the other one could be too new.
+    # Resolve the dependencies again, because those of the other version could be too new.
     lines = [line for line in renewed(other / "go.mod").splitlines() if " v" not in line or f" v{now}" in line]
     _write(component.module, lines, {path.name: renewed(path) for path in other.glob("*.go")})
 
 
 def _write(module: Path, lines: Iterable[str], files: dict[str, str] | None = None) -> None:
-    """Make the folder of a module with all that `go mod tidy` adds; it appears only when it is complete."""
+    """Create a module's directory atomically, including what `go mod tidy` adds."""
     with tempfile.TemporaryDirectory(dir=MODULES) as folder:
         for name, text in {"go.mod": "\n".join(lines), **(files or {})}.items():
             Path(folder, name).write_text(text, encoding="utf-8")

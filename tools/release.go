@@ -1,5 +1,5 @@
-// Prints as JSON what a release of Kubernetes takes: fields of configuration documents, flags, feature gates and
-// admission plugins; and what its kubeadm wants. tools/release.py runs it inside a Go module of that release.
+// Prints as JSON the configuration fields, flags, feature gates and admission plugins of a Kubernetes release, and
+// kubeadm's component versions. tools/release.py runs it inside a Go module of that release.
 package main
 
 import (
@@ -36,7 +36,7 @@ import (
 // Section -> name -> kind of its value, "" for text.
 type table map[string]map[string]string
 
-// Types that read themselves from JSON, and what they take.
+// Types with custom JSON unmarshaling, and the values that they accept.
 var spelled = map[string]string{
 	"Duration":           "duration",
 	"TimeOrMetaDuration": "duration|int",
@@ -45,7 +45,7 @@ var spelled = map[string]string{
 	"Time":               "",
 }
 
-// Fields that are plain text to Go, and what the kubelet reads from them.
+// String fields, and the types as which the kubelet parses them.
 var parsed = map[string]string{
 	"containerLogMaxSize":     "size",
 	"evictionHard":            "{}threshold",
@@ -56,7 +56,7 @@ var parsed = map[string]string{
 	"systemReserved":          "{}size",
 }
 
-// Fields that are plain text to Go, and the constants (package, name and type) with which they are compared.
+// String fields, and the constants (package, name and type) that are their valid values.
 var choices = map[string][2]string{
 	"cpuManagerPolicy":       {"k8s.io/kubernetes/pkg/kubelet/cm/cpumanager", ` policyName$`},
 	"detectLocalMode":        {"k8s.io/kubernetes/pkg/proxy/apis/config", ` LocalMode$`},

@@ -1,7 +1,7 @@
-"""Write down what a release of Kubernetes takes and wants, as its own Go code says: `make release VERSION=1.37.1`.
+"""Extract a Kubernetes release's settings and component versions from its source: `make release VERSION=1.37.1`.
 
-release.go asks the types, components and constants of the release, in a Go module that pins it. The collection's two
-tables are made from the answer, and the Go modules from which the lab builds what goes with the release.
+release.go inspects the release's types, flags and constants, in a Go module that pins it. The collection's two
+tables and the lab's Go modules for the release's components are generated from its output.
 """
 
 from __future__ import annotations
@@ -82,13 +82,13 @@ WRAPPER = textwrap.TextWrapper(WIDTH - len('""",'), break_long_words=False, brea
 
 T = TypeVar("T")
 Wants = tuple[str, ...]
-"""What kubeadm wants, in the order of KUBEADM in releases.py."""
+"""kubeadm's versions and constraints, in the order of KUBEADM in releases.py."""
 
 
 def main(arguments: Sequence[str]) -> int:
-    """Read the named release, or without a name all again; return the exit status.
+    """Read the given release, or by default all known ones; return the exit status.
 
-    What is read again should not change, so then a change is an error.
+    Rereading the known releases must change nothing, so a change is then an error.
     """
     read_from, ends, wanted = dict(releases.READ), dict(releases.END_OF_LIFE), dict(releases.KUBEADM)
     taken = {line: accepted(line) for line in read_from}
@@ -118,7 +118,7 @@ def main(arguments: Sequence[str]) -> int:
 
 
 def read(name: str) -> tuple[Table, Wants]:
-    """Ask the Go code of a release what it takes, and what its kubeadm wants."""
+    """Run release.go to get a release's settings and kubeadm's component versions."""
     ensure_go()
     module = pins.pin_kubernetes(name)
     with tempfile.TemporaryDirectory() as folder:
@@ -131,7 +131,7 @@ def read(name: str) -> tuple[Table, Wants]:
 
 
 def with_wants(known: Mapping[str, Wants], version: str, wants: Wants) -> dict[str, Wants]:
-    """Return the table with what a version wants, unless the version before it in its minor wants the same."""
+    """Return the table with an entry for this version, unless the previous patch release has the same values."""
     line, _dot, patch = version.rpartition(".")
     earlier = [known[before] for before in (f"{line}.{number}" for number in range(int(patch) + 1)) if before in known]
     if earlier and earlier[-1] == wants:
@@ -140,7 +140,7 @@ def with_wants(known: Mapping[str, Wants], version: str, wants: Wants) -> dict[s
 
 
 def render(tables: Mapping[str, Table]) -> str:
-    """Return the file of what the releases take."""
+    """Return the module with the settings that each release accepts."""
     lines = [HEAD, "CHANGES: dict[str, dict[str, str]] = {"]
     before: Table = {}
     for line, table in in_order(tables):
@@ -154,7 +154,7 @@ def render(tables: Mapping[str, Table]) -> str:
 
 
 def render_wanted(read_from: Mapping[str, str], ends: Mapping[str, str], wanted: Mapping[str, Wants]) -> str:
-    """Return the file of the releases and of what their kubeadm wants."""
+    """Return the module with the releases and kubeadm's component versions."""
     rows = {version: f"({json.dumps(wants)[1:-1]})" for version, wants in wanted.items()}
     texts = [{line: f'"{text}"' for line, text in table.items()} for table in (read_from, ends)]
     written = ("".join(f'    "{key}": {value},\n' for key, value in in_order(table)) for table in (*texts, rows))
@@ -167,7 +167,7 @@ def in_order(table: Mapping[str, T]) -> list[tuple[str, T]]:
 
 
 def changes(before: Table, after: Table) -> dict[str, str]:
-    """Return the words that turn one table into the next, by section."""
+    """Return the differences between two tables, by section."""
     found = {}
     for section in sorted({*before, *after}):
         old, new = before.get(section, {}), after.get(section, {})

@@ -1,8 +1,8 @@
-"""Run `ansible-test sanity` on what the artefact ships, from a copy laid out as ansible-test wants it.
+"""Run `ansible-test sanity` on the archive's content, in the directory layout that ansible-test requires.
 
-ansible-test makes one virtual environment a test and gets pip for them from a site of Ansible's own. Where that
-site cannot be reached the run would end there; it accepts a bootstrap script put into its cache instead, so a
-script that uses Python's own `ensurepip` is put there. Everything stays below `build/`.
+ansible-test creates a virtual environment per test, and downloads pip's bootstrap script from an Ansible server.
+To work without that server, a script that uses Python's `ensurepip` is put into ansible-test's cache.
+All files are written below `build/`.
 """
 
 from __future__ import annotations

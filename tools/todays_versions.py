@@ -1,4 +1,4 @@
-"""Write today's versions into the files that people write and that name them: `make docs`."""
+"""Update the version numbers in files that are otherwise not generated: `make docs`."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ def main() -> int:
 
 
 def places() -> dict[str, dict[str, str]]:
-    """Return file -> what stands there, as a pattern -> what should."""
+    """Return file -> pattern -> replacement."""
     was_run = f"{DEFAULT_KUBERNETES}, upgrades from {KUBERNETES_BEFORE}"
     collection = yaml.safe_load(ROOT.joinpath("galaxy.yml").read_text(encoding="utf-8"))["version"]
     return {
@@ -45,14 +45,14 @@ def places() -> dict[str, dict[str, str]]:
 
 
 def not_run() -> str:
-    """Return which Kubernetes no test runs, and where only a candidate of a release could be read."""
+    """Return the untested Kubernetes versions, marking those known only from a release candidate."""
     was_run = [version.rpartition(".")[0] for version in (KUBERNETES_BEFORE, DEFAULT_KUBERNETES)]
     others = {line: f"{line} (known from {read})" if "-" in read else line for line, read in READ.items()}
     return ", ".join([*(text for line, text in others.items() if line not in was_run), "other patches"])
 
 
 def files() -> dict[Path, str]:
-    """Return the text of each file. A place that is gone is an error."""
+    """Return the updated text of each file. A pattern without a match is an error."""
     found = {}
     for name, patterns in places().items():
         text = ROOT.joinpath(name).read_text(encoding="utf-8")

@@ -1,4 +1,4 @@
-"""Print what a run of the gates was made with: the machine, the tools, and the software of the clusters."""
+"""Print the test environment: the machine, and the versions of the tools and of the clusters' software."""
 
 from __future__ import annotations
 

@@ -95,7 +95,7 @@ def pages() -> dict[Path, str]:
 
 
 def hosts_page() -> str:
-    """Return the page about hosts, which people write, with the table of ports as it is now."""
+    """Return docs/hosts.md with its table of ports regenerated."""
     head = "port | protocol | program | listens on | connections come from | variable"
     rows = (
         (
@@ -111,7 +111,7 @@ def hosts_page() -> str:
 
 
 def public_page(manual: set[str]) -> str:
-    """Return the page of public variables, with those of roles that are among the words of the manual."""
+    """Return the page of public variables, including the role variables that the guides mention."""
     parts = [PUBLIC_HEAD]
     for title, section in variables.SECTIONS.items():
         parts += [f"## {title}\n", table("variable | for | type | default | description", map(public_row, section))]
@@ -134,7 +134,7 @@ def public_row(variable: variables.Variable) -> tuple[str, ...]:
 
 
 def links(override: str) -> str:
-    """Return links to the errors that a variable allows."""
+    """Return links to the errors that a variable overrides."""
     allowed = codes.OVERRIDABLE[override][0]
     return ", ".join(f"[{code}](errors.md#{code.lower()})" for code in allowed)
 
@@ -184,12 +184,12 @@ def plain(text: str) -> str:
 
 
 def choices(values: Iterable[str]) -> str:
-    """Return a sentence with what a variable can be."""
+    """Return a sentence that lists a variable's choices."""
     return f" One of {', '.join(f'`{value}`' for value in values)}." if values else ""
 
 
 def code(value: object) -> str:
-    """Return a default as it would stand in an inventory; of one that another variable decides only that name."""
+    """Return a default in inventory syntax, or the name of the variable that it refers to."""
     if isinstance(value, str):
         value = without_plan(" ".join(value.split()))
     if value in ("", None):
@@ -200,7 +200,7 @@ def code(value: object) -> str:
 
 
 def without_plan(text: str) -> object:
-    """Return what a default that takes a value of the playbooks' plan (`quorum_*`) is without one; others stay."""
+    """Return the fallback of a default that reads the plan (`quorum_*`). Other defaults are unchanged."""
     names = set(re.findall(r"[a-z_]\w+", text))
     planned = {name for name in names if name.startswith(("quorum_", "__"))}
     if not planned or FORWARDED.fullmatch(text):

@@ -1,6 +1,6 @@
-"""Make or refresh `.venv` and the collection's link; needs only the Python it is called with.
+"""Create or update `.venv` and the collection link, using only the standard library.
 
-Quick when nothing changed: the checksum of the lock file that it was made from is kept in the environment itself.
+The environment stores its lock file's checksum, so a run without changes is fast.
 """
 
 from __future__ import annotations
@@ -45,14 +45,14 @@ def main() -> int:
 
 
 def make_empty() -> None:
-    """Make the environment from nothing, so that no tool of another lock file or another Python stays."""
-    if VENV.is_symlink():  # what it leads to is used by others, and `--clear` would empty it
+    """Recreate the environment, so that nothing remains from another lock file or Python version."""
+    if VENV.is_symlink():  # the link's target is shared, and `--clear` would empty it
         VENV.unlink()
     subprocess.run([sys.executable, "-m", "venv", "--clear", str(VENV)], check=True)
 
 
 def wanted_stamp() -> str:
-    """Return what the environment is made from: this Python and its lock file."""
+    """Return the environment's fingerprint: this Python and its lock file."""
     return f"{PYTHON} {hashlib.sha256(lock_file(PYTHON).read_bytes()).hexdigest()}\n"
 
 
@@ -66,7 +66,7 @@ def is_current() -> bool:
 
 
 def has_ensurepip() -> bool:
-    """Return whether this Python can make environments; on Debian and Ubuntu, as root, install what lacks."""
+    """Return whether this Python can create venvs. As root on Debian and Ubuntu, install the missing package."""
     if importlib.util.find_spec("ensurepip"):
         return True
     package = f"python{PYTHON}-venv"

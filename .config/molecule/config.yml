@@ -1,5 +1,5 @@
-# What all scenarios share: the lab makes the nodes and writes the inventory, converge is the collection's own
-# playbook, and one set of testinfra checks judges the result by the inventory. A scenario states its differences.
+# Defaults of all scenarios: the lab creates the nodes and the inventory, converge runs cluster.yml, and the
+# testinfra tests verify the result against the inventory. A scenario overrides what differs.
 ---
 prerun: false
 dependency:

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""A connection to nobody: it answers each module as a host would that is in the state asked for."""
+"""A simulated connection: each module returns the result of a host that is in the desired state."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ PYTHON = "/usr/bin/python3"
 
 
 class Connection(ConnectionBase):  # type: ignore[misc]  # its base is untyped
-    """Looks up the module's name, and prints what stands there."""
+    """Returns the stored result for each module name."""
 
     transport = "simulated"
     has_pipelining = True
@@ -46,7 +46,7 @@ class Connection(ConnectionBase):  # type: ignore[misc]  # its base is untyped
         return self
 
     def exec_command(self, cmd: str, in_data: bytes | None = None, sudoable: bool = True) -> tuple[int, bytes, bytes]:
-        """Answer a module, or Ansible's question for the host's Python."""
+        """Respond to a module call or to Ansible's interpreter discovery."""
         super().exec_command(cmd, in_data=in_data, sudoable=sudoable)
         if in_data is None and "echo FOUND" in cmd:
             return 0, f"FOUND\n{PYTHON}\nENDFOUND\n".encode(), b""

@@ -1,4 +1,4 @@
-# All add-ons work, also after Kubernetes was upgraded, and go again without the data of users.
+# All add-ons work after a Kubernetes upgrade, and their removal keeps users' data.
 ---
 ansible:
   env:

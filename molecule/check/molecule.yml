@@ -1,4 +1,4 @@
-# One fault after the other is caused on a highly available cluster, and check.yml has to name it in its first line.
+# Faults are injected into an HA cluster one at a time. The first line of check.yml must name each.
 ---
 ansible:
   env:

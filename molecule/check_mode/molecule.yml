@@ -1,4 +1,4 @@
-# What --check --diff predicts, on bare hosts and on a finished cluster. The checks run the playbook themselves.
+# What --check --diff predicts, on bare hosts and on a running cluster. The tests run the playbook.
 ---
 ansible:
   env:

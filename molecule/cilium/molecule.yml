@@ -1,5 +1,5 @@
-# Cilium as the pod network: policies are enforced from every node, a service answers while Kubernetes is upgraded, and
-# reset.yml leaves nothing of it.
+# Cilium as the CNI plugin: NetworkPolicies are enforced from every node, a Service stays available during an upgrade, and
+# reset.yml leaves nothing behind.
 ---
 ansible:
   env:

@@ -1,4 +1,4 @@
-# Three stacked control planes: one is lost and replaced, the cluster is rolled back, and built again after all are lost.
+# Three control planes with stacked etcd: one is replaced, and a backup is restored before and after the loss of all.
 ---
 ansible:
   env:

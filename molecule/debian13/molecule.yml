@@ -1,5 +1,5 @@
-# A control plane on Debian 13 and a worker on Debian 12 with IPv4 and IPv6 and with kube-proxy's nftables: built, run
-# again, judged and taken apart, packages and all.
+# A dual-stack cluster with a Debian 13 control plane, a Debian 12 worker and kube-proxy in nftables mode. It is
+# installed, verified, and reset including its packages.
 ---
 ansible:
   env:

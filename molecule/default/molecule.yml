@@ -1,4 +1,4 @@
-# Three stacked control planes and two workers behind two load balancers with a keepalived address.
+# Three control planes with stacked etcd and two workers, behind two load balancers with a virtual IP.
 ---
 ansible:
   env:

@@ -1,5 +1,5 @@
-# etcd on hosts of its own goes to the next minor, loses and replaces members, renews its certificates, refuses bad
-# backups, and comes back after the loss of all its hosts. The checks run the playbooks themselves.
+# External etcd: a minor upgrade, member replacement, certificate renewal, rejection of bad backups, and a restore
+# after the loss of all its hosts. The tests run the playbooks.
 ---
 ansible:
   env:

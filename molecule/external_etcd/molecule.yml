@@ -1,4 +1,4 @@
-# Two control planes whose etcd runs on three hosts of its own, a load balancer and a worker; backed up and restored.
+# Two control planes, three external etcd members, a load balancer and a worker are backed up and restored.
 ---
 ansible:
   env:

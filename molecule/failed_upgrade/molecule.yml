@@ -1,4 +1,4 @@
-# kubeadm fails to upgrade the only member of etcd and cannot bring its data back. The checks run the playbooks.
+# kubeadm fails to upgrade the only etcd member, and cannot roll back its data. The tests run the playbooks.
 ---
 ansible:
   env:

@@ -1,5 +1,5 @@
-# One control plane alone becomes three behind two load balancers, then their virtual address moves. The checks run the
-# playbooks themselves.
+# The cluster scales from one control plane to three behind two load balancers. Then the virtual IP changes.
+# The tests run the playbooks.
 ---
 ansible:
   env:

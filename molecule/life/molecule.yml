@@ -1,6 +1,6 @@
-# A cluster of the minor before is upgraded, grown, loses a control plane, has it replaced, renews its certificates,
-# shrinks and is taken apart, while it is probed and written to. Runs are killed on the way. The checks run the playbooks
-# themselves.
+# A cluster's lifecycle under load: upgrade from the previous minor version, scale-up, replacement of a control plane,
+# certificate renewal, scale-down and reset. Some runs are killed and resumed.
+# The tests run the playbooks.
 ---
 ansible:
   env:

@@ -1,4 +1,4 @@
-# Members of etcd lose their data while clients read and write, and cluster.yml brings them back.
+# etcd members lose their data under load, and cluster.yml replaces them.
 ---
 ansible:
   env:

@@ -1,4 +1,4 @@
-# Members of etcd on hosts of its own lose their data, and never vote without what they have acknowledged.
+# External etcd members lose their data, and never vote without their acknowledged writes.
 ---
 ansible:
   env:

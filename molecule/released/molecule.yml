@@ -1,4 +1,4 @@
-# A cluster and a backup of the first release meet today's playbooks. The checks run those of both.
+# The current playbooks run on a cluster and a backup of the first release. The tests run both versions.
 ---
 ansible:
   env:

@@ -1,5 +1,5 @@
-# A cluster is taken apart, the hosts are clean, and a cluster is built on them again, whose worker leaves and joins by
-# hand. sudo asks for a password here.
+# A cluster is reset, checked for leftovers and reinstalled. Then its worker is removed and joins manually.
+# sudo requires a password.
 ---
 ansible:
   env:

@@ -1,4 +1,4 @@
-# Runs of cluster.yml that are killed at chosen moments. The checks run the playbook themselves. Those of upgrade.yml and
+# cluster.yml is killed at chosen points, and resumed. The tests run the playbook. upgrade.yml and
 # remove_node.yml are killed in the scenario life, which has an upgrade anyway.
 ---
 ansible:

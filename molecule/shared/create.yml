@@ -26,14 +26,14 @@
         chdir: "{{ lookup('ansible.builtin.env', 'MOLECULE_PROJECT_DIRECTORY') }}"
       changed_when: true
 
-    - name: Ask where the inventory is
+    - name: Get the inventory's path
       ansible.builtin.command:
         argv: "{{ __lab + ['inventory'] + __cluster }}"
         chdir: "{{ lookup('ansible.builtin.env', 'MOLECULE_PROJECT_DIRECTORY') }}"
       register: __inventory
       changed_when: false
 
-    - name: Link it to where the scenario looks for it
+    - name: Link the inventory into the scenario's directory
       ansible.builtin.file:
         src: "{{ __inventory.stdout_lines[-1] | dirname }}"
         dest: "{{ lookup('ansible.builtin.env', 'MOLECULE_EPHEMERAL_DIRECTORY') }}/lab"

@@ -7,13 +7,13 @@
   vars:
     __folder: "{{ lookup('ansible.builtin.env', 'MOLECULE_EPHEMERAL_DIRECTORY') }}"
   tasks:
-    - name: Stop the sampler of arguments
+    - name: Stop the process argument sampler
       ansible.builtin.command:
         argv: ["{{ ansible_playbook_python }}", -m, tests.support.argv_sampler, stop, "--folder={{ __folder }}"]
         chdir: "{{ lookup('ansible.builtin.env', 'MOLECULE_PROJECT_DIRECTORY') }}"
       changed_when: true
 
-    - name: Take the cluster's nodes down
+    - name: Delete the cluster's nodes
       ansible.builtin.command:
         argv:
           - "{{ ansible_playbook_python }}"
@@ -25,7 +25,7 @@
         chdir: "{{ lookup('ansible.builtin.env', 'MOLECULE_PROJECT_DIRECTORY') }}"
       changed_when: true
 
-    - name: Forget the inventory
+    - name: Remove the inventory link
       ansible.builtin.file:
         path: "{{ __folder }}/lab"
         state: absent

@@ -1,12 +1,12 @@
 # Molecule runs this only after a failure: no scenario has the step "cleanup" in its sequence.
 ---
-- name: Look at the nodes before they are gone
+- name: Diagnose the nodes before they are deleted
   hosts: localhost
   connection: local
   gather_facts: false
   become: false
   tasks:
-    - name: Ask all hosts
+    - name: Collect diagnostics from all hosts
       ansible.builtin.command:
         argv:
           - "{{ ansible_playbook_python }}"
@@ -17,6 +17,6 @@
       register: __diagnosis
       changed_when: false
 
-    - name: Print what they say
+    - name: Print the diagnostics
       ansible.builtin.debug:
         msg: "{{ __diagnosis.stdout_lines }}"

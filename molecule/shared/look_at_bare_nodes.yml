@@ -1,5 +1,5 @@
 ---
-- name: Look at the nodes before they have anything
+- name: Inspect the nodes before the installation
   hosts: localhost
   connection: local
   gather_facts: false
@@ -7,7 +7,7 @@
   vars:
     __folder: "{{ lookup('ansible.builtin.env', 'MOLECULE_EPHEMERAL_DIRECTORY') }}"
   tasks:
-    - name: Write down files, packages and rules
+    - name: Record files, packages and rules
       ansible.builtin.command:
         argv:
           - "{{ ansible_playbook_python }}"

@@ -1,27 +1,27 @@
 ---
-- name: Look at the machines before anything is done to them
+- name: Inspect the machines before the installation
   hosts: all
   gather_facts: false
   become: true
   tasks:
-    - name: Ask which units failed
+    - name: List failed units
       ansible.builtin.command:
         argv: [systemctl, list-units, --failed, --plain, --no-legend]
       register: __failed
-      changed_when: false  # it only asks
+      changed_when: false  # read-only
 
-    - name: Insist on a machine without failed units, so that later ones are the cluster's
+    - name: Assert that no unit has failed before the installation
       ansible.builtin.assert:
         that: __failed.stdout | trim == ''
         fail_msg: "failed before the cluster: {{ __failed.stdout }}"
 
-    - name: Ask which swap is on
+    - name: List active swap
       ansible.builtin.command:
         argv: [swapon, --noheadings, --show=NAME]
       register: __swap
-      changed_when: false  # it only asks
+      changed_when: false  # read-only
 
-    - name: Insist on a swap partition, which the node role then has to turn off
+    - name: Assert that there is a swap partition for the node role to disable
       ansible.builtin.assert:
         that: __swap.stdout | trim == '/dev/vda2'
         fail_msg: "swap is on: {{ __swap.stdout | default('none', true) }}"

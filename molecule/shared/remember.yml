@@ -1,5 +1,5 @@
 ---
-- name: Remember the state before the second run
+- name: Record the state before the second run
   hosts: localhost
   connection: local
   gather_facts: false
@@ -7,13 +7,13 @@
   vars:
     __folder: "{{ lookup('ansible.builtin.env', 'MOLECULE_EPHEMERAL_DIRECTORY') }}"
   tasks:
-    - name: Stop the sampler of arguments
+    - name: Stop the process argument sampler
       ansible.builtin.command:
         argv: ["{{ ansible_playbook_python }}", -m, tests.support.argv_sampler, stop, "--folder={{ __folder }}"]
         chdir: "{{ lookup('ansible.builtin.env', 'MOLECULE_PROJECT_DIRECTORY') }}"
       changed_when: true
 
-    - name: Write down files and processes
+    - name: Record files and processes
       ansible.builtin.command:
         argv:
           - "{{ ansible_playbook_python }}"

@@ -9,7 +9,7 @@
       ansible.builtin.reboot:
         reboot_timeout: 1800
 
-# An emulated machine needs minutes for what its kubelet starts; the checks that follow wait as well, but not as long.
+# Static pods take minutes to start on an emulated machine, which is longer than the following tests wait.
 - name: Wait for the API
   hosts: kube_control_plane
   gather_facts: false
@@ -19,7 +19,7 @@
       ansible.builtin.command:
         argv: [kubectl, --kubeconfig=/etc/kubernetes/admin.conf, --request-timeout=60s, get, --raw=/readyz]
       register: __ready
-      changed_when: false  # it only asks
+      changed_when: false  # read-only
       until: __ready is success
       retries: 90
       delay: 10

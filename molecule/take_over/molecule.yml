@@ -1,5 +1,5 @@
-# A cluster of one control plane and a worker, made as the official instructions say, becomes one of this collection.
-# The checks build it and run the playbooks themselves.
+# A control plane and a worker that were installed by kubeadm's documented procedure are adopted.
+# The tests build the cluster and run the playbooks.
 ---
 ansible:
   env:

@@ -1,4 +1,4 @@
-# The same for a control plane whose etcd has hosts of its own, set up with kubeadm's phases.
+# Adoption of a control plane whose external etcd was set up with kubeadm's phases.
 ---
 ansible:
   env:

@@ -1,4 +1,4 @@
-# The same for three control planes behind the haproxy and keepalived of an administrator.
+# Adoption of three control planes behind a manually configured haproxy and keepalived.
 ---
 ansible:
   env:
