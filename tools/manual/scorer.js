@@ -1,6 +1,16 @@
-// Sphinx's default weights, but the guides rank above the reference pages, which contain almost every word.
+// Sphinx gives most results the same score, and sorts those alphabetically. So rank them by the query's words in their
+// title. Guides come before the pages that contain almost every word.
 var Scorer = {
   objNameMatch: 11, objPartialMatch: 6, objPrio: {}, objPrioDefault: 0,
   title: 15, partialTitle: 7, term: 5, partialTerm: 2,
-  score: ([page, , anchor, , score]) => (!anchor && /^(docs\/(errors|roles|testing)$|roles\/|lab\/)/.test(page) ? score / 2 : score),
+  score([page, title, anchor, , score]) {
+    const secondary = /^(docs\/(errors|roles|modules|filters|testing|measurements|architecture)$|roles\/|lab\/|CHANGELOG)/;
+    const stemmer = new Stemmer();
+    const stems = (text) => splitQuery(text.toLowerCase()).map((word) => stemmer.stemWord(word));
+    const query = new URLSearchParams(location.search).get("q") ?? "";
+    const words = stems(query).filter((word) => !stopwords.has(word));
+    const inTitle = words.filter((word) => stems(title).includes(word)).length;
+    const total = score + 12 * inTitle + (page === "docs/variables" && query.startsWith("kube_") ? 5 : 0);
+    return !anchor && secondary.test(page) ? total / 4 : total;
+  },
 };
