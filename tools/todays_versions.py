@@ -1,10 +1,12 @@
-"""Write today's versions into the files that people write and that name them: `make docs`."""
+"""Update the version numbers in files that are otherwise not generated: `make docs`."""
 
 from __future__ import annotations
 
 import re
 import sys
 from pathlib import Path
+
+import yaml
 
 from lab.sources import CONTAINERD, CONTAINERD_BEFORE, DEFAULT_KUBERNETES, KUBERNETES_BEFORE
 from tools.collection_link import ROOT, ensure_link
@@ -23,8 +25,9 @@ def main() -> int:
 
 
 def places() -> dict[str, dict[str, str]]:
-    """Return file -> what stands there, as a pattern -> what should."""
+    """Return file -> pattern -> replacement."""
     was_run = f"{DEFAULT_KUBERNETES}, upgrades from {KUBERNETES_BEFORE}"
+    collection = yaml.safe_load(ROOT.joinpath("galaxy.yml").read_text(encoding="utf-8"))["version"]
     return {
         **{
             str(path.relative_to(ROOT)): {r"(?<=^kube_version: ).*": DEFAULT_KUBERNETES}
@@ -32,6 +35,7 @@ def places() -> dict[str, dict[str, str]]:
             for path in sorted(ROOT.glob(f"inventory/{pattern}/group_vars/all/cluster.yml"))
         },
         "Vagrantfile": {r'(?<="QUORUM_KUBERNETES", ")[^"]+': DEFAULT_KUBERNETES},
+        "docs/controller.md": {r"(?<=quorum-kubernetes-)\S+(?=\.tar\.gz)": collection},
         "docs/vagrant.md": {r"(?<=`QUORUM_KUBERNETES` \| )\S+": DEFAULT_KUBERNETES},
         "docs/support.md": {
             r"(?<=^\| Kubernetes \| )\d.*(?= \|$)": f"{was_run} | {not_run()}",
@@ -41,14 +45,14 @@ def places() -> dict[str, dict[str, str]]:
 
 
 def not_run() -> str:
-    """Return which Kubernetes no test runs, and where only a candidate of a release could be read."""
+    """Return the untested Kubernetes versions, marking those known only from a release candidate."""
     was_run = [version.rpartition(".")[0] for version in (KUBERNETES_BEFORE, DEFAULT_KUBERNETES)]
     others = {line: f"{line} (known from {read})" if "-" in read else line for line, read in READ.items()}
     return ", ".join([*(text for line, text in others.items() if line not in was_run), "other patches"])
 
 
 def files() -> dict[Path, str]:
-    """Return the text of each file. A place that is gone is an error."""
+    """Return the updated text of each file. A pattern without a match is an error."""
     found = {}
     for name, patterns in places().items():
         text = ROOT.joinpath(name).read_text(encoding="utf-8")
