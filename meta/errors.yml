@@ -2144,3 +2144,6 @@ Adoption of a kubespray cluster:
   E2972:
     title: The new inventory cannot be written
     explanation: adopt.yml --check never overwrites a file, because you may have edited it.
+  E2973:
+    title: The backup is from before the adoption
+    explanation: It would bring back kubespray's etcd settings and API endpoint, with which no control plane could join or be upgraded.

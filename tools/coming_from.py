@@ -30,8 +30,8 @@ playbooks, name them in `kube_own_variables` and `kube_own_groups`.
 - **CNI plugins** other than flannel, Calico and Cilium come from their own manifests. Set
   `kube_network_plugin: manifests`, and name the files in `kube_network_manifests`.
 - **Add-ons**: `kube_addons` has [a few](addons.md). Install all others with kubectl or Helm.
-- **Running clusters** that were built with kubeadm [can be taken over](take-over.md). Those of
-  kubespray, k3s and RKE2 cannot: build a new cluster and move the workloads.
+- **Running clusters** that were built with [kubeadm](take-over.md) or [kubespray](kubespray.md) can be taken over.
+  Those of k3s and RKE2 cannot: build a new cluster and move the workloads.
 
 ## Groups
 

@@ -161,7 +161,7 @@ from ..module_utils.core.runner import Runner, SubprocessRunner
 from ..module_utils.etcd import backup_file, backups, encryption, snapshots
 from ..module_utils.etcd import release as etcd_release
 from ..module_utils.host import files as host_files
-from ..module_utils.host import sealed, x509
+from ..module_utils.host import kubespray, sealed, x509
 from ..module_utils.kubeadm import backup_keys, backup_secrets
 
 # The file from the option `snapshot` is unpacked under this name, next to the backup's own snapshot.
@@ -174,6 +174,7 @@ def open_backup(module: AnsibleModule, directory: str, runner: Runner) -> tuple[
     backup = backup_file.read(runner, params["backup"], directory, params["cluster"], params["passphrase"])
     manifest, archive = backup.manifest, backup.secrets
     backups.require_same_cluster(archive, params["ca_cert_hash"], params["related_ca_hashes"])
+    kubespray.refuse_backup_from_before_adoption(Disk(), backup_file.read_part(directory, backups.CONFIGURATION))
     running_ca = host_files.read(params["etcd_ca"]).content if params["etcd_ca"] else None
     if running_ca:
         backups.require_same_etcd_ca("the running etcd", x509.ca_cert_hash(running_ca), etcd_ca_certificates(archive))

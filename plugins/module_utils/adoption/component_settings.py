@@ -46,9 +46,17 @@ def file_paths(host: Survey) -> dict[str, str]:
         path: f"{paths.KUBERNETES}/{name}/{posixpath.basename(path)}"
         for path in host.files
         for name, settings in components.items()
-        if posixpath.dirname(path) == paths.KUBERNETES and any(one.endswith(f"={path}") for one in settings)
+        if posixpath.dirname(path) == paths.KUBERNETES and any(one.startswith(f"mount {path} at ") for one in settings)
     }
     return {path: moved.get(path, path) for path in host.files}
+
+
+def file_content(host: Survey, path: str) -> str:
+    """A configuration file, with its references to other files updated."""
+    text = layout.in_new_pki(host.files[path])
+    for old, new in file_paths(host).items():
+        text = text.replace(old, new)
+    return text
 
 
 def _own_settings(host: Survey, stored: drift.Configuration, name: str) -> list[str]:

@@ -82,7 +82,7 @@ def describe(cluster: Cluster) -> Description:
         }
         for name, host in cluster.hosts.items()
     }
-    files = {entry["src"]: layout.in_new_pki(first.files[old]) for old, entry in sources.items()}
+    files = {entry["src"]: component_settings.file_content(first, old) for old, entry in sources.items()}
     return Description(_groups(cluster), _without_defaults(variables), hosts, files)
 
 

@@ -39,7 +39,8 @@ def of_hosts(cluster: Cluster) -> Iterator[Finding]:
         yield Finding("E1320", "inventory", "", "has nodes of several clusters", "remove those of other clusters")
     listed = {host.node_name for host in cluster.nodes.values()}
     if missing := [one["name"] for one in cluster.api.nodes if one["name"] not in listed]:
-        yield Finding("E1320", "inventory", "", f"lacks the nodes {', '.join(missing)}", "add them")
+        fix = "add them; for a host that is lost, see docs/kubespray.md"
+        yield Finding("E1320", "inventory", "", f"lacks the nodes {', '.join(missing)}", fix)
     for name, host in cluster.hosts.items() if any(one.unfinished for one in cluster.hosts.values()) else ():
         if not (host.begun or host.pending):
             yield _foreign_host(name)
@@ -63,6 +64,9 @@ def _health(cluster: Cluster) -> Iterator[Finding]:
             yield Finding("E1321", "API server", "", f"cannot be queried: {host.cluster_error}", fix, name)
         elif host.cluster and not host.cluster.stored.cluster:
             yield Finding("E1321", "kubeadm-config", "", "is missing", "run kubespray's cluster.yml")
+    if error := cluster.api.endpoint_error:
+        advice = "correct it in the ConfigMap kubeadm-config; for status 401, set kube_api_anonymous_auth: true"
+        yield Finding("E1321", "controlPlaneEndpoint", "", f"is not ready: {error}", advice)
     for one in cluster.api.nodes:
         if not one["ready"]:
             yield Finding("E1321", f"node {one['name']}", "", "is NotReady", fix)

@@ -6,9 +6,12 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from ..core import log_lines
+from ..core import log_lines, paths
+from ..host.runtime import CONTAINERD
+from ..kubeadm import control_plane_files
 from . import layout, node_settings
 from .cluster import Cluster
+from .survey import Survey
 
 
 def changes(cluster: Cluster) -> list[str]:
@@ -50,5 +53,16 @@ def _not_on_new_nodes(cluster: Cluster) -> Iterator[str]:
             yield "containerd uses an HTTP proxy. Set kube_http_proxy and kube_no_proxy"
         if layout.drop_in(host.texts.get(layout.KUBELET_UNIT, "")):
             yield f"New nodes need a copy of {layout.drop_in_path(layout.KUBELET_UNIT)} from an adopted one"
-        if host.running and any(host.running.patched.values()):
-            yield "New control planes need a copy of your patches in /etc/kubernetes/patches"
+        if "IPAddressAllow" in host.texts.get(layout.KUBELET_UNIT, ""):
+            yield "Before you add a control plane, add its address to IPAddressAllow in that file on all nodes"
+        if "registry.configs" in host.texts.get(CONTAINERD.config, ""):
+            yield "kube_containerd_config may contain registry passwords. Encrypt its file with ansible-vault"
+        for path in _unmanaged_files(host):
+            yield f"{path} is in neither the inventory nor backups. Keep a copy for new and reinstalled hosts"
+
+
+def _unmanaged_files(host: Survey) -> list[str]:
+    settings = host.running.components.values() if host.running else ()
+    named = [path for one in settings for path in control_plane_files.files_by_flag(one).values()]
+    outside = [path for path in named if not path.startswith((paths.KUBERNETES, layout.ETCD_PKI))]
+    return [path for path in (*host.own_files, *outside) if path != layout.PROXY_MANIFEST]

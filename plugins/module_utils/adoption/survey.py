@@ -8,6 +8,7 @@ import os
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from urllib.parse import urlsplit
 
 from ..api import nodes
 from ..api.kubectl import Kubectl
@@ -17,10 +18,11 @@ from ..core.errors import QuorumError
 from ..core.module import Json
 from ..core.runner import Runner
 from ..etcd.data_directory import is_inside
+from ..etcd.data_guard import PATCHES
 from ..etcd.members import ClusterStatus
 from ..host import kubespray
 from ..host.runtime import CONTAINERD
-from ..kubeadm import cluster_facts, config_facts, control_plane_files, disk_facts, drift
+from ..kubeadm import cluster_facts, config_facts, control_plane_files, disk_facts, drift, host_state, kubeconfigs
 from . import layout
 from .transaction import Transaction
 
@@ -50,6 +52,7 @@ class ClusterSurvey:
     nodes: Sequence[nodes.NodeSummary] = ()
     etcd: ClusterStatus | None = None
     workloads: Sequence[str] = ()  # the Deployments and DaemonSets in kube-system that have pods
+    endpoint_error: str = ""  # why controlPlaneEndpoint reaches no API server
     etcd_clients: Sequence[str] = ()  # the objects that use etcd directly
 
 
@@ -67,6 +70,7 @@ class Survey:
     has_pki_link: bool = False
     containerd_version: str = ""
     etcd_version: str = ""
+    own_files: Sequence[str] = ()  # kubeadm patches and other static pods, which no variable describes
     texts: Mapping[str, str] = field(default_factory=dict)  # kubespray's files by path
     documents: Mapping[str, Json] = field(default_factory=dict)  # those in YAML or TOML; the controller parses them
     running: drift.Running | None = None  # only on control planes, like the remaining fields
@@ -104,6 +108,10 @@ def read(runner: Runner, disk: Disk) -> Survey:
         has_pki_link=any(os.path.islink(disk.path(path)) for path in (paths.PKI, layout.PKI)),
         containerd_version=_version(runner, CONTAINERD.name),
         etcd_version=_version(runner, layout.ETCD_BINARY),
+        own_files=[
+            *(f"{PATCHES}/{name}" for name in disk.names(PATCHES)),
+            *(f"{paths.MANIFESTS}/{name}" for name in host_state.unknown_manifests(on_disk.observed.manifests)),
+        ],
         texts={path: disk.read(path) for path in (*_TEXTS, *specs, *registries, *drop_ins) if disk.exists(path)},
     )
     if not on_disk.api:
@@ -152,8 +160,11 @@ def _cluster(kubectl: Kubectl, disk: Disk) -> ClusterSurvey:
     config_maps = kubectl.get_each("configmap", ["calico-config", "cilium-config"], "kube-system")
     clients = [one for one in config_maps.values() if {"etcd_endpoints", "etcd-config"} & set(one.get("data") or ())]
     clients += [one for one in workloads if os.path.dirname(layout.ETCD_PKI) in str(one["spec"])]
+    stored = config_facts.stored(kubectl)
+    url = urlsplit(kubeconfigs.url(stored.cluster))
     return ClusterSurvey(
-        stored=config_facts.stored(kubectl),
+        stored=stored,
+        endpoint_error=cluster_facts.readyz(url.hostname or "", str(url.port or 6443), disk.path(paths.CA_CERTIFICATE)),
         nodes=list(map(nodes.summary, kubectl.nodes())),
         etcd=cluster_facts.etcd_status(disk.read(paths.API_SERVER_MANIFEST)),
         workloads=[

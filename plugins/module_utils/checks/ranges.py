@@ -140,9 +140,15 @@ def check_service_cidr_size(inventory: Inventory) -> Iterator[Finding]:
             yield about(inventory, "E0307", SERVICE, problem, fix, observed=str(network))
 
 
+def _split_networks(inventory: Inventory) -> tuple[IPNetwork, ...]:
+    """The pod CIDRs that Kubernetes splits into node CIDRs. A CNI plugin with its own IPAM may turn that off."""
+    flag = settings.control_plane_settings(inventory, settings.CONTROLLER_MANAGER).get("allocate-node-cidrs")
+    return () if flag and not settings.is_true(flag.value) else inventory.pod_networks()
+
+
 def check_node_cidr_size(inventory: Inventory) -> Iterator[Finding]:
     """Check that the node CIDR mask size splits the pod CIDR into enough node CIDRs for all nodes."""
-    for network in inventory.pod_networks():
+    for network in _split_networks(inventory):
         name = NODE_MASKS[network.version]
         mask = inventory.number(name)
         width = network.max_prefixlen
@@ -176,7 +182,7 @@ def check_pods_per_node(inventory: Inventory) -> Iterator[Finding]:
     name = "kube_kubelet_config"
     max_pods = nested(inventory.mapping(name), "maxPods")
     limit = max_pods if isinstance(max_pods, int) and not isinstance(max_pods, bool) else DEFAULT_PODS
-    for network in inventory.pod_networks():
+    for network in _split_networks(inventory):
         variable = NODE_MASKS[network.version]
         mask = inventory.number(variable)
         if not network.prefixlen < mask <= network.max_prefixlen - 2:
@@ -198,7 +204,7 @@ def check_max_pods_flag(inventory: Inventory) -> Iterator[Finding]:
         flag = settings.kubelet_settings(inventory, host).get("maxPods")
         if not (flag and flag.host and isinstance(flag.value, int)):
             continue
-        for network in inventory.pod_networks():
+        for network in _split_networks(inventory):
             mask = inventory.number(NODE_MASKS[network.version])
             capacity = (1 << (network.max_prefixlen - mask)) - 2 if 0 < mask < network.max_prefixlen - 1 else flag.value
             if flag.value > capacity:

@@ -9,6 +9,7 @@ import re
 
 from ..core import paths
 from ..core.disk import Disk
+from ..core.errors import QuorumError
 from . import os_family
 from .package_manager import HEADER
 
@@ -69,3 +70,11 @@ def etcd_ca(disk: Disk, directory: str) -> dict[str, str]:
         return {}
     texts = {path: disk.read(f"{ETCD_PKI}/{name}") for path, name in files.items()}
     return texts if all(texts.values()) else {}
+
+
+def refuse_backup_from_before_adoption(disk: Disk, configuration: str) -> None:
+    """Raise QuorumError if a backup's kubeadm configuration has kubespray's etcd, but this control plane does not."""
+    manifest = disk.read(paths.API_SERVER_MANIFEST)
+    if ETCD_PKI in configuration and manifest and ETCD_PKI not in manifest:
+        problem = "the backup is from before the adoption, and its kubeadm-config does not fit this control plane"
+        raise QuorumError("E2973", problem, "use a later backup, or run reset.yml and restore onto the empty hosts")

@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core import paths
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.disk import Disk
+from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host import kubespray, os_family
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host.package_manager import HEADER
 from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import kubelet_config
@@ -64,3 +65,12 @@ def test_a_file_is_named_through_the_link_if_there_is_one(tmp_path: Path) -> Non
     assert kubespray.in_pki(disk, path) == path
     Path(disk.path(paths.PKI)).symlink_to("ssl")
     assert [kubespray.in_pki(disk, one) for one in (path, "")] == ["/etc/kubernetes/pki/secrets_encryption.yaml", ""]
+
+
+def test_an_adopted_control_plane_refuses_a_backup_from_before(tmp_path):
+    old = f"caFile: {kubespray.ETCD_PKI}/ca.pem"
+    kubespray.refuse_backup_from_before_adoption(disk_with(tmp_path, {}), old)
+    adopted = disk_with(tmp_path, {"/etc/kubernetes/manifests/kube-apiserver.yaml": "--etcd-cafile=/etc/etcd/ca.crt"})
+    kubespray.refuse_backup_from_before_adoption(adopted, "local: {}")
+    with pytest.raises(QuorumError, match="E2973"):
+        kubespray.refuse_backup_from_before_adoption(adopted, old)

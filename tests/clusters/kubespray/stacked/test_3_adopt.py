@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import json
 import time
 
 from tests.support.figures import Figure
@@ -16,6 +17,12 @@ from tests.support.workload import NAMESPACE, Workload
 
 # systemd keeps this link while the unit runs. Polling systemctl would cost too much CPU time.
 ETCD_HAS_STOPPED = "[ ! -L /run/systemd/units/invocation:etcd.service ]"
+KUBESPRAY_STATE = """
+set -e
+for name in kubelet containerd; do realpath /proc/$(pidof $name)/exe; cat /etc/systemd/system/$name.service; done
+cat /proc/$(pidof kubelet)/cmdline /etc/kubernetes/kubelet-config.yaml /etc/containerd/config.toml
+ls -AF /usr/local/bin
+"""
 ETCD_TASK = "Replace the etcd service with a static pod"
 
 
@@ -23,6 +30,16 @@ def containers(site: KubespraySite) -> set[str]:
     """The IDs of the workload's containers."""
     pods = site.api.items(f"/api/v1/namespaces/{NAMESPACE}/pods")
     return {status["containerID"] for pod in pods for status in pod["status"]["containerStatuses"]}
+
+
+def test_a_node_that_fails_gets_its_files_back(site: KubespraySite) -> None:
+    flags = [{"name": name, "value": "/nonexistent"} for name in ("tls-cert-file", "tls-private-key-file")]
+    wrong, before = f"--extra-vars={json.dumps({'kube_kubelet_extra_args': flags})}", site.on_all(KUBESPRAY_STATE)
+    site.run_harmless("adopt.yml", wrong)
+    assert "E1324" in site.last_log()
+    errors = site.run("adopt.yml", wrong, '--extra-vars={"adopt_allow_changes": ["kube_kubelet_extra_args"]}')[1]
+    assert "E2970" in errors
+    assert site.on_all(KUBESPRAY_STATE) == before
 
 
 def test_the_cluster_is_adopted_under_load_although_the_run_is_killed(site: KubespraySite, figure: Figure) -> None:

@@ -147,6 +147,12 @@ RIGHT: dict[str, Callable[[], World]] = {
     "service range /28": lambda: world().set("kube_service_subnet", "10.96.0.0/28"),
     "pod range /8 with /24 for nodes": lambda: world().set("kube_pod_subnet", "11.0.0.0/8"),
     "pod range just large enough": lambda: world(3, 1).set("kube_pod_subnet", "10.244.0.0/22"),
+    "many pods without node CIDRs": lambda: (
+        world()
+        .set(KUBELET, {"maxPods": 300})
+        .set("kube_network_plugin", "none")
+        .set("kube_controller_manager_extra_args", [{"name": "allocate-node-cidrs", "value": "false"}])
+    ),
     "node range /25": lambda: world().set("kube_node_cidr_mask", 25),
     "a DNS cache on every node": lambda: world().set(KUBELET, {"clusterDNS": ["169.254.20.10"]}),
     "most pods of a /24": lambda: world().set(KUBELET, {"maxPods": 254}),
