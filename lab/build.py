@@ -82,7 +82,8 @@ def _build(component: Component, target: Path) -> None:
     if component.cgo:
         system.ensure(system.CGO_NEEDS)
     with step(f"Build {component.name} {component.version}", slow=True), new_directory(target) as work:
-        argv = ["go", "build", "-trimpath", "-buildvcs=false", "-ldflags", component.linker_flags]
+        verb = ["test", "-c", "-vet=off"] if component.tests else ["build"]
+        argv = ["go", *verb, "-trimpath", "-buildvcs=false", "-ldflags", component.linker_flags]
         argv += ["-gcflags=all=-dwarf=false"]  # the linker would drop it
         argv += ["-tags", component.tags] if component.tags else []
         _go_build([*argv, "-o", f"{work}/", *component.packages], component)

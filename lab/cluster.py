@@ -109,7 +109,8 @@ def _choose_source(cluster: Cluster, release: Release, source: str) -> str:
     return PUBLIC
 
 
-def _is_public(name: str) -> bool:
+def is_public(name: str) -> bool:
+    """Return whether a cluster uses the official packages and images."""
     return _state(name).get("source") == PUBLIC
 
 
@@ -129,7 +130,7 @@ def _isolate(cluster: Cluster) -> None:
     """Let the nodes reach nothing outside of the lab but Debian's packages and name servers, and their source."""
     containers = {node: nodes.container_name(cluster.name, node.name) for node in cluster.topology.nodes}
     allowed = isolation.destinations(containers[cluster.topology.nodes[0]])
-    allowed += DESTINATIONS if _is_public(cluster.name) else ()
+    allowed += DESTINATIONS if is_public(cluster.name) else ()
     isolation.restrict(networks.bridge(cluster.name), allowed, dual_stack=cluster.topology.dual_stack)
     nodes.on_each(cluster.topology.nodes, lambda node: isolation.pin_names(containers[node], allowed))
 
@@ -237,7 +238,7 @@ def kubectl(name: str, arguments: Sequence[str]) -> NoReturn:
     """Become kubectl: this host's with the fetched kubeconfig, or the first control plane's without either."""
     cluster = load(name)
     fetched = sorted(cluster.folder.glob("*.kubeconfig"))
-    if fetched and not _is_public(name):
+    if fetched and not is_public(name):
         release = sources.release_of(_state(name)["kubernetes"])
         program = build.programs(sources.kubernetes(release)) / "kubectl"
         become([str(program), f"--kubeconfig={fetched[0]}", *arguments])

@@ -27,12 +27,13 @@ class Recipe:
     programs: dict[str, Path]
     settings: dict[str, object]
     base: Callable[[], Path] | None = None
+    setuid: bool = False
 
     def fingerprint(self, architecture: str) -> str:
         """Return a name that changes when the image would."""
         programs = sorted((place, str(source)) for place, source in self.programs.items())
         base = str(self.base()) if self.base else ""
-        return fingerprint(repr((programs, self.settings)), base, architecture)
+        return fingerprint(repr((programs, self.settings)), base, architecture, *["setuid"] * self.setuid)
 
 
 def recipes(release: Release) -> Iterable[Recipe]:
@@ -96,7 +97,7 @@ def publish(wanted_images: Iterable[Recipe], registry: Registry, architecture: s
 
 def _image(recipe: Recipe, architecture: str) -> Image:
     archives = [recipe.base().read_bytes()] if recipe.base else []
-    archives.append(tar_of(recipe.programs))
+    archives.append(tar_of(recipe.programs, setuid=recipe.setuid))
     with scratch_directory(MIRROR / "layer") as scratch:
         layers = tuple(layer_of(archive, scratch) for archive in archives)
     return image_of(layers, recipe.settings, architecture)

@@ -44,7 +44,7 @@ def digest(content: bytes) -> str:
     return f"sha256:{hashlib.sha256(content).hexdigest()}"
 
 
-def tar_of(programs: Mapping[str, Path]) -> bytes:
+def tar_of(programs: Mapping[str, Path], *, setuid: bool = False) -> bytes:
     """Return a tar archive of programs (path in the image -> file); the same input gives the same bytes."""
     buffer = io.BytesIO()
     with tarfile.open(fileobj=buffer, mode="w", format=tarfile.GNU_FORMAT) as tar:
@@ -54,7 +54,7 @@ def tar_of(programs: Mapping[str, Path]) -> bytes:
             tar.addfile(member)
         for path, source in sorted(programs.items()):
             member = tarfile.TarInfo(path)
-            member.mode, member.size = 0o755, source.stat().st_size
+            member.mode, member.size = 0o4755 if setuid else 0o755, source.stat().st_size
             with source.open("rb") as content:
                 tar.addfile(member, content)
     return buffer.getvalue()

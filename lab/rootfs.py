@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from lab.cache import MIRROR, fingerprint, new_directory
-from lab.debian import DEBIAN_12, apt_settings, sources_list
+from lab.debian import DEBIAN_12, DEBIAN_13, Debian, apt_settings, sources_list
 from lab.process import bound, run
 from lab.progress import step
 
@@ -31,6 +31,18 @@ _COMPILER_HOOKS = (
     'rm -rf "$1"/usr/include "$1"/usr/lib/gcc "$1"/usr/lib/llvm-19/lib/clang/19/lib "$1"/usr/bin/*-linux-gnu*',
     'cd "$1"/usr/lib/*-linux-gnu && rm -rf *.a perl* *gprofng* lib*san.so* libclang-19.so* libbfd-* libopcodes-*',
 )
+_E2E_HOOKS = (
+    'rm -rf "$1"/usr/share "$1"/usr/lib/*/gconv',
+    'chroot "$1" /usr/bin/busybox --install -s /usr/bin',
+    'printf "%s\\n" root:x:0:0::/root:/bin/sh nobody:x:65534:65534::/:/bin/false >"$1"/etc/passwd',
+    'printf "%s\\n" root:x:0: nogroup:x:65534: >"$1"/etc/group',
+)
+_E2E_TOOLS_HOOKS = (
+    *_E2E_HOOKS,
+    'ln -sf nc.openbsd "$1"/usr/bin/nc && ln -s agnhost "$1"/agnhost-2',
+    'echo "hosts: files dns" >"$1"/etc/nsswitch.conf',
+    'echo "daemon off; events {} http { server { listen 80; return 200; } }" >"$1"/etc/nginx/nginx.conf',
+)
 
 
 def shell_base() -> Path:
@@ -50,12 +62,29 @@ def compiler_base() -> Path:
     return _base("compiler", packages, _COMPILER_HOOKS)
 
 
-def _base(name: str, packages: Sequence[str], hooks: Sequence[str]) -> Path:
-    target = MIRROR / "bases" / f"{name}-{fingerprint(repr((packages, hooks)), sources_list(DEBIAN_12))}"
+def e2e_busybox_base() -> Path:
+    """Return a tar archive with busybox, and bash as the first `sh` on PATH.
+
+    The conformance tests need both: one compares an error message of `/bin/sh` with that of busybox, and others run
+    `sh -c env` with names such as `data-1`, which Debian's busybox drops.
+    """
+    hooks = (*_E2E_HOOKS, 'mkdir -p "$1"/usr/local/bin && ln -s /usr/bin/bash "$1"/usr/local/bin/sh')
+    return _base("e2e-busybox", ["base-files", "bash", "busybox"], hooks, DEBIAN_13)
+
+
+def e2e_tools_base() -> Path:
+    """Return a tar archive with nginx and the clients that the conformance tests run in pods."""
+    # Not busybox-static, whose shell prefers its own nc and nslookup.
+    packages = ["base-files", "bind9-dnsutils", "busybox", "curl", "libc-bin", "netcat-openbsd", "nginx"]
+    return _base("e2e-tools", packages, _E2E_TOOLS_HOOKS, DEBIAN_13)
+
+
+def _base(name: str, packages: Sequence[str], hooks: Sequence[str], debian: Debian = DEBIAN_12) -> Path:
+    target = MIRROR / "bases" / f"{name}-{fingerprint(repr((packages, hooks)), sources_list(debian))}"
     if not target.is_dir():
         with step(f"Make the base of images: {name}"), new_directory(target) as work:
             argv = ["mmdebstrap", "--quiet", "--variant=extract", f"--include={','.join(packages)}"]
             argv += [f"--aptopt={line}" for line in apt_settings().splitlines()]
             argv += [f"--extract-hook={hook}" for hook in hooks]
-            run([*bound(argv), DEBIAN_12.codename, str(work / "base.tar"), "-"], stdin=sources_list(DEBIAN_12))
+            run([*bound(argv), debian.codename, str(work / "base.tar"), "-"], stdin=sources_list(debian))
     return target / "base.tar"

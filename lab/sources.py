@@ -52,6 +52,7 @@ class Component:
     cgo: bool = False
     module_name: str = ""
     rename: dict[str, str] = field(default_factory=dict)
+    tests: bool = False  # build the packages' test binaries, NAME.test
 
     @property
     def module(self) -> Path:
@@ -147,6 +148,22 @@ def agnhost(release: Release) -> Component:
     """Return the test program of Kubernetes; it is in the same Go module."""
     package = "k8s.io/kubernetes/test/images/agnhost"
     return Component("agnhost", release.module, (package,), module_name="kubernetes")
+
+
+def e2e_suites(release: Release) -> Component:
+    """Return the end-to-end test suites of Kubernetes and kubeadm."""
+    packages = ("k8s.io/kubernetes/test/e2e", "k8s.io/kubernetes/test/e2e_kubeadm")
+    return Component("e2e", release.module, packages, kubernetes(release).linker_values, tests=True)
+
+
+def e2e_tools(release: Release) -> Component:
+    """Return ginkgo, which runs those suites, and the binaries of their images other than agnhost."""
+    packages = (
+        "github.com/onsi/ginkgo/v2/ginkgo",
+        "k8s.io/kubernetes/test/images/nonewprivs",
+        "k8s.io/sample-apiserver",
+    )
+    return Component("e2e-tools", release.module, packages, module_name="e2e")
 
 
 def etcd(release: Release) -> Component:

@@ -15,7 +15,17 @@ from typing import Any
 
 from lab.build import go_environment
 from lab.process import run
-from lab.sources import DEFAULT_KUBERNETES, MODULES, Component, agnhost, kubernetes, release_of
+from lab.sources import (
+    DEFAULT_KUBERNETES,
+    MODULES,
+    Component,
+    Release,
+    agnhost,
+    e2e_suites,
+    e2e_tools,
+    kubernetes,
+    release_of,
+)
 
 KUBERNETES = "k8s.io/kubernetes"
 SUPPORT = 14  # months of fixes for a minor: https://kubernetes.io/releases/patch-releases/#support-period
@@ -53,6 +63,17 @@ def pin_kubernetes(version: str) -> Path:
         for candidate in MODULES.glob(f"{module.name}-*"):
             shutil.rmtree(candidate)  # it stood for this version until now
     return module
+
+
+def pin_e2e(release: Release) -> None:
+    """Create the Go module of a release's test suites. It extends that of Kubernetes, to share compiled packages."""
+    suites, base = e2e_suites(release), kubernetes(release).module
+    if not suites.module.is_dir():
+        requirements = (base / "go.mod").read_text(encoding="utf-8").replace("lab/kubernetes", "lab/e2e")
+        lines = [requirements, "tool (", *suites.packages, *e2e_tools(release).packages, ")"]
+        _write(suites.module, lines, {"go.sum": (base / "go.sum").read_text(encoding="utf-8")})
+        for candidate in MODULES.glob(f"{suites.module.name}-*"):
+            shutil.rmtree(candidate)
 
 
 def pin_companion(component: Component) -> None:

@@ -103,6 +103,8 @@ def main(arguments: Sequence[str]) -> int:
             release = sources.release(name, *wants[:3])
             for program in (sources.etcd, sources.coredns, sources.pause):
                 pins.pin_companion(program(release))
+            if arguments:
+                pins.pin_e2e(release)
             ends[line] = ends.get(line) or pins.end_of_life(name)
         except LabError as error:
             print(f"{error.seen}\nFix: {error.fix}", file=sys.stderr)

@@ -38,3 +38,8 @@ def test_manifest_describes_configuration_and_layers() -> None:
     assert config["rootfs"]["diff_ids"] == [digest(b"plain")]
     assert config["architecture"] == "arm64"
     assert config["config"]["Entrypoint"] == ["/tool"]
+
+
+def test_a_program_can_be_setuid_root(tmp_path: Path) -> None:
+    with tarfile.open(fileobj=io.BytesIO(tar_of({"tool": program(tmp_path)}, setuid=True))) as tar:
+        assert [(member.mode, member.uid) for member in tar] == [(0o4755, 0)]

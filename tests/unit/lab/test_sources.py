@@ -27,6 +27,7 @@ COMPONENTS = [
     sources.containerd(sources.CONTAINERD_BEFORE),
     sources.cilium(),
     sources.helm(),
+    *(make(release_of(sources.DEFAULT_KUBERNETES)) for make in (sources.e2e_suites, sources.e2e_tools)),
     *(component for component in map(addons.component, addons.ORIGINS) if component.packages != (".",)),
 ]
 

@@ -26,6 +26,7 @@ def written(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> dict[str, Any]:
     monkeypatch.setattr(release, "read", lambda name: ({"Timeouts": {"of" + name: "duration?"}}, WANTS))
     monkeypatch.setattr(pins, "end_of_life", lambda name: "2033-03-28")
     monkeypatch.setattr(pins, "pin_companion", lambda component: None)
+    monkeypatch.setattr(pins, "pin_e2e", lambda release: None)
     return {}
 
 
