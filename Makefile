@@ -15,7 +15,7 @@ export PATH := $(CURDIR)/.venv/bin:$(PATH)
 GATES := .venv/bin/python -m tools.gates
 LAB := .venv/bin/python -m lab
 
-.PHONY: help venv lab lab-down test test-long test-newest test-unit test-resume-all test-vm lint sanity bench bench-upgrade bench-validator bench-scale bench-backup docs site lock release clean
+.PHONY: help venv lab lab-down test test-conformance test-long test-newest test-unit test-resume-all test-vm lint sanity bench bench-upgrade bench-validator bench-scale bench-backup docs site lock release clean
 
 help:  ## List these commands
 	@sed -n 's/^\([a-z-]*\):.*##  *\(.*\)/\1|\2/p' $(MAKEFILE_LIST) | while IFS='|' read -r name text; do \
@@ -39,6 +39,9 @@ test: venv  ## Run lint, sanity, unit, packaging and cluster tests (within 70 mi
 
 test-long: venv  ## Run the long scenarios: recovery, upgrades, interrupted runs, the newest Ansible (several hours)
 	@$(GATES) long
+
+test-conformance: venv  ## Run Kubernetes' conformance tests and kubeadm's e2e tests on a hardened HA cluster
+	@$(GATES) conformance
 
 test-unit: venv  ## Run the unit tests
 	@$(GATES) unit

@@ -89,7 +89,7 @@ SUPPLIED: dict[str, str] = {
 }
 
 #: Groups that `make test` leaves out: they run when they are named.
-ASKED_FOR = ("long", "newest", "vm", "vm-ha")
+ASKED_FOR = ("conformance", "long", "newest", "vm", "vm-ha")
 
 
 @dataclass(frozen=True)
@@ -196,6 +196,8 @@ GATES: tuple[Gate, ...] = (
         60,
         expensive=True,
     ),
+    # Its tests get their second attempts one by one.
+    _scenario("conformance", "conformance", "a hardened HA cluster passes Kubernetes' own tests", 180, attempts=1),
     Gate("newest", "newest", "the newest version of every tool breaks nothing", (PYTHON, "-m", "tools.newest"), 45),
     *(_scenario(name, *about, attempts=1) for name, about in MACHINES.items()),
 )

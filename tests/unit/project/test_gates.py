@@ -120,13 +120,13 @@ def test_an_unknown_gate_is_named() -> None:
 def test_every_scenario_is_a_gate_and_has_its_folder() -> None:
     assert {f"molecule-{name}" for name in SCENARIOS} == {one.name for one in GATES if one.group == "molecule"}
     folders = {path.parent.name for path in ROOT.glob("molecule/*/molecule.yml")}
-    assert SCENARIOS.keys() | LONG.keys() | MACHINES.keys() == folders
+    assert SCENARIOS.keys() | LONG.keys() | MACHINES.keys() | {"conformance"} == folders
 
 
 def test_what_takes_long_or_wants_other_machines_or_tools_runs_only_when_it_is_named() -> None:
     usual = {one.name for one in gates.select([])}
     asked_for = {"control-plane", "controller", "dnf", "newest", "python39", "registries", "releases"}
-    asked_for |= {f"molecule-{name}" for name in (*LONG, *MACHINES)}
+    asked_for |= {f"molecule-{name}" for name in (*LONG, *MACHINES, "conformance")}
     assert {one.name for one in GATES} - usual == asked_for
     assert {one.name for one in gates.select(ASKED_FOR)} == asked_for
     assert [one.name for one in gates.select(["molecule-life"])] == ["molecule-life"]
@@ -148,7 +148,7 @@ def is_running(pid: int) -> bool:
     return Path(f"/proc/{pid}/stat").read_text(encoding="utf-8").rpartition(")")[2].split()[0] != "Z"
 
 
-@pytest.mark.parametrize("scenario", [*SCENARIOS, *LONG, *MACHINES])
+@pytest.mark.parametrize("scenario", [*SCENARIOS, *LONG, *MACHINES, "conformance"])
 def test_every_verify_step_finds_tests(scenario: str) -> None:
     """Molecule reports success for a path without tests, and for a single file."""
     directory = ROOT / "molecule" / scenario
