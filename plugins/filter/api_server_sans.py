@@ -6,7 +6,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: api_server_sans
 short_description: List the SANs for the API server certificates
-version_added: 0.1.0
+version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Lists every name and address by which clients may reach an API server, in a stable order, without duplicates and

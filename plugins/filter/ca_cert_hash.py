@@ -6,7 +6,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: ca_cert_hash
 short_description: Compute the CA certificate hash for kubeadm join
-version_added: 0.1.0
+version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Returns the SHA-256 of the SubjectPublicKeyInfo of the first certificate in a PEM text, the form that

@@ -6,7 +6,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: containerd_hosts_files
 short_description: Generate containerd's hosts.toml files for mirrors and private registries
-version_added: 0.1.0
+version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Turns registries and their mirrors into the C(hosts.toml) files that containerd reads, one for each registry.

@@ -6,7 +6,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: etcd_initial_cluster
 short_description: Format a list of etcd members as the value of --initial-cluster
-version_added: 0.1.0
+version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Turns a list of members into C(name=https://address:2380,...), in the order given.

@@ -6,7 +6,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: kubeadm_documents
 short_description: Build the kubeadm configuration from settings
-version_added: 0.1.0
+version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Turns the settings of a cluster and of one node into the documents of C(kubeadm init) (InitConfiguration,

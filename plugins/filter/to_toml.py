@@ -6,7 +6,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: to_toml
 short_description: Write a dictionary as TOML
-version_added: 0.1.0
+version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Renders nested dictionaries of strings, numbers, booleans and lists of those as a TOML document, in their order.

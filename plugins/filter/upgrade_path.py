@@ -6,7 +6,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: upgrade_path
 short_description: List the upgrade steps between two Kubernetes versions
-version_added: 0.1.0
+version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Kubernetes is upgraded one minor version at a time. Lists the minor versions in between, and the target last.

@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: apt_packages
 short_description: The earlier name of host_packages
-version_added: 0.1.0
+version_added: 1.0.0
 description:
   - Does the same as M(quorum.kubernetes.host_packages).
 author: quorum.kubernetes contributors (@quorum-kubernetes)

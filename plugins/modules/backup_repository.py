@@ -9,7 +9,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: backup_repository
 short_description: Upload, list and download the backups in a restic repository
-version_added: 0.1.0
+version_added: 1.0.0
 description:
   - Lists the backups of a cluster in a restic repository, and optionally uploads or downloads one.
   - M(quorum.kubernetes.cluster_restore) opens a downloaded backup with the repository's password as its passphrase.

@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: check_info
 short_description: Gather health facts from a host
-version_added: 0.1.0
+version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Gathers the facts that M(quorum.kubernetes.check_report) evaluates - disks, services, certificates, crashed

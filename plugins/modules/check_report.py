@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: check_report
 short_description: Report the problems of a cluster and their root causes
-version_added: 0.1.0
+version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Evaluates the results of M(quorum.kubernetes.check_info) from all hosts, registered as C(__check_info), and prints

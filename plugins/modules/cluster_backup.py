@@ -9,7 +9,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: cluster_backup
 short_description: Back up a cluster to one encrypted file, with a verified etcd snapshot and the PKI
-version_added: 0.1.0
+version_added: 1.0.0
 description:
   - Takes an etcd snapshot from a healthy member and verifies it like M(quorum.kubernetes.etcd_snapshot).
   - Adds the PKI, the managed control plane files, the kubeadm configuration, and a manifest with versions and digests.

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: cluster_plan
 short_description: Run preflight checks and plan the changes for each host
-version_added: 0.1.0
+version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Reads the inventory and each host's result of M(quorum.kubernetes.kubeadm_info), registered as

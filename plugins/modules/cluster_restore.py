@@ -9,7 +9,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: cluster_restore
 short_description: Unpack and verify a cluster backup, and restore its private keys
-version_added: 0.1.0
+version_added: 1.0.0
 description:
   - Unpacks a backup from M(quorum.kubernetes.cluster_backup). Fails before any change if the backup is truncated or
     modified, belongs to another cluster, was encrypted with another passphrase, or cannot be restored by the installed

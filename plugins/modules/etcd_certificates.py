@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: etcd_certificates
 short_description: Generate keys and certificate signing requests for etcd, and sign them on the host with the CA key
-version_added: 0.1.0
+version_added: 1.0.0
 description:
   - With V(requested), generates the missing private keys on this host. Returns certificate signing requests (CSRs) for
     certificates that are missing, expire soon, or do not match their key, CA, SANs or usages.

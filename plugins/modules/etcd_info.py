@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: etcd_info
 short_description: Query the status of every etcd member, and wait until a change is safe
-version_added: 0.1.0
+version_added: 1.0.0
 description:
   - Queries every member for its health, leader, Raft term, revision, Raft index, alarms and member list, and reports
     whether the members agree.

@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: etcd_service
 short_description: Start, join and restart the etcd member of this host, without risking quorum
-version_added: 0.1.0
+version_added: 1.0.0
 description:
   - With V(started), starts the member without waiting, because a member is ready only when a majority is running. The
     member bootstraps a new cluster only if no member has data.

@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: host_patch
 short_description: Update the operating system packages and containerd of a host
-version_added: 0.1.0
+version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Runs one step of C(patch.yml) on a host. The caller drains and reboots the host.

@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: host_setup
 short_description: Install packages, configure a host and pull images in one call
-version_added: 0.1.0
+version_added: 1.0.0
 description:
   - Combines M(quorum.kubernetes.host_packages), M(quorum.kubernetes.host_config) and
     M(quorum.kubernetes.container_images), in this order. Hosts do not wait for each other between the steps.

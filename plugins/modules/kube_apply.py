@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kube_apply
 short_description: Apply objects to a cluster with server-side apply
-version_added: 0.1.0
+version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Applies objects with C(kubectl apply --server-side) as field manager C(quorum.kubernetes), and takes over

@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kube_chart
 short_description: Apply the objects of a Helm chart with server-side apply
-version_added: 0.1.0
+version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Renders a chart with C(helm template), and applies what differs as M(quorum.kubernetes.kube_apply) does. Helm keeps

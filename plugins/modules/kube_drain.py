@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kube_drain
 short_description: Cordon, drain or uncordon a node, or delete its Node object
-version_added: 0.1.0
+version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Runs on a control plane. Pods are evicted through the Eviction API, which respects PodDisruptionBudgets. A refused

@@ -6,7 +6,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kube_encryption
 short_description: Turn the encryption of Secrets at rest on or off, step by step
-version_added: 0.1.0
+version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Manages C(/etc/kubernetes/quorum/encryption.yaml) on a control plane, and the Secrets that are stored with its key.

@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kube_health
 short_description: Wait until a cluster is healthy
-version_added: 0.1.0
+version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Checks the cluster from a control plane until all requested conditions are met. Fails after O(timeout) with the

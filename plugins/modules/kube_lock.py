@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kube_lock
 short_description: Lock a cluster against concurrent runs
-version_added: 0.1.0
+version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Acquires a lock on this host. If another run holds it, the module fails and reports who holds it and since when.

@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kube_patch_plan
 short_description: Plan the order in which hosts are patched
-version_added: 0.1.0
+version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Runs on a control plane and changes nothing. Hosts that an interrupted run left out of service come first, then

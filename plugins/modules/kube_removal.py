@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kube_removal
 short_description: Plan the removal of hosts from a running cluster
-version_added: 0.1.0
+version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Runs on a control plane that is not being removed. Returns the order of removal and the steps that each host needs.

@@ -6,7 +6,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kube_rotation
 short_description: Perform one step of a key rotation on a host
-version_added: 0.1.0
+version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Keeps the old keys, the new keys and the host's progress in C(/etc/kubernetes/pki/rotation).

@@ -6,7 +6,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kube_rotation_cluster
 short_description: Prepare the cluster's objects and pods for the next stage of a key rotation
-version_added: 0.1.0
+version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Runs on one control plane, after M(quorum.kubernetes.kube_rotation) has finished a stage on all hosts.

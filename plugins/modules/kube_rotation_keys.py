@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kube_rotation_keys
 short_description: Generate the new keys of a rotation, and sign the new certificates
-version_added: 0.1.0
+version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Runs on the controller and writes no file. Run it with C(no_log), because the result contains private keys.

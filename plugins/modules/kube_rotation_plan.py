@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kube_rotation_plan
 short_description: Decide the next stage of a key rotation
-version_added: 0.1.0
+version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Fails if a host is missing, or if a key cannot be rotated.

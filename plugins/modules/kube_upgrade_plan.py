@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kube_upgrade_plan
 short_description: Plan the upgrade of a running cluster
-version_added: 0.1.0
+version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Runs on a control plane. Reports the order in which the hosts are upgraded, the remaining changes on each, the pods

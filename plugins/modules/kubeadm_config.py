@@ -13,7 +13,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kubeadm_config
 short_description: Change the configuration of a running cluster, one host at a time
-version_added: 0.1.0
+version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Changes arguments and mounts of static pods, SANs of the API server's certificate, and the kubelet's configuration

@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kubeadm_info
 short_description: Gather all facts of a host and of its cluster
-version_added: 0.1.0
+version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Gathers the facts of a host in one call - system, network, packages, ports and kubeadm's files. On a control plane

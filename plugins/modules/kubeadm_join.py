@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kubeadm_join
 short_description: Join a host to a cluster as a worker or control plane node
-version_added: 0.1.0
+version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Runs C(kubeadm join) as a systemd unit, so that it survives a lost connection. A later run waits for that unit.

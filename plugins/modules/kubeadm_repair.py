@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kubeadm_repair
 short_description: Restore deleted API objects that kubeadm installed
-version_added: 0.1.0
+version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Runs on a control plane. Restores CoreDNS, kube-proxy, the ConfigMaps C(kubeadm-config), C(kubelet-config) and

@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kubeadm_reset
 short_description: Remove Kubernetes from a host
-version_added: 0.1.0
+version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Runs C(kubeadm reset) as a systemd unit, so that it survives a lost connection. Also works without C(kubeadm).

@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kubeadm_token
 short_description: Create and delete bootstrap tokens
-version_added: 0.1.0
+version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Creates a token for C(kubeadm join), deletes one by its public ID, or deletes all that this collection created.

@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: load_balancer_server
 short_description: Drain an API server in a running haproxy, or re-enable it
-version_added: 0.1.0
+version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Runs on a host with haproxy and uses its admin socket. Does not change the configuration or reload haproxy.

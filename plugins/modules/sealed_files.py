@@ -9,7 +9,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: sealed_files
 short_description: Encrypt files of a host for a backup
-version_added: 0.1.0
+version_added: 1.0.0
 description:
   - Archives files and directories, encrypts them with a passphrase, and returns the result as text.
   - Writes nothing to the host. The passphrase never appears on a command line.

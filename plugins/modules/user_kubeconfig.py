@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: user_kubeconfig
 short_description: Issue, list and revoke personal kubeconfigs
-version_added: 0.1.0
+version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Runs on a control plane, and writes a kubeconfig with a short-lived client certificate on the controller.

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: validate_inventory
 short_description: Validate the whole inventory before any host is changed
-version_added: 0.1.0
+version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Checks the variables of all hosts together, regardless of C(--limit).
