@@ -90,6 +90,8 @@ releases:
           and personal kubeconfigs with ``kubeconfig.yml``.
         - Upgrades - ``upgrade.yml`` performs rolling Kubernetes upgrades. ``patch.yml``
           updates the OS and containerd, with rolling reboots.
+        - adopt.yml takes over a running kubespray cluster in place. check.yml and
+          backup.yml work on it beforehand, with kubespray's inventory.
         - etcd - stacked or external. ``cluster.yml`` replaces lost members, and ``defrag.yml``
           recovers a full database.
       minor_changes:
@@ -106,8 +108,14 @@ releases:
         - Nodes get higher inotify limits, unless a sysctl file sets them.
         - The module ``apt_packages`` is now ``host_packages``, and some options have
           clearer aliases. The old names keep working.
+        - With dns.disabled, the CoreDNS image is not pulled, and kubeadm's CoreDNS
+          checks do not stop an upgrade.
+        - With the network plugin none, cluster.yml waits for new nodes if Calico,
+          Cilium or flannel already runs and all nodes were Ready.
         - '``cluster.yml`` recreates kubeadm''s objects if they were deleted, such
           as CoreDNS and kube-proxy.'
+        - make test-conformance - runs Kubernetes' conformance tests and kubeadm's
+          e2e tests on a hardened HA lab cluster.
       release_summary: The first stable release. It installs and operates highly available
         Kubernetes 1.35 to 1.38 clusters with kubeadm, online or air-gapped. "Major
         changes" lists what it can do. The other changes concern users of the commits
@@ -125,9 +133,20 @@ releases:
           expose all Secrets that are not encrypted at rest.
     fragments:
       - 1.0.0.yml
+      - conformance.yml
+      - kubespray-clusters.yml
     modules:
       - description: Fetch the admin kubeconfig to the controller
         name: admin_kubeconfig
+        namespace: ''
+      - description: Read the settings of a host that kubespray set up
+        name: adoption_info
+        namespace: ''
+      - description: Describe a kubespray cluster, and plan its adoption
+        name: adoption_plan
+        namespace: ''
+      - description: Run one step of the adoption on a host that kubespray set up
+        name: adoption_step
         namespace: ''
       - description: Wait until this host's API server is not the last ready one
         name: api_server_info

@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: adoption_plan
 short_description: Describe a kubespray cluster, and plan its adoption
-version_added: 0.1.0
+version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Fails if the cluster cannot be adopted, with one line for each reason.

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: adoption_step
 short_description: Run one step of the adoption on a host that kubespray set up
-version_added: 0.1.0
+version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - A step that restarts something verifies the host, and restores kubespray's files if it fails.

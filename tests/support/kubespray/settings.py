@@ -17,6 +17,10 @@ from tests.support.site import Site
 
 Settings = dict[str, str]
 
+# kubespray spells out these defaults of Kubernetes.
+_DEFAULT_FLAGS = {
+    "kube-controller-manager": {"leader-elect-lease-duration": "15s", "leader-elect-renew-deadline": "10s"}
+}
 # The adoption replaces these by design. The tests of etcd and of Secrets cover their effect.
 _REPLACED_FLAGS = {"etcd-servers", "etcd-cafile", "etcd-certfile", "etcd-keyfile", "encryption-provider-config"}
 
@@ -80,7 +84,7 @@ def control_plane_flags(site: Site) -> Settings:
         f"{host.name} {program} {name.removesuffix('-ipv4')}": _normalized(value)
         for host in site.inventory.control_planes
         for program in ("kube-apiserver", "kube-controller-manager", "kube-scheduler")
-        for name, value in _flags(host, program).items()
+        for name, value in {**_DEFAULT_FLAGS.get(program, {}), **_flags(host, program)}.items()
         if name not in _REPLACED_FLAGS
     }
 
