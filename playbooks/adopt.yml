@@ -7,7 +7,7 @@
 - name: Validate the inventory
   ansible.builtin.import_playbook: steps/inventory.yml
   vars:
-    __operation: "{{ 'adopt' if adopt_inventory | default(false) | bool else 'check' }}"
+    __operation: "{{ 'adopt' if adopt_inventory is defined and adopt_inventory | bool else 'check' }}"
     __warnings: false  # cluster.yml prints them
 
 - name: Inspect the cluster

@@ -20,7 +20,7 @@
     __is_node: "{{ inventory_hostname in __control_planes + (groups['kube_node'] | default([])) }}"
     __has_local_haproxy: >-
       {{ not __balancers and not kube_api_endpoint | default('')
-         and (__control_planes | length > 1 or kube_api_on_localhost | default(false) | bool) }}
+         and (__control_planes | length > 1 or kube_api_on_localhost | bool) }}
   pre_tasks:
     - name: Acquire the cluster lock
       ansible.builtin.import_role:

@@ -14,7 +14,17 @@ from typing import TypedDict
 
 from ..core.errors import QuorumError
 from ..core.runner import Runner
-from . import checkpoint, images, package_backends, probes, registry_login, rollout, runtime_backends, runtime_handlers
+from . import (
+    checkpoint,
+    files,
+    images,
+    package_backends,
+    probes,
+    registry_login,
+    rollout,
+    runtime_backends,
+    runtime_handlers,
+)
 from .configuration import HostConfig, configure
 from .kernel import KernelView
 from .options import BackendOptions, ConfigurationOptions, ImageOptions, PackageOptions
@@ -24,6 +34,8 @@ from .registry_access import Access
 from .runtime import CONTAINERD
 
 BROKEN, HEALTHY = "broken", "healthy"
+# Calico and ipvs need these packages, which the host may have for other reasons.
+_TOOLS, TOOL_MARKER = ("ipset", "ipvsadm"), "/var/lib/misc/quorum-installed-"
 
 
 class Steps(TypedDict):
@@ -78,6 +90,7 @@ class Setup:
         """Apply everything without a checkpoint, probes or rollback."""
         registries = self._changing_registries()
         self._prepare_backend()
+        self._mark_tools()
         install(self._packages, self._steps["packages"], self._proxy)
         # Only warn: no working credentials are overwritten here, and an expired password must not block a restore.
         self._warnings += registry_login.verify(registries, self._proxy, strict=False)
@@ -120,6 +133,7 @@ class Setup:
         def change() -> None:
             snapshot = checkpoint.take(self._package_manager(True), self._kernel, planned, self._to_install)
             checkpoint.save(disk, replace(snapshot, probes=[probe.name for probe in baseline.required]))
+            self._mark_tools()
             install(self._packages, self._steps["packages"], self._proxy)
             self._configure(self._host)
             if self._to_install or self._kernel.disk.path(CONTAINERD.config) in planned.touched_paths:
@@ -143,6 +157,16 @@ class Setup:
         desired = [Package(**entry) for entry in self._steps["packages"]["packages"]]
         installed = self._packages.installed([package.name for package in desired])
         return [package.name for package in missing(desired, installed)]
+
+    def _mark_tools(self) -> None:
+        """Record which of these packages are about to be installed, so that a reset removes only those."""
+        names = [] if self._check_mode else [name for name in _TOOLS if name in self._to_install]
+        present = (
+            {name for name, package in self._packages.installed(names).items() if package.unpacked} if names else ()
+        )
+        for name in (name for name in names if name not in present):
+            path = self._kernel.disk.path(TOOL_MARKER + name)
+            files.put(files.DesiredFile(path, f"{name}\n"), files.read(path))
 
     def _changing_registries(self) -> list[Access]:
         contents = {file["path"]: file["content"] for step in self._steps["configurations"] for file in step["files"]}

@@ -62,6 +62,14 @@ __kube_packages_node_absent:
   - name: cri-tools
     repository: kubernetes
     leftovers: [/etc/crictl.yaml]
+  - name: ipset
+    marker_file: &ipset /var/lib/misc/quorum-installed-ipset
+    marker_line: ipset
+    leftovers: [*ipset]
+  - name: ipvsadm
+    marker_file: &ipvsadm /var/lib/misc/quorum-installed-ipvsadm
+    marker_line: ipvsadm
+    leftovers: [*ipvsadm]
   - name: containerd.io
     repository: containerd
     service: containerd

@@ -45,7 +45,7 @@ __load_balancer_services: >-
 # Patterns for configuration sections that this collection never writes. A match means that someone else also uses the service.
 __load_balancer_haproxy_unmanaged_patterns:
   - path: /etc/haproxy/haproxy.cfg
-    pattern: (frontend|backend|listen)\s+(?!\s|kube_api(_clients)?$|local$)
+    pattern: (frontend|backend|listen)\s+(?!\s|kube_api(_clients)?$|local(host_api)?$)
 __load_balancer_keepalived_unmanaged_patterns:
   - path: /etc/keepalived/keepalived.conf
     pattern: (virtual_server|vrrp_instance\s+(?!\s|kube_api\b))

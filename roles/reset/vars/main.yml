@@ -4,7 +4,7 @@ __reset_answer: "{{ reset_confirm or (__reset_prompt_result.user_input | default
 # Patterns that match unmanaged configuration. The load_balancer role uses the same ones.
 __reset_haproxy_unmanaged_patterns:
   - path: /etc/haproxy/haproxy.cfg
-    pattern: (frontend|backend|listen)\s+(?!\s|kube_api(_clients)?$|local$)
+    pattern: (frontend|backend|listen)\s+(?!\s|kube_api(_clients)?$|local(host_api)?$)
 __reset_keepalived_unmanaged_patterns:
   - path: /etc/keepalived/keepalived.conf
     pattern: (virtual_server|vrrp_instance\s+(?!\s|kube_api\b))

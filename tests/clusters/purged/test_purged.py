@@ -24,7 +24,7 @@ def test_hosts_have_the_packages_and_files_of_before_the_cluster(
     assert all(packages.values())
     left = traces.differences(bare, traces.take_with_packages(list(inventory.hosts.values())))
     figure(f"packages as before: {packages}; hosts with differences: {len(left)}")
-    assert left == {}, left
+    assert left == {}, json.dumps(left)
 
 
 def test_a_second_reset_finds_nothing_to_do(inventory: Inventory, scenario_folder: Path) -> None:

@@ -71,6 +71,7 @@ def test_links_lead_to_a_file_and_its_heading(page: Path) -> None:
 def test_variables_that_are_named_exist() -> None:
     of_roles = set(re.findall(r"`(\w+)`", text(ROOT / "docs/roles.md")))
     others = {"kube_control_plane", "kube_node", *(role.name for role in ROLES)}
+    others |= {"kube_api_anonymous_auth", "kube_encrypt_secret_data"}  # kubespray's
     others.add("kube_pod_subnets")  # the typo that the tutorial shows
     assert named(r"\bkube_[a-z0-9_]*[a-z0-9]\b") - {*variables.VARIABLES, *codes.OVERRIDES, *of_roles, *others} == set()
 
