@@ -7,7 +7,8 @@
 - name: Validate the inventory
   ansible.builtin.import_playbook: steps/inventory.yml
   vars:
-    __operation: "{{ 'adopt' if adopt_inventory is defined and adopt_inventory | bool else 'check' }}"
+    __is_new_inventory: "{{ adopt_inventory | default(false) }}"
+    __operation: "{{ 'adopt' if __is_new_inventory | bool else 'check' }}"
     __warnings: false  # cluster.yml prints them
 
 - name: Inspect the cluster

@@ -15,8 +15,3 @@
           link set storage0 up
           link set storage1 up
         creates: /sys/class/net/storage0
-
-    - name: Install ipset, which stays after a reset, before the hosts' state is recorded
-      quorum.kubernetes.host_setup:
-        packages:
-          packages: [{name: ipset}]
