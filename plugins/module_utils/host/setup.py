@@ -165,8 +165,7 @@ class Setup:
             {name for name, package in self._packages.installed(names).items() if package.unpacked} if names else ()
         )
         for name in (name for name in names if name not in present):
-            path = self._kernel.disk.path(TOOL_MARKER + name)
-            files.put(files.DesiredFile(path, f"{name}\n"), files.read(path))
+            files.replace(self._kernel.disk.path(TOOL_MARKER + name), f"{name}\n".encode(), lambda _new: None)
 
     def _changing_registries(self) -> list[Access]:
         contents = {file["path"]: file["content"] for step in self._steps["configurations"] for file in step["files"]}

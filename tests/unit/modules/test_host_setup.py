@@ -125,3 +125,9 @@ def test_next_run_waits_for_the_module_of_a_killed_run(tmp_path):
 
     assert "install haproxy" in set_up(tmp_path, working_host().on("apt-get install", meanwhile))["changes"]
     assert not long_command(tmp_path).wait_for_running(0)
+
+
+@pytest.mark.parametrize(("check_mode", "marked"), [(False, ["quorum-installed-ipset"]), (True, [])])
+def test_a_tool_that_is_installed_is_marked_for_the_reset(tmp_path, check_mode, marked):
+    set_up(tmp_path, working_host(), check_mode, packages={"packages": [{"name": "ipset"}, {"name": "nftables"}]})
+    assert [path.name for path in tmp_path.glob("var/lib/misc/*")] == marked

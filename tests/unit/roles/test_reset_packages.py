@@ -56,6 +56,8 @@ def test_every_package_of_a_node_goes_with_the_repository_it_came_from() -> None
     given = {"kube_version": "1.37.1"}
     repositories = render("kube_packages", "__kube_packages_node_repositories", **given)
     absent = render("kube_packages", "__kube_packages_absent", **given)
+    assert [each["name"] for each in absent if "marker_file" in each] == ["ipset", "ipvsadm"]
+    absent = [each for each in absent if "marker_file" not in each]
     assert sorted(each["name"] for each in absent) == sorted(render("kube_packages", "__kube_packages_held", **given))
     names = [repository["name"] for repository in repositories]
     assert render("kube_packages", "__kube_packages_absent_repositories", **given) == names
