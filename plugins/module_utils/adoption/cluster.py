@@ -38,6 +38,10 @@ class Cluster:
         return next((host.cluster for host in self.hosts.values() if host.cluster), ClusterSurvey(Configuration()))
 
     @property
+    def first_control_plane(self) -> Survey:
+        return next(iter(self.control_planes.values()))
+
+    @property
     def version(self) -> str:
         return str(self.api.stored.cluster.get("kubernetesVersion", "")).lstrip("v")
 

@@ -50,7 +50,7 @@ def addresses(host: Survey) -> str:
 
 def describe(cluster: Cluster) -> Description:
     """The cluster must have no obstacles."""
-    first = next(iter(cluster.control_planes.values()))
+    first = cluster.first_control_plane
     sources = {
         old: {"path": new, "src": FILES + new.removeprefix(paths.KUBERNETES)}
         for old, new in component_settings.file_paths(first).items()

@@ -79,7 +79,7 @@ def _health(cluster: Cluster) -> Iterator[Finding]:
 
 def _options(cluster: Cluster) -> Iterator[Finding]:
     stored = cluster.api.stored.cluster
-    api_port = next(iter(cluster.control_planes.values())).flag(paths.API_SERVER, "secure-port")
+    api_port = cluster.first_control_plane.flag(paths.API_SERVER, "secure-port")
     if not stored["networking"].get("podSubnet"):
         yield Finding("E1322", "kubeadm-config", "", "has no podSubnet, as with kube-ovn", _MIGRATE)
     for client in cluster.api.etcd_clients:
