@@ -3,6 +3,7 @@
 ---
 ansible:
   env:
+    LAB_NAME: test-kubespray-external  # the default would exceed 32 characters
     LAB_TOPOLOGY: pair
     LAB_KUBERNETES: before
 scenario:
