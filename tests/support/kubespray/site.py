@@ -78,7 +78,7 @@ class KubespraySite(PatchSite, RestoreSite):
     def start(self, playbook: str, *arguments: str, more: Mapping[str, str] = MappingProxyType({})) -> PlaybookRun:
         """Add the site's etcd archive to runs with kubespray's inventory, which does not name it."""
         if self.inventory.path.parent == self.old_directory:
-            arguments += (f"--extra-vars={json.dumps(self._lab_variables('kube_etcd_archive_'))}",)
+            arguments += (f"--extra-vars={json.dumps(self._lab_variables('kube_etcd_archive_', 'kube_etcd_version'))}",)
         return super().start(playbook, *arguments, more=more)
 
     def use_old_inventory(self) -> None:
@@ -124,7 +124,9 @@ class KubespraySite(PatchSite, RestoreSite):
 
         before = take()
         result = self.run(playbook, *arguments)
-        assert snapshot.differences(before, take()) == []
+        # A backup installs etcdutl on a control plane that has none.
+        allowed = ("cp1: /usr/local/bin/etcdutl: absent",) if playbook == "backup.yml" else ()
+        assert [line for line in snapshot.differences(before, take()) if not line.startswith(allowed)] == []
         return result
 
     def lost(self, reader: str) -> dict[str, tuple[str, str | None]]:
