@@ -145,9 +145,8 @@ def etcd(host: Survey, version: str, is_stacked: bool) -> Variables:
     }
     if flags.pop("initial-corrupt-check", "").lower() == "true" and not is_stacked:  # kubeadm sets this gate
         flags["feature-gates"] = ",".join(filter(None, [flags.get("feature-gates"), "InitialCorruptCheck=true"]))
-    metrics = [urlsplit(url) for url in flags.get("listen-metrics-urls", "").split(",") if url]
-    if any(url.hostname not in ("127.0.0.1", "localhost", "::1") for url in metrics):  # all members share the flag
-        flags["listen-metrics-urls"] = f"{metrics[0].scheme}://0.0.0.0:{metrics[0].port}"
+    if url := widened_metrics_url(host):
+        flags["listen-metrics-urls"] = url
     size = quota.parse(flags.pop(quota.FLAG, ""))
     variables: Variables = {"kube_etcd_quota_mib": -(-size // quota.MIB), "kube_etcd_config": flags}
     if not is_stacked:
@@ -155,3 +154,11 @@ def etcd(host: Survey, version: str, is_stacked: bool) -> Variables:
         variables["kube_etcd_data_directory"] = host.etcd_flags["data-dir"]
         variables["kube_etcd_compaction_retention"] = flags.pop("auto-compaction-retention", "0")
     return variables
+
+
+def widened_metrics_url(host: Survey) -> str:
+    """The wildcard URL that replaces a metrics URL with a member's own address, because all members share the flag."""
+    urls = [urlsplit(url) for url in host.etcd_flags.get("listen-metrics-urls", "").split(",") if url]
+    shared = ("127.0.0.1", "localhost", "::1", "0.0.0.0", "::")  # noqa: S104 - only compared
+    own = [url for url in urls if url.hostname not in shared]
+    return f"{own[0].scheme}://0.0.0.0:{own[0].port}" if own else ""

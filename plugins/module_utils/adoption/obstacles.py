@@ -21,6 +21,7 @@ from .description import addresses
 from .survey import HAPROXY_MANIFEST, KUBELET_DEFAULTS, Survey
 
 _MIGRATE = "build a new cluster and migrate the workloads"
+_REWRITE = "run adopt.yml --check with kubespray's inventory and -e adopt_directory=NEW_DIRECTORY"
 #: The variables that must describe the cluster as it runs. Others, such as mirrors and the endpoint, are the user's.
 DESCRIBING = (
     *(f"kube_{name}" for name in documents.SETTINGS if name != "timeouts"),
@@ -171,11 +172,11 @@ def of_inventory(actual: Inventory, described: Inventory, allowed: Collection[st
     """Check that the inventory still describes the cluster. Either may have changed since it was written."""
     for group in ("control_planes", "etcd_hosts"):
         if set(getattr(actual, group)) != set(getattr(described, group)):
-            yield Finding("E1324", "groups", "", "do not match the roles of the hosts", "write the inventory again")
+            yield Finding("E1324", "groups", "", "do not match the roles of the hosts", _REWRITE)
     for name in (*DESCRIBING, *(["kube_etcd_version"] if described.etcd_hosts else [])):
         for host in () if name in allowed else described.holders(name):
             if _value(actual, name, host) != _value(described, name, host):
-                fix = "write the inventory again with adopt.yml --check, or list the variable in adopt_allow_changes"
+                fix = f"{_REWRITE}, or list the variable in adopt_allow_changes"
                 problem = "differs from what the cluster runs with"
                 yield Finding("E1324", name, "", problem, fix, host, actual.origin(name, host))
 

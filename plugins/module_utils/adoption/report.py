@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from ..core import log_lines, paths
 from ..host.runtime import CONTAINERD
 from ..kubeadm import control_plane_files
-from . import layout, node_settings
+from . import component_settings, layout, node_settings
 from .cluster import Cluster
 from .survey import Survey
 
@@ -36,9 +36,11 @@ def changes(cluster: Cluster) -> list[str]:
 def notes(cluster: Cluster) -> list[str]:
     """What stays kubespray's, and what the inventory cannot express."""
     workloads = ", ".join(name for name in cluster.api.workloads if name != "kube-proxy")
+    metrics = sorted(set(map(component_settings.widened_metrics_url, cluster.members.values())) - {""})
     return [
         *([f"These stay as they are, and you upgrade them (docs/kubespray.md): {workloads}"] if workloads else []),
         *dict.fromkeys(map(log_lines.printable, _not_on_new_nodes(cluster))),
+        *(f"etcd will serve metrics on all addresses ({url}); see kube_etcd_config" for url in metrics),
         "kubespray issued etcd keys for 100 years. After the adoption, run rotate.yml -e kube_rotate=etcd-ca",
     ]
 

@@ -201,7 +201,8 @@ def check_api_on_localhost(inventory: Inventory) -> Iterator[Finding]:
     name = "kube_api_on_localhost"
     if inventory.flag(name) and (inventory.load_balancers or inventory.text("kube_api_endpoint")):
         problem = "cannot be combined with kube_api_endpoint or the group load_balancer"
-        yield about(inventory, "E1325", name, problem, "point your CNI plugin at another endpoint, then remove it")
+        fix = "point the CNI plugin at an API endpoint other than localhost, then unset this variable"
+        yield about(inventory, "E1325", name, problem, fix)
 
 
 RULES = (

@@ -47,7 +47,7 @@ def hosts_with(inventory: Inventory, path: str) -> list[str]:
 
 
 def test_1_the_installed_sample_is_copied(workstation: Workstation) -> None:
-    shutil.rmtree(workstation.home, ignore_errors=True)
+    shutil.rmtree(workstation.home, ignore_errors=True)  # it exists only in a rerun
     workstation.home.mkdir()
     workstation.run(f"ansible-galaxy collection install --offline {shlex.quote(str(artefact.build()))}")
     workstation.follow(1)

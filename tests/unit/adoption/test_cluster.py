@@ -2,7 +2,8 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """The remaining work follows from the hosts."""
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.adoption import report
+import pytest
+from ansible_collections.quorum.kubernetes.plugins.module_utils.adoption import layout, report
 from ansible_collections.quorum.kubernetes.tests.unit.adoption.hosts import (
     ADDRESSES,
     SERVERS,
@@ -31,3 +32,10 @@ def test_there_is_work_until_the_last_host_is_cleaned():
     last = changed(done, "w2", begun=True)
     assert last.has_work
     assert [name for name, hosts in last.groups().items() if hosts] == ["hosts"]
+
+
+@pytest.mark.parametrize(("address", "is_widened"), [("192.0.2.1", True), ("127.0.0.1", False), ("0.0.0.0", False)])
+def test_a_wider_metrics_listener_is_announced(address, is_widened):
+    texts = {layout.ETCD_ENVIRONMENT: f"ETCD_LISTEN_METRICS_URLS=http://{address}:2381\n"}
+    notes = report.notes(changed(cluster(), *SERVERS, texts=texts))
+    assert sum("http://0.0.0.0:2381" in note for note in notes) == is_widened
