@@ -84,14 +84,15 @@ releases:
           private registries, proxies, firewalld and ufw.
         - Installation - one node, or high availability with a virtual IP, haproxy
           on every node or your own load balancer.
+        - Migration - ``adopt.yml`` takes over a running kubespray cluster in place.
+          ``check.yml`` and ``backup.yml`` work on it beforehand, with kubespray's
+          inventory.
         - Nodes - ``cluster.yml`` adds them, ``maintenance.yml`` drains them, and
           ``remove_node.yml`` removes them, healthy or dead.
         - Security - a CIS hardening profile, encryption at rest, audit logging, OIDC,
           and personal kubeconfigs with ``kubeconfig.yml``.
         - Upgrades - ``upgrade.yml`` performs rolling Kubernetes upgrades. ``patch.yml``
           updates the OS and containerd, with rolling reboots.
-        - adopt.yml takes over a running kubespray cluster in place. check.yml and
-          backup.yml work on it beforehand, with kubespray's inventory.
         - etcd - stacked or external. ``cluster.yml`` replaces lost members, and ``defrag.yml``
           recovers a full database.
       minor_changes:
@@ -114,8 +115,10 @@ releases:
           Cilium or flannel already runs and all nodes were Ready.
         - '``cluster.yml`` recreates kubeadm''s objects if they were deleted, such
           as CoreDNS and kube-proxy.'
-        - make test-conformance - runs Kubernetes' conformance tests and kubeadm's
-          e2e tests on a hardened HA lab cluster.
+        - '``make test-conformance`` runs Kubernetes'' conformance tests and kubeadm''s
+          e2e tests on a hardened HA lab cluster.'
+        - '``renew_certs.yml`` also renews expired kubelet certificates, as after
+          a long shutdown.'
       release_summary: The first stable release. It installs and operates highly available
         Kubernetes 1.35 to 1.38 clusters with kubeadm, online or air-gapped. "Major
         changes" lists what it can do. The other changes concern users of the commits
@@ -333,6 +336,9 @@ releases:
       - description: Run kubeadm upgrade on one host
         name: kubeadm_upgrade
         namespace: ''
+      - description: Renew a kubelet's client certificate after it has expired
+        name: kubelet_certificate
+        namespace: ''
       - description: Drain an API server in a running haproxy, or re\-enable it
         name: load_balancer_server
         namespace: ''
@@ -405,4 +411,4 @@ releases:
         - description: Read control plane files from the controller
           name: control_plane_files
           namespace: null
-    release_date: '2026-12-27'
+    release_date: '2026-12-28'

@@ -1736,6 +1736,11 @@ Renewing certificates:
     title: A scheduled renewal is not safe now
     explanation: >-
       Nothing was changed. Repair the component in the message; the timer retries at its next run.
+  E2547:
+    title: A kubelet's expired client certificate cannot be renewed
+    explanation: >-
+      `renew_certs.yml` renews only a certificate that the cluster's current CA has signed, and needs that CA's key on the
+      control plane. The node was not changed. To skip it, add `--limit '!NAME'`.
 
 Upgrades:
   E2550:
@@ -2022,9 +2027,9 @@ Restores across a key rotation:
     explanation: >-
       A snapshot, or the data of a running etcd, needs a backup with the same CA and encryption key. Nothing was changed.
   E2902:
-    title: A certificate could not be reissued by the restored CA
+    title: A certificate could not be reissued
     explanation: >-
-      Resolve the reported cause, then run restore.yml again.
+      Resolve the reported cause, then run `restore.yml` or `renew_certs.yml` again.
 
 Rotating keys:
   E2910:

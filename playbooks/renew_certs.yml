@@ -1,6 +1,6 @@
 ---
 # Show when each certificate expires, and renew the control plane certificates that expire within
-# kube_renew_days. Also works after all of them have expired.
+# kube_renew_days. Also works after all of them have expired, including those of the kubelets.
 
 - name: Validate the inventory
   ansible.builtin.import_playbook: steps/inventory.yml
@@ -23,6 +23,18 @@
       ansible.builtin.import_role:
         name: quorum.kubernetes.renew_certs
         tasks_from: report
+
+# With an expired certificate, a kubelet does not start, and neither do its static pods.
+- name: Renew expired kubelet certificates of control planes
+  hosts: "{{ groups['quorum_renew_kubelet'] | default([]) | select('in', groups['kube_control_plane'] | default([])) | list }}"
+  gather_facts: false
+  become: true
+  any_errors_fatal: true
+  tasks:
+    - name: Renew the kubelet's certificate
+      ansible.builtin.import_role:
+        name: quorum.kubernetes.renew_certs
+        tasks_from: kubelet
 
 # Renewal restarts the static pods, including etcd, so it runs on one control plane at a time. Control planes with expired
 # certificates come first: renewal on the others requires a healthy etcd, and etcd may need the expired members for quorum.
@@ -53,6 +65,18 @@
       ansible.builtin.import_role:
         name: quorum.kubernetes.renew_certs
         tasks_from: wait_for_api
+
+# Workers come last, so that none of them can keep the control plane from being renewed.
+- name: Renew expired kubelet certificates of workers
+  hosts: "{{ groups['quorum_renew_kubelet'] | default([]) | reject('in', groups['kube_control_plane'] | default([])) | list }}"
+  gather_facts: false
+  become: true
+  any_errors_fatal: true
+  tasks:
+    - name: Renew the kubelet's certificate
+      ansible.builtin.import_role:
+        name: quorum.kubernetes.renew_certs
+        tasks_from: kubelet
 
 - name: Finalize the cluster
   ansible.builtin.import_playbook: steps/handover.yml

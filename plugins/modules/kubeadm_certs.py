@@ -69,6 +69,10 @@ expired:
   returned: success
   type: list
   elements: str
+expired_kubelet_certificate:
+  description: The kubelet's client certificate if it has expired, for M(quorum.kubernetes.kubelet_certificate).
+  returned: success
+  type: str
 renew:
   description: Names of certificates that were renewed, or are due.
   returned: success
@@ -118,6 +122,7 @@ def run(params: Params, check_mode: bool, certs: Certs) -> Result:
         "certificates": [cert.as_dict(after.now) for cert in after.certificates],
         "report": certificates.lines(after.certificates, after.now),
         "expired": certificates.expired(before.certificates, before.now),
+        "expired_kubelet_certificate": certs.expired_kubelet_certificate(),
         "renew": before.renew,
         "restart": before.restart,
     }

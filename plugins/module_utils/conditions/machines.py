@@ -28,13 +28,13 @@ MAX_CONNTRACK_USAGE = 0.95
 _CHECK_SSH = "check that the controller can reach the hosts, and that the SSH user and key are correct"
 _CHECK_LOAD = "find the cause of the load (uptime, dmesg, iostat -x 1), and run this check again"
 _ROTATE_CA = "run rotate.yml; if the CA has expired, follow 'Manual Rotation of CA Certificates' on kubernetes.io"
-#: Fixes for the certificates that renew_certs.yml does not renew, by name prefix.
+#: Fixes for the certificates that renew_certs.yml does not renew before they expire, by name prefix.
 _RENEWAL_FIXES = {
     **dict.fromkeys(("ca", "etcd-ca", "front-proxy-ca", "etcd's ca"), _ROTATE_CA),
     "etcd's ": "run cluster.yml, which renews the certificates of external etcd",
     "kubelet-server": "approve the kubelet's CSR (kubectl get csr, kubectl certificate approve)",
     "kubelet-client": "find out why the kubelet has not rotated its certificate (journalctl -u kubelet); if it has"
-    " expired, run remove_node.yml and then cluster.yml",
+    " expired, run renew_certs.yml",
 }
 
 

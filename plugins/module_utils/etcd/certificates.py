@@ -91,7 +91,7 @@ def extensions(usages: Sequence[str], names: Sequence[str]) -> str:
         "basicConstraints = critical, CA:FALSE",
         "keyUsage = critical, digitalSignature, keyEncipherment",
         "extendedKeyUsage = " + ", ".join(USAGES[usage] for usage in usages),
-        "authorityKeyIdentifier = keyid",
+        "authorityKeyIdentifier = keyid, issuer",  # issuer applies only to a CA without a key ID
     ]
     if names:
         lines.append("subjectAltName = " + ", ".join(map(_san, names)))

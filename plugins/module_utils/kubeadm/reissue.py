@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Move existing certificates to another CA. Their private keys stay where they are."""
+"""Sign existing certificates again, also with another CA. Their private keys stay where they are."""
 
 from __future__ import annotations
 
@@ -32,10 +32,13 @@ def sign(runner: Runner, ca: Authority, certificate: str, node: str = "") -> str
     """A copy of the certificate, signed by this CA. It expires within a day of the original.
 
     With `node`, it is that kubelet's client certificate whatever the original says, because a worker is not trusted.
+    If that original has expired, the copy has a full lifetime.
     """
     usages, names = (["client"], []) if node else (x509.usages(certificate), x509.alternative_names(certificate))
-    days = max(1, math.ceil((x509.not_after(certificate) - time.time()) / DAY))
-    options = ["-days", str(min(days, NODE_DAYS) if node else days), "-set_serial", str(secrets.randbits(127))]
+    days = math.ceil((x509.not_after(certificate) - time.time()) / DAY)
+    if node and not 0 < days <= NODE_DAYS:
+        days = NODE_DAYS
+    options = ["-days", str(max(1, days)), "-set_serial", str(secrets.randbits(127))]
     options += ["-subj", f"/O=system:nodes/CN=system:node:{node}"] if node else []
     texts = (f"{ca.certificate}\n{ca.key}", _x509(runner, certificate, "-noout", "-pubkey"), extensions(usages, names))
     with sealed.private_directory() as directory, contextlib.ExitStack() as stack:
@@ -84,7 +87,7 @@ def write(disk: Disk, path: str, text: str) -> bool:
 
 
 def _x509(runner: Runner, pem: str, *options: str) -> str:
-    fix = "resolve the error that openssl reports, then run restore.yml again"
+    fix = "resolve the error that openssl reports, then run the playbook again"
     return run_checked(runner, ["openssl", "x509", *options], "E2902", fix, stdin=pem, timeout=60).stdout
 
 

@@ -64,6 +64,11 @@ class Certs:
                 restart = [name for name in restart if not (name in certificates.RELOADING and self.has_reloaded(name))]
         return Status(host_certs, now, renew, restart)
 
+    def expired_kubelet_certificate(self) -> str:
+        """The kubelet's client certificate without its key, if it has expired."""
+        pem = next(iter(x509.certificates(self._disk.read(paths.KUBELET_CERTIFICATE))), "")
+        return pem if pem and x509.not_after(pem) <= self._clock() else ""
+
     def require_ca_key(self, status: Status) -> None:
         """Raise QuorumError if none of the due certificates can be signed, so that nothing restarts in vain."""
         issuers = set(map(certificates.issuer, status.renew))

@@ -14,3 +14,9 @@
     key: "quorum_renew_{{ 'due' if __renew_certs_api_is_up else 'expired' }}"
   changed_when: false  # only changes the in-memory inventory
   when: (__renew_certs_report.renew + __renew_certs_report.restart) | length > 0
+
+- name: Report | Group the hosts whose kubelet certificate has expired
+  ansible.builtin.group_by:
+    key: quorum_renew_kubelet
+  changed_when: false  # only changes the in-memory inventory
+  when: __renew_certs_report.expired_kubelet_certificate | length > 0

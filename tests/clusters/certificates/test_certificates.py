@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Certificates are reported, and renewed even after all of them have ended and no API server answers.
+"""Certificates are reported, and renewed even after all of them have expired and the API is down.
 
 The checks run one after the other on one cluster.
 """
@@ -19,11 +19,12 @@ from tests.support.kube_api import ApiError, KubeApi, nodes_missing, read_kubeco
 from tests.support.playbook import Outcome, PlaybookRun
 from tests.support.waiting import wait_until
 
+KUBELET_CERTIFICATE = "/var/lib/kubelet/pki/kubelet-client-current.pem"
 MINUTES = 60.0
 YEAR = 360  # days that a renewed certificate lasts at least
 
 # kubeadm makes certificates that end within seconds, and everything has to start with them.
-LET_ALL_END = """
+EXPIRE_ALL = """
 set -e
 cat > /run/short.yaml <<'YAML'
 apiVersion: kubeadm.k8s.io/v1beta4
@@ -36,6 +37,8 @@ rm /run/short.yaml
 sleep 6
 crictl stop --timeout 2 $(crictl ps -q --name '^(kube-apiserver|etcd|kube-controller-manager|kube-scheduler)$')
 """
+
+SIGN_EXPIRED = "cd /etc/kubernetes/pki; openssl x509 -CA ca.crt -CAkey ca.key -set_serial 1 -days 0"
 
 
 class Site:
@@ -92,8 +95,8 @@ def test_check_mode_says_what_it_would_renew(site: Site) -> None:
     assert site.days_served() == before
 
 
-def test_a_cluster_whose_certificates_have_all_ended_works_again(site: Site, figure: Figure) -> None:
-    script = LET_ALL_END.replace("{version}", str(site.inventory.variable("kube_version")))
+def test_a_cluster_whose_certificates_have_all_expired_works_again(site: Site, figure: Figure) -> None:
+    script = EXPIRE_ALL.replace("{version}", str(site.inventory.variable("kube_version")))
     remote.on_all(site.inventory.control_planes, script)
     with pytest.raises(ApiError):
         site.missing()
@@ -101,7 +104,33 @@ def test_a_cluster_whose_certificates_have_all_ended_works_again(site: Site, fig
     assert "expired" in text
     wait_until(site.missing, timeout=120, what="Ready nodes", interval=1)
     assert site.days_served() >= YEAR
-    figure(f"all certificates had ended: renewed and working {outcome.seconds:.0f} s after renew_certs.yml began")
+    figure(f"all certificates had expired: renewed and working {outcome.seconds:.0f} s after renew_certs.yml began")
+
+
+def test_a_cluster_that_was_off_for_a_year_works_again(site: Site, figure: Figure) -> None:
+    """The kubelets' certificates have expired too, so no kubelet starts."""
+    servers, nodes = site.inventory.control_planes, site.inventory.kubernetes_hosts
+    for host in nodes:
+        pem = remote.output(host, f"systemctl stop kubelet; openssl x509 -in {KUBELET_CERTIFICATE}")
+        pem = remote.output(servers[0], f"{SIGN_EXPIRED} <<PEM\n{pem}\nPEM")
+        key = f"key=$(sed -n '/BEGIN.*KEY/,$p' {KUBELET_CERTIFICATE})"
+        remote.output(host, f"{key}; cat >{KUBELET_CERTIFICATE} <<PEM\n{pem.strip()}\n$key\nPEM")
+    remote.on_all(servers, EXPIRE_ALL.replace("{version}", str(site.inventory.variable("kube_version"))))
+    script = "systemctl start kubelet; until journalctl -u kubelet --since=-1min | grep 'is expired'; do sleep 1; done"
+    remote.on_all(nodes, script, timeout=30)
+    assert set(site.renew("--check")[0].changed) == {host.name for host in nodes}
+    outcome, text = site.renew("-v")
+    assert "PRIVATE KEY" not in text
+    # A Node's status can be stale, so ask the kubelets themselves.
+    checks = (
+        f"openssl x509 -checkend {YEAR * 86400} -in {KUBELET_CERTIFICATE}",
+        "timeout 30 sh -c 'until ss -Hlnt sport = :10250 | grep -q .; do sleep 1; done'",
+        "kubectl --kubeconfig=/etc/kubernetes/kubelet.conf auth whoami",
+    )
+    identities = remote.on_all(nodes, " && ".join(checks))
+    assert all(f"system:node:{node_name(host)}" in identities[host.name] for host in nodes), identities
+    wait_until(site.missing, timeout=120, what="Ready nodes", interval=1)
+    figure(f"the kubelets' certificates had expired too: renewed in {outcome.seconds:.0f} s")
 
 
 def test_a_run_after_it_changes_nothing(site: Site) -> None:

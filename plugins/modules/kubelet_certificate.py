@@ -1,0 +1,109 @@
+#!/usr/bin/python
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: kubelet_certificate
+short_description: Renew a kubelet's client certificate after it has expired
+version_added: 1.0.0
+author: quorum.kubernetes contributors (@quorum-kubernetes)
+description:
+  - A kubelet rotates its client certificate only while it is valid, and does not start with an expired one.
+  - The renewal needs no API server, and private keys never leave their host.
+seealso:
+  - module: quorum.kubernetes.kubeadm_certs
+options:
+  state:
+    description:
+      - V(signed) issues the new certificate on a control plane, for the same node and key. It is valid for a year.
+      - V(installed) installs it on the node and restarts the kubelet. Containers keep running.
+    type: str
+    choices: [signed, installed]
+    required: true
+  certificate:
+    description: For V(signed), the expired certificate. For V(installed), the resulting RV(certificate).
+    type: str
+    required: true
+attributes:
+  check_mode:
+    support: full
+    description: Verifies that the certificate can be renewed, and returns it unchanged.
+  diff_mode:
+    support: full
+    description: Lists the changes.
+"""
+
+EXAMPLES = r"""
+- name: Sign the certificate that kubeadm_certs has returned
+  quorum.kubernetes.kubelet_certificate:
+    state: signed
+    certificate: "{{ report.expired_kubelet_certificate }}"
+  delegate_to: cp1
+  register: signed
+
+- name: Install it
+  quorum.kubernetes.kubelet_certificate:
+    state: installed
+    certificate: "{{ signed.certificate }}"
+"""
+
+RETURN = r"""
+certificate:
+  description: The new client certificate.
+  returned: when O(state=signed)
+  type: str
+"""
+
+from ansible.module_utils.basic import AnsibleModule
+
+from ..module_utils.core import paths
+from ..module_utils.core.disk import Disk
+from ..module_utils.core.errors import QuorumError
+from ..module_utils.core.module import Result, changed, finish
+from ..module_utils.core.runner import Runner, SubprocessRunner, run_checked
+from ..module_utils.host import x509
+from ..module_utils.host.authority import Authority
+from ..module_utils.kubeadm import authorities, reissue
+from ..module_utils.kubeadm.backup_keys import CA
+
+
+def sign(certificate: str, check_mode: bool, runner: Runner, disk: Disk) -> Result:
+    """The node is not trusted, so its name counts only because this CA has signed it before."""
+    node = x509.node_name(certificate)
+    if not (node and reissue.is_signed_by(runner, certificate, disk.path(CA.public))):
+        problem = "the expired certificate is not a kubelet certificate of this cluster's CA"
+        raise QuorumError("E2547", problem, "run remove_node.yml for this node, then cluster.yml")
+    if not disk.exists(CA.private):
+        fix = f"issue {paths.KUBELET_CERTIFICATE} of {node} with your PKI, and restart its kubelet"
+        raise QuorumError("E2547", authorities.no_key([CA.name]), fix)
+    ca = Authority(disk.read(CA.public), disk.read(CA.private))
+    return {"changed": False, "certificate": certificate if check_mode else reissue.sign(runner, ca, certificate, node)}
+
+
+def install(certificate: str, check_mode: bool, runner: Runner, disk: Disk) -> Result:
+    current = reissue.certificate_in(disk, paths.KUBELET_CERTIFICATE)
+    if x509.ca_cert_hashes(current) != [x509.ca_cert_hash(certificate)]:
+        raise QuorumError("E2547", "the new certificate does not match the kubelet's key", "run renew_certs.yml again")
+    if not check_mode:
+        reissue.replace_certificate(disk, paths.KUBELET_CERTIFICATE, certificate)
+        fix = "check the kubelet's log: journalctl -u kubelet"
+        run_checked(runner, ["systemctl", "restart", "kubelet"], "E2360", fix, timeout=120)
+    return changed(["renew kubelet-client", "restart the kubelet"])
+
+
+def main() -> None:
+    module = AnsibleModule(
+        argument_spec={
+            "state": {"type": "str", "choices": ["signed", "installed"], "required": True},
+            "certificate": {"type": "str", "required": True},
+        },
+        supports_check_mode=True,
+    )
+    step = sign if module.params["state"] == "signed" else install
+    finish(module, lambda: step(module.params["certificate"], module.check_mode, SubprocessRunner(), Disk()))
+
+
+if __name__ == "__main__":
+    main()
