@@ -69,7 +69,7 @@ def test_what_a_killed_removal_began_the_next_run_finishes_and_the_hosts_are_cle
     remove = f"--extra-vars=kube_remove_hosts={','.join(host.name for host in (*leaving, dead))}"
     before = snapshot.take_of(staying)
     with life.watch() as watch:
-        killed = kill_before("Remove the control planes", "Remove Kubernetes", life, "remove_node.yml", remove)
+        killed = kill_before("Remove the control planes", "Reset the host", life, "remove_node.yml", remove)
         known = {item["metadata"]["name"] for item in life.api.items("/api/v1/nodes")}
         assert known == {node_name(host) for host in (*staying, leaving[0])}
         wait_until(
