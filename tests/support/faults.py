@@ -128,7 +128,7 @@ FAULTS = {
     ),
     "a host is too busy to answer": Fault(
         "HostsAnswer",
-        "w2: timed out",
+        "w2: gathering facts timed out",
         "w2",
         "mkdir -p /opt/late; printf '#!/bin/sh\nexec sleep 40\n' >/opt/late/python; chmod +x /opt/late/python",
         "rm -r /opt/late",

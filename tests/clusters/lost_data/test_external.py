@@ -76,7 +76,9 @@ def test_control_planes_get_no_empty_etcd_in_place_of_a_lost_one(site: Site, fig
     try:
         outcome, _errors = site.run("cluster.yml")
         assert (outcome.rc != 0, outcome.changed) == (True, {})
-        assert "use restore.yml" in site.last_log()
+        # The preflight checks refuse the run, or else the etcd role if an API server still reports ready.
+        assert "E1013" in site.last_log() or "E2338" in site.last_log()
+        assert "run restore.yml" in site.last_log()
     finally:
         remote.on_all(hosts, f"mv /var/aside/member {DATA}/\n{START}")
     seconds = site.wait_whole()
