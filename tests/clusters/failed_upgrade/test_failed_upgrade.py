@@ -15,7 +15,7 @@ from pathlib import Path
 
 import pytest
 
-from lab.sources import DEFAULT_KUBERNETES, release_of
+from lab.sources import release_of
 from tests.support import remote
 from tests.support.etcd import views
 from tests.support.figures import Figure
@@ -24,7 +24,8 @@ from tests.support.nodes import Lab
 from tests.support.restoring import CONFIRMED, RestoreSite
 from tests.support.waiting import wait_until
 
-TARGET = release_of(DEFAULT_KUBERNETES)
+# A release whose kubeadm cannot roll back etcd's data (W0516). That bug is fixed in 1.37.3.
+TARGET = release_of("1.37.1")
 MINUTE = 60.0
 SAVED = "/var/backups/kubernetes/upgrades"
 NEW_ETCD = f"grep -q etcd:{TARGET.etcd_image_tag} /etc/kubernetes/manifests/etcd.yaml && echo new || true"
