@@ -39,6 +39,7 @@ def what_emulation_forces() -> Mapping[str, object]:
         "kube_controller_manager_extra_args": [{"name": "node-monitor-grace-period", "value": "4m0s"}],
         "kube_kubelet_config": {"runtimeRequestTimeout": "15m"},
         "kube_cluster_configuration": {"encryptionAlgorithm": "ECDSA-P256"},
+        "kube_check_timeout": 300,
         "control_plane_timeout": 3000,
         "control_plane_gate_timeout": 1800,
         "patch_gate_timeout": 1800,

@@ -13,14 +13,14 @@ from contextlib import contextmanager
 from typing import NoReturn
 
 from ansible.errors import AnsibleError
+from ansible.module_utils.common.validation import check_type_int
 from ansible.plugins.action import ActionBase
 
 from ..module_utils.core import log_lines
 from ..module_utils.core.module import Result
+from ..module_utils.facts.health_model import TIMEOUT_SECONDS
 from ..plugin_utils.ansible_types import TaskVars
 
-#: Without this limit, a persistent SSH connection would take a minute to detect that the host is down.
-TIMEOUT_SECONDS = 25
 #: The prefix that ssh and Ansible put before the actual error.
 _ERROR_PREFIX = re.compile(r"^.*(?:port \d+: |via ssh: )", re.DOTALL)
 
@@ -50,15 +50,17 @@ class ActionModule(ActionBase):
 
     def run(self, tmp: str | None = None, task_vars: TaskVars | None = None) -> Result:
         super().run(tmp, task_vars)
+        # Without this limit, a persistent SSH connection would take a minute to detect that the host is down.
+        timeout = max(1, check_type_int(self._task.args.get("timeout", TIMEOUT_SECONDS)))
         sent_at = time.time()
         try:
-            with deadline(TIMEOUT_SECONDS):
+            with deadline(timeout):
                 result = self._execute_module(
                     module_name="quorum.kubernetes.check_info", module_args=self._task.args, task_vars=task_vars
                 )
         # In the result, `silent` is the reason why there are no facts, and `late` marks a timeout.
         except DeadlineError:
-            return {"changed": False, "late": True, "silent": f"no result after {TIMEOUT_SECONDS} s"}
+            return {"changed": False, "late": True, "silent": f"no result after {timeout} s"}
         except AnsibleError as error:  # the connection or privilege escalation failed
             return {"changed": False, "silent": log_lines.sanitized(_ERROR_PREFIX.sub("", str(error)))}
         if "host" not in result:  # the module could not start, for example on a full disk

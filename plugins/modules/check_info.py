@@ -12,7 +12,7 @@ author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Gathers the facts that M(quorum.kubernetes.check_report) evaluates - disks, services, certificates, crashed
     containers, and on control planes the state of the API server and etcd.
-  - Changes nothing, takes no lock, and returns within 25 seconds. An unreachable host or API server is reported as a
+  - Changes nothing, takes no lock, and returns within O(timeout). An unreachable host or API server is reported as a
     fact and does not fail the task.
 extends_documentation_fragment:
   - quorum.kubernetes.restic
@@ -51,6 +51,10 @@ options:
     type: str
     default: ''
     aliases: [delegate_address]
+  timeout:
+    description: Seconds in which the host must return its facts.
+    type: int
+    default: 25
 attributes:
   check_mode:
     support: full
@@ -83,7 +87,7 @@ from ansible.module_utils.basic import AnsibleModule
 from ..module_utils.core.disk import Disk
 from ..module_utils.core.module import finish
 from ..module_utils.core.runner import SubprocessRunner
-from ..module_utils.facts import health
+from ..module_utils.facts import health, health_model
 from ..module_utils.host import restic
 
 DEFAULT_PATHS = ["/", "/run", "/tmp", "/var/lib/etcd", "/var/lib/containerd", "/var/lib/kubelet", "/var/log"]  # noqa: S108 - only measured
@@ -100,6 +104,7 @@ def main() -> None:
             **restic.OPTION,
             "cluster": {"type": "str", "default": ""},
             "speaker": {"type": "str", "default": "", "aliases": ["delegate_address"]},
+            "timeout": {"type": "int", "default": health_model.TIMEOUT_SECONDS},
         },
         supports_check_mode=True,
     )

@@ -26,7 +26,7 @@ MIN_MEMORY_PERCENT = 5
 MAX_CONNTRACK_USAGE = 0.95
 
 _CHECK_SSH = "check that the controller can reach the hosts, and that the SSH user and key are correct"
-_CHECK_LOAD = "find the cause of the load (uptime, dmesg, iostat -x 1), and run this check again"
+_CHECK_LOAD = "find the cause of the load (uptime, dmesg, iostat -x 1), or raise kube_check_timeout"
 _ROTATE_CA = "run rotate.yml; if the CA has expired, follow 'Manual Rotation of CA Certificates' on kubernetes.io"
 #: Fixes for the certificates that renew_certs.yml does not renew before they expire, by name prefix.
 _RENEWAL_FIXES = {

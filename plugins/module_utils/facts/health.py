@@ -60,6 +60,7 @@ from . import gather, health_api, pod_network
 from .gather import Probes
 from .health_api import PROBE_FAILED, probe_peers
 from .health_model import (
+    TIMEOUT_SECONDS,
     Certificate,
     ClusterHealth,
     Conntrack,
@@ -74,8 +75,8 @@ from .health_model import (
 from .records import NOT_REPORTED
 
 UNITS = ("kubelet", "haproxy", "keepalived", "etcd", paths.RENEWAL_UNIT)
-#: The time budget of the whole module. Probes that exceed it are reported as timed out.
-BUDGET_SECONDS = 20.0
+#: The module's share of the timeout; the rest is for SSH. Probes that exceed it are reported as timed out.
+BUDGET_SHARE = 0.8
 MIN_PROBE_SECONDS = 6.0
 DELEGATE_SECONDS = 2.0
 #: The sysctls that pod traffic depends on.
@@ -100,6 +101,7 @@ class Options(NamedTuple):
     delegate_address: str = ""
     repository: str = ""
     cluster: str = ""
+    timeout: int = TIMEOUT_SECONDS
 
 
 def collect(runner: Runner, disk: Disk, options: Options) -> HealthFacts:
@@ -172,11 +174,13 @@ def collect(runner: Runner, disk: Disk, options: Options) -> HealthFacts:
             backup=control_plane_probe("backup", lambda: monitoring.newest_backup(disk, options.backups)),
             upload=repository_probe(
                 "upload",
-                lambda: monitoring.newest_upload(runner, disk, options.repository, options.cluster, seconds_left() - 2),
+                lambda: monitoring.newest_upload(
+                    runner, disk, options.repository, options.cluster, seconds_left(options.timeout) - 2
+                ),
             ),
         )
 
-    return probe.run(build, seconds_left())
+    return probe.run(build, seconds_left(options.timeout))
 
 
 def cluster_probes(
@@ -230,11 +234,11 @@ def has_delegate(delegate: str, api: tuple[str, str], disk: Disk) -> bool:
     return is_other and not cluster_facts.readyz(delegate, api[1], disk.path(paths.CA_CERTIFICATE), DELEGATE_SECONDS)
 
 
-def seconds_left() -> float:
+def seconds_left(timeout: int) -> float:
     """The time left for probes. On an overloaded host, starting this process has used up part of the budget."""
     ticks = Disk().read("/proc/self/stat").rpartition(")")[2].split()[19]  # starttime in proc(5)
     age = time.clock_gettime(time.CLOCK_BOOTTIME) - int(ticks) / os.sysconf("SC_CLK_TCK")
-    return max(MIN_PROBE_SECONDS, BUDGET_SECONDS - age)
+    return max(MIN_PROBE_SECONDS, timeout * BUDGET_SHARE - age)
 
 
 def host_addresses(runner: Runner) -> list[network.Address]:

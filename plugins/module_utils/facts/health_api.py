@@ -122,8 +122,9 @@ def stale_leases(leases: Sequence[Lease], now: float) -> list[StaleLease]:
     """The leases of control plane components that have no active leader."""
     stale = []
     for lease in leases:
-        name, renewed = lease["metadata"]["name"], (lease.get("spec") or {}).get("renewTime")
-        if name in LEADER_ELECTED and renewed and (age := now - pods.parse_time(renewed)) > STALE_LEASE_SECONDS:
+        name, spec = lease["metadata"]["name"], lease.get("spec") or {}
+        renewed, limit = spec.get("renewTime"), max(STALE_LEASE_SECONDS, spec.get("leaseDurationSeconds", 0))
+        if name in LEADER_ELECTED and renewed and (age := now - pods.parse_time(renewed)) > limit:
             stale.append(StaleLease(name, int(age)))
     return stale
 

@@ -27,6 +27,9 @@ from ..rotation.stages import Journal
 from .model import KubeadmState, UnmanagedCni
 from .records import NOT_REPORTED, Unknown, from_json, json_format, to_json
 
+#: The default time in which a host must return these facts.
+TIMEOUT_SECONDS = 25
+
 
 @dataclass(frozen=True)
 class Memory:

@@ -8,6 +8,7 @@ check_control_planes: []
 # The conditions to ignore.
 check_accept: "{{ kube_check_accept }}"
 check_strict: "{{ kube_check_strict }}"
+check_timeout: "{{ kube_check_timeout }}"
 check_json: "{{ kube_check_json }}"
 # The path of the HTML report.
 check_page: "{{ kube_check_page }}"

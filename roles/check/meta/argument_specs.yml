@@ -26,6 +26,9 @@ argument_specs:
       check_strict:
         type: bool
         description: Whether the role fails on warnings too.
+      check_timeout:
+        type: int
+        description: Seconds in which each host must return its facts.
       check_json:
         type: str
         description: File on the controller to which the result is written as JSON.

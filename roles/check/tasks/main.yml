@@ -8,6 +8,7 @@
     repository: "{{ quorum_backup_repository if inventory_hostname in check_control_planes else '' }}"
     cluster: "{{ check_cluster }}"
     delegate_address: "{{ __check_delegate }}"
+    timeout: "{{ check_timeout }}"
   register: __check_info
 
 - name: Report problems and their root causes

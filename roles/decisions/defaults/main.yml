@@ -144,6 +144,7 @@ kube_renew_days: 90
 kube_renew_schedule: ''
 kube_check_accept: ''
 kube_check_strict: false
+kube_check_timeout: 25
 kube_check_json: ''
 kube_check_service: ''
 kube_check_page: ''

@@ -10,12 +10,13 @@ from pathlib import Path
 from tests.support.figures import Figure
 from tests.support.inventory import Inventory
 from tests.support.playbook import PlaybookRun
+from tests.support.waiting import PATIENCE
 
 
 def test_a_healthy_cluster_has_no_trouble(inventory: Inventory, tmp_path: Path, figure: Figure) -> None:
     report = tmp_path / "report.json"
     with PlaybookRun(inventory.path, "check.yml", tmp_path / "check.log", "-e", f"kube_check_json={report}") as run:
-        outcome = run.wait(timeout=120)
+        outcome = run.wait(timeout=120 * PATIENCE)
         assert report.exists(), run.tail()
     figure(f"check.yml: {len(inventory.hosts)} hosts in {outcome.seconds:.0f} s")
     assert json.loads(report.read_text(encoding="utf-8"))["troubles"] == []

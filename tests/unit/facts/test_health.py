@@ -126,7 +126,7 @@ def test_one_control_plane_tells_for_all_what_is_the_same_on_each(
 
 def test_only_a_question_that_hangs_is_named(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     end = threading.Event()
-    monkeypatch.setattr(health, "seconds_left", lambda: 0.2)
+    monkeypatch.setattr(health, "seconds_left", lambda _timeout: 0.2)
     monkeypatch.setattr(health, "units", lambda *_arguments: end.wait(60))
     monkeypatch.setattr(health, "memory", lambda _text: 1 / 0)
     facts = health.collect(FakeRunner(), Host(tmp_path).disk, Options([])).to_json()
@@ -140,9 +140,10 @@ def test_the_start_of_a_slow_program_takes_from_the_time_for_questions(monkeypat
     ticks = int((now - 5) * os.sysconf("SC_CLK_TCK"))
     stat = f"1 (python (3)) S {' '.join('0' * 18)} {ticks} 0"
     monkeypatch.setattr(health.Disk, "read", lambda _disk, _path: stat)
-    assert health.BUDGET_SECONDS - 6 < health.seconds_left() < health.BUDGET_SECONDS - 4.9
+    assert 14 < health.seconds_left(25) < 15.1
+    assert 234 < health.seconds_left(300) < 235.1
     monkeypatch.setattr(health.time, "clock_gettime", lambda _clock: now + 99)
-    assert health.seconds_left() == health.MIN_PROBE_SECONDS
+    assert health.seconds_left(25) == health.MIN_PROBE_SECONDS
 
 
 def test_the_clusters_dns_is_asked_as_the_kubelet_tells_pods(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -75,6 +75,11 @@ def test_a_controller_whose_lease_nobody_renews_does_not_work() -> None:
     assert health_api.stale_leases(leases, NOW) == [StaleLease("kube-scheduler", 300)]
 
 
+def test_a_long_lease_is_not_stale_before_it_expires():
+    spec = {"renewTime": "2026-12-23T10:55:00.123456Z", "leaseDurationSeconds": 301}
+    assert health_api.stale_leases([named("Lease", "kube-scheduler", spec=spec)], NOW) == []
+
+
 def test_a_deleted_namespace_says_what_keeps_it() -> None:
     def namespace(name: str, deleted: str) -> dict[str, object]:
         kept = {"status": "True", "message": "finalizers remaining: a.b/c"}
