@@ -25,4 +25,4 @@
         name: quorum.kubernetes.preflight
         tasks_from: report_valid
       tags: [never]  # runs only with cluster.yml --tags inventory
-      when: "'list' not in ansible_run_tags"  # restore.yml's tag is inherited, and overrides `never`
+      when: "'inventory' in ansible_run_tags"  # other playbooks' tags are inherited too, and override `never`

@@ -87,7 +87,9 @@ class CallbackModule(CallbackBase):
         self._print_progress(self._timeline.start_phase(play.get_name().strip()))
 
     def v2_playbook_on_task_start(self, task: Task, is_conditional: bool) -> None:
-        """Start a task."""
+        """Start a task. Roles validate their arguments even if --tags skips them, so that alone shows no phase."""
+        if task.action == "ansible.builtin.validate_argument_spec":
+            return
         self._print_progress(self._timeline.start_task(_task_id(task), task.get_name()))
         if task.action in ("pause", "ansible.builtin.pause"):
             self._status.pause()

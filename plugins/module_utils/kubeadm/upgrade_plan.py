@@ -170,7 +170,8 @@ def lines(
     output += [f"{step.host:<{width}}  {', '.join(step.changes) or 'kubeadm configuration'}" for step in pending]
     for step in pending:
         if step.drain and pods.get(step.host):
-            output.append(f"{step.host:<{width}}  will be drained first: {len(pods[step.host])} pods to evict")
+            count = len(pods[step.host])
+            output.append(f"{step.host:<{width}}  will be drained first: {count} pod{'s' * (count != 1)} to evict")
         output += [f"{step.host:<{width}}  drain is currently blocked by {one}" for one in blockers.get(step.host, ())]
     if pending:
         duration = f"estimated duration: {estimated_minutes(pending, batch)} minutes"

@@ -87,7 +87,10 @@ def test_6_a_backup_is_fetched(workstation: Workstation) -> None:
 def test_7_the_cluster_is_upgraded(workstation: Workstation, lab: Lab) -> None:
     lab.offer(DEFAULT_KUBERNETES)
     workstation.add_lab_settings()
-    _plan, _upgrade, nodes, response = workstation.follow(7)
+    plan, _upgrade, nodes, response = workstation.follow(7)
+    assert "ready to upgrade" in plan
+    assert "No host was contacted" not in plan
+    assert "Take an etcd snapshot" not in plan
     assert ready_nodes(nodes) == dict.fromkeys(HOSTS, DEFAULT_KUBERNETES)
     assert response.startswith("web-")
 
