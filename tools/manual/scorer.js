@@ -15,11 +15,12 @@ var Scorer = {
   },
 };
 
-// Sphinx requires every word. Ignore words that no page has, and if no page has all the others, any one of those too.
+// Sphinx requires every word. Ignore words that no page has, and if few pages have all the others, any one of those too.
 const searchAllWords = Search.performTermsSearch;
 Search.performTermsSearch = (terms, excluded) => {
   const search = (words) => searchAllWords(new Set(words), excluded);
   const known = [...terms].filter((word) => search([word]).length);
   const results = search(known);
-  return results.length ? results : known.flatMap((omitted) => search(known.filter((word) => word !== omitted)));
+  if (results.length >= 3) return results;
+  return results.concat(known.flatMap((omitted) => search(known.filter((word) => word !== omitted))));
 };
