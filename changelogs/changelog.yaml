@@ -117,8 +117,8 @@ releases:
           as CoreDNS and kube-proxy.'
         - '``make test-conformance`` runs Kubernetes'' conformance tests and kubeadm''s
           e2e tests on a hardened HA lab cluster.'
-        - '``renew_certs.yml`` also renews expired kubelet certificates, as after
-          a long shutdown.'
+        - '``renew_certs.yml`` also renews expired certificates of kubelets and external
+          etcd, as after a long shutdown.'
       release_summary: The first stable release. It installs and operates highly available
         Kubernetes 1.35 to 1.38 clusters with kubeadm, online or air-gapped. "Major
         changes" lists what it can do. The other changes concern users of the commits

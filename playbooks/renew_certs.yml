@@ -1,6 +1,6 @@
 ---
 # Show when each certificate expires, and renew the control plane certificates that expire within
-# kube_renew_days. Also works after all of them have expired, including those of the kubelets.
+# kube_renew_days. Also works after all of them have expired, including those of the kubelets and external etcd.
 
 - name: Validate the inventory
   ansible.builtin.import_playbook: steps/inventory.yml
@@ -11,10 +11,9 @@
   ansible.builtin.import_playbook: steps/hosts.yml
   vars:
     __purpose: maintain
-    __queried_hosts: ~^(kube_control_plane|kube_node|load_balancer)$
 
 - name: Report the certificates
-  hosts: kube_control_plane:kube_node
+  hosts: ~^(kube_control_plane|kube_node|etcd)$
   gather_facts: false
   become: true
   any_errors_fatal: true
@@ -23,6 +22,21 @@
       ansible.builtin.import_role:
         name: quorum.kubernetes.renew_certs
         tasks_from: report
+
+# cluster.yml renews these before they expire, but it needs a running API server.
+- name: Renew expired certificates of external etcd
+  hosts: "{{ __users | select('in', groups['quorum_planned']) | list if 'quorum_renew_etcd' in groups and __members else [] }}"
+  gather_facts: false
+  become: true
+  any_errors_fatal: true
+  vars:
+    __members: "{{ groups['etcd'] | default([]) }}"
+    __users: "{{ __members + groups['kube_control_plane'] }}"
+  tasks:
+    - name: Renew etcd's certificates
+      ansible.builtin.import_role:
+        name: quorum.kubernetes.etcd
+        tasks_from: renew
 
 # With an expired certificate, a kubelet does not start, and neither do its static pods.
 - name: Renew expired kubelet certificates of control planes
@@ -66,12 +80,11 @@
         name: quorum.kubernetes.renew_certs
         tasks_from: wait_for_api
 
-# Workers come last, so that none of them can keep the control plane from being renewed.
+# Workers come last, so that none of them can block the control plane. One that fails does not stop the others.
 - name: Renew expired kubelet certificates of workers
   hosts: "{{ groups['quorum_renew_kubelet'] | default([]) | reject('in', groups['kube_control_plane'] | default([])) | list }}"
   gather_facts: false
   become: true
-  any_errors_fatal: true
   tasks:
     - name: Renew the kubelet's certificate
       ansible.builtin.import_role:

@@ -13,7 +13,7 @@ description:
   - Reports every certificate of the host with its remaining validity in days.
   - Renews a control plane's certificates with C(kubeadm certs renew), and restarts the static pods that still use old
     ones, even after an interrupted run. This needs no API server, so it works after all certificates have expired.
-  - The kubelet rotates its own certificate, and CAs are not renewed. These certificates are only reported.
+  - CAs, and the certificates of the kubelet and of external etcd, are only reported.
 options:
   state:
     description:

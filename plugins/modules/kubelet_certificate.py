@@ -56,6 +56,8 @@ certificate:
   type: str
 """
 
+import time
+
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.core import paths
@@ -79,6 +81,9 @@ def sign(certificate: str, check_mode: bool, runner: Runner, disk: Disk) -> Resu
         fix = f"issue {paths.KUBELET_CERTIFICATE} of {node} with your PKI, and restart its kubelet"
         raise QuorumError("E2547", authorities.no_key([CA.name]), fix)
     ca = Authority(disk.read(CA.public), disk.read(CA.private))
+    if x509.not_after(ca.certificate) <= time.time():
+        fix = "check this host's clock, then follow 'Manual Rotation of CA Certificates' on kubernetes.io"
+        raise QuorumError("E2547", f"the CA {CA.public} has expired too", fix)
     return {"changed": False, "certificate": certificate if check_mode else reissue.sign(runner, ca, certificate, node)}
 
 

@@ -36,7 +36,7 @@ def check_api_available(context: Context) -> Iterator[Finding]:
     rolls_back = context.purpose == BUILD and any(context.facts[host].running_config.unverified for host in existing)
     if existing and not (is_ready or rolls_back or context.maintains or context.moved()):
         problem = f"exists on {', '.join(existing)}, but no API server is ready"
-        fix = "inspect the kubelet and the containers (journalctl -u kubelet, crictl ps -a), or run restore.yml"
+        fix = "run check.yml to find the cause; if etcd's data is lost, run restore.yml"
         yield Finding("E1013", "cluster", "", problem, fix)
 
 

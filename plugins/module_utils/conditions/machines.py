@@ -31,7 +31,7 @@ _ROTATE_CA = "run rotate.yml; if the CA has expired, follow 'Manual Rotation of 
 #: Fixes for the certificates that renew_certs.yml does not renew before they expire, by name prefix.
 _RENEWAL_FIXES = {
     **dict.fromkeys(("ca", "etcd-ca", "front-proxy-ca", "etcd's ca"), _ROTATE_CA),
-    "etcd's ": "run cluster.yml, which renews the certificates of external etcd",
+    "etcd's ": "run cluster.yml, which renews the certificates of external etcd; after they expire, renew_certs.yml",
     "kubelet-server": "approve the kubelet's CSR (kubectl get csr, kubectl certificate approve)",
     "kubelet-client": "find out why the kubelet has not rotated its certificate (journalctl -u kubelet); if it has"
     " expired, run renew_certs.yml",

@@ -38,7 +38,6 @@ from ..host import (
     services,
     system,
     updates,
-    x509,
 )
 from ..host.kernel import KernelView
 from ..host.runtime import CONTAINERD, Runtime
@@ -278,14 +277,10 @@ def units(runner: Runner, runtime: Runtime) -> dict[str, Unit]:
 
 def certificate_expiry(disk: Disk) -> list[Certificate]:
     """The certificates of this host, including those of external etcd."""
-    pki = paths.EXTERNAL_ETCD_PKI
     try:
-        expiry = {one.name: one.not_after for one in certificates.read(disk)}
-        names = [name for name in disk.names(pki) if name.endswith(".crt")]
-        expiry |= {f"etcd's {name}": x509.not_after(disk.read(f"{pki}/{name}")) for name in names}
+        return [Certificate(name=one.name, not_after=one.not_after) for one in certificates.read(disk)]
     except QuorumError as error:
         return [Certificate(name="", not_after=0.0, error=log_lines.sanitized(error.problem))]
-    return [Certificate(name=name, not_after=not_after) for name, not_after in expiry.items()]
 
 
 def signing_key_digest(disk: Disk) -> str:

@@ -24,13 +24,14 @@ DAY = 86400.0
 
 AUTHORITY = "authority"
 KUBELET = "kubelet"
+EXTERNAL_ETCD = "external-etcd"
 
 # In stop order: each component stops before its dependencies.
 COMPONENTS = ("kube-scheduler", "kube-controller-manager", "kube-apiserver", "etcd")
 # The components that reload certificates without a restart, and the base path of their serving certificate and key.
 RELOADING = {"kube-apiserver": f"{paths.PKI}/apiserver", "etcd": f"{paths.PKI}/etcd/server"}
 
-# Name, path, and who uses it: the component to restart after a renewal ("" if none), AUTHORITY (a CA) or KUBELET.
+# Name, path, and who uses it: the component to restart after a renewal ("" if none), or a constant from above.
 _FILES = (
     ("apiserver", f"{paths.PKI}/apiserver.crt", "kube-apiserver"),
     ("apiserver-kubelet-client", f"{paths.PKI}/apiserver-kubelet-client.crt", "kube-apiserver"),
@@ -48,12 +49,17 @@ _FILES = (
     ("etcd-ca", f"{paths.PKI}/etcd/ca.crt", AUTHORITY),
     ("kubelet-client", paths.KUBELET_CERTIFICATE, KUBELET),
     ("kubelet-server", f"{paths.KUBELET}/pki/kubelet-server-current.pem", KUBELET),
+    ("etcd's ca.crt", f"{paths.EXTERNAL_ETCD_PKI}/ca.crt", AUTHORITY),
+    *(
+        (f"etcd's {name}", f"{paths.EXTERNAL_ETCD_PKI}/{name}", EXTERNAL_ETCD)
+        for name in ("apiserver.crt", "client.crt", "peer.crt", "server.crt")
+    ),
 )
 
 
 @dataclass(frozen=True)
 class Certificate:
-    """One certificate. `holder` is the component that uses it, or AUTHORITY or KUBELET. `written` is its mtime."""
+    """One certificate. `holder` is the component that uses it, or one of the constants. `written` is its mtime."""
 
     name: str
     path: str
@@ -67,8 +73,8 @@ class Certificate:
 
     @property
     def renewable(self) -> bool:
-        """Whether kubeadm renews it: CAs are never renewed in place, and the kubelet renews its own."""
-        return self.holder not in (AUTHORITY, KUBELET)
+        """Whether kubeadm renews it: not CAs, and not those of the kubelet or of external etcd."""
+        return self.holder not in (AUTHORITY, KUBELET, EXTERNAL_ETCD)
 
     def as_dict(self, now: float) -> Result:
         """The certificate as the module returns it."""

@@ -20,3 +20,9 @@
     key: quorum_renew_kubelet
   changed_when: false  # only changes the in-memory inventory
   when: __renew_certs_report.expired_kubelet_certificate | length > 0
+
+- name: Report | Group the hosts with an expired certificate of external etcd
+  ansible.builtin.group_by:
+    key: quorum_renew_etcd
+  changed_when: false  # only changes the in-memory inventory
+  when: __renew_certs_report.certificates | selectattr('holder', 'eq', 'external-etcd') | selectattr('days_left', 'lt', 0) | length > 0

@@ -14,7 +14,7 @@ import pytest
 
 from tests.support import remote
 from tests.support.figures import Figure
-from tests.support.inventory import Inventory, kubeconfig_path, node_name
+from tests.support.inventory import Host, Inventory, kubeconfig_path, node_name
 from tests.support.kube_api import ApiError, KubeApi, nodes_missing, read_kubeconfig
 from tests.support.playbook import Outcome, PlaybookRun
 from tests.support.waiting import wait_until
@@ -38,7 +38,14 @@ sleep 6
 crictl stop --timeout 2 $(crictl ps -q --name '^(kube-apiserver|etcd|kube-controller-manager|kube-scheduler)$')
 """
 
-SIGN_EXPIRED = "cd /etc/kubernetes/pki; openssl x509 -CA ca.crt -CAkey ca.key -set_serial 1 -days 0"
+
+def expire(host: Host, path: str, signer: Host, pki: str) -> None:
+    """Replace a certificate by an expired copy from the CA in `pki`. A key in the same file is kept."""
+    pem = remote.output(host, f"openssl x509 -in {path}")
+    pem = remote.output(
+        signer, f"cd {pki}; openssl x509 -CA ca.crt -CAkey ca.key -set_serial 1 -days 0 <<PEM\n{pem}\nPEM"
+    )
+    remote.output(host, f"key=$(sed -n '/BEGIN.*KEY/,$p' {path}); cat >{path} <<PEM\n{pem.strip()}\n$key\nPEM")
 
 
 class Site:
@@ -91,7 +98,8 @@ def test_check_mode_says_what_it_would_renew(site: Site) -> None:
     before = site.days_served()
     outcome, text = site.renew("--extra-vars=kube_renew_days=400", "--check", "--diff")
     assert set(outcome.changed) == {host.name for host in site.inventory.control_planes}
-    assert "+ renew apiserver-etcd-client" in text
+    assert "+ renew apiserver-kubelet-client" in text
+    assert ("+ renew apiserver-etcd-client" in text) == (not site.inventory.group("etcd"))
     assert site.days_served() == before
 
 
@@ -108,17 +116,20 @@ def test_a_cluster_whose_certificates_have_all_expired_works_again(site: Site, f
 
 
 def test_a_cluster_that_was_off_for_a_year_works_again(site: Site, figure: Figure) -> None:
-    """The kubelets' certificates have expired too, so no kubelet starts."""
+    """The kubelets' certificates have expired too, so no kubelet starts. So have those of external etcd."""
     servers, nodes = site.inventory.control_planes, site.inventory.kubernetes_hosts
     for host in nodes:
-        pem = remote.output(host, f"systemctl stop kubelet; openssl x509 -in {KUBELET_CERTIFICATE}")
-        pem = remote.output(servers[0], f"{SIGN_EXPIRED} <<PEM\n{pem}\nPEM")
-        key = f"key=$(sed -n '/BEGIN.*KEY/,$p' {KUBELET_CERTIFICATE})"
-        remote.output(host, f"{key}; cat >{KUBELET_CERTIFICATE} <<PEM\n{pem.strip()}\n$key\nPEM")
+        remote.output(host, "systemctl stop kubelet")
+        expire(host, KUBELET_CERTIFICATE, servers[0], "/etc/kubernetes/pki")
+    members = site.inventory.group("etcd")
+    for host in members + servers if members else ():
+        for name in ("server", "peer", "client") if host in members else ("apiserver",):
+            expire(host, f"/etc/etcd/pki/{name}.crt", members[0], "/etc/etcd/pki")
     remote.on_all(servers, EXPIRE_ALL.replace("{version}", str(site.inventory.variable("kube_version"))))
+    remote.on_all(members, "systemctl restart --no-block etcd")
     script = "systemctl start kubelet; until journalctl -u kubelet --since=-1min | grep 'is expired'; do sleep 1; done"
     remote.on_all(nodes, script, timeout=30)
-    assert set(site.renew("--check")[0].changed) == {host.name for host in nodes}
+    assert set(site.renew("--check")[0].changed) == {host.name for host in nodes + members}
     outcome, text = site.renew("-v")
     assert "PRIVATE KEY" not in text
     # A Node's status can be stale, so ask the kubelets themselves.

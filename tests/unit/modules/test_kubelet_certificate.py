@@ -70,3 +70,11 @@ def test_a_certificate_for_another_key_is_not_installed(disk):
     with pytest.raises(QuorumError, match="E2547"):
         install(issue("system:node:w1", AUTHORITY).certificate_pem, False, FakeRunner(), disk)
     assert expired(disk)
+
+
+def test_an_expired_ca_signs_nothing(disk, tmp_path):
+    old = issue("kubernetes", days=-0.5)
+    Host(tmp_path).write(CA.public, old.certificate_pem)
+    Host(tmp_path).write(CA.private, old.key_pem)
+    with pytest.raises(QuorumError, match="has expired too"):
+        sign(issue("system:node:w1", old).certificate_pem, False, OPENSSL, disk)

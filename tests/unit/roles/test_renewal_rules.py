@@ -20,6 +20,7 @@ EXPIRED = {**DUE, "expired": ["apiserver"]}
 KUBELETS_OWN = {**DUE, "expired": ["kubelet-client"]}
 INTERRUPTED = {"expired": [], "renew": [], "restart": ["kube-apiserver"]}
 FRESH = {"expired": [], "renew": [], "restart": []}
+OTHERS = {"expired_kubelet_certificate": "", "certificates": []}
 
 
 @pytest.mark.parametrize(
@@ -39,7 +40,7 @@ FRESH = {"expired": [], "renew": [], "restart": []}
 def test_those_whose_certificates_have_ended_are_renewed_first(
     reports: dict[str, dict[str, list[str]]], order: list[str], tmp_path: Path
 ) -> None:
-    (grouping,) = [
+    grouping = [
         task for task in load(ROOT / "roles/renew_certs/tasks/report.yml") if "ansible.builtin.group_by" in task
     ]
     (renewal,) = [play for play in load(ROOT / "playbooks/renew_certs.yml") if play["name"] == "Renew the certificates"]
@@ -48,7 +49,7 @@ def test_those_whose_certificates_have_ended_are_renewed_first(
             "hosts": "all",
             "gather_facts": False,
             "vars": load(ROOT / "roles/renew_certs/vars/main.yml"),
-            "tasks": [grouping],
+            "tasks": grouping,
         },
         {
             "hosts": renewal["hosts"],
@@ -58,7 +59,7 @@ def test_those_whose_certificates_have_ended_are_renewed_first(
             "tasks": [{"ansible.builtin.debug": {"msg": "renewed {{ inventory_hostname }}"}}],
         },
     ]
-    hosts = {name: {"__renew_certs_report": report} for name, report in reports.items()}
+    hosts = {name: {"__renew_certs_report": report | OTHERS} for name, report in reports.items()}
     done = run_plays(plays, {"kube_control_plane": {"hosts": hosts}}, tmp_path)
     assert done.returncode == 0, done.stdout + done.stderr
     assert re.findall(r"renewed (\w+)", done.stdout) == order

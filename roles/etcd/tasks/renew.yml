@@ -1,0 +1,14 @@
+# Writes only certificates, which etcd and the API servers load without a restart. It needs no quorum.
+---
+- name: Renew | Issue the certificates
+  ansible.builtin.include_tasks: certificates.yml
+
+- name: Renew | Write the certificates
+  quorum.kubernetes.host_config:
+    files: "{{ __etcd_files | selectattr('path', 'match', __etcd_pki) }}"
+
+- name: Renew | Restart the kubelet, which ends the CrashLoopBackOff of its API server
+  ansible.builtin.systemd_service:
+    name: kubelet
+    state: restarted
+  when: not etcd_is_member | bool
