@@ -8,9 +8,15 @@ The checks run one after the other on one cluster.
 from __future__ import annotations
 
 import ssl
+from datetime import datetime, timedelta, timezone
 from pathlib import Path
 
 import pytest
+from cryptography import x509
+from cryptography.hazmat.primitives.asymmetric.ec import EllipticCurvePrivateKey
+from cryptography.hazmat.primitives.asymmetric.rsa import RSAPrivateKey
+from cryptography.hazmat.primitives.hashes import SHA256
+from cryptography.hazmat.primitives.serialization import Encoding, load_pem_private_key
 
 from tests.support import remote
 from tests.support.figures import Figure
@@ -41,10 +47,12 @@ crictl stop --timeout 2 $(crictl ps -q --name '^(kube-apiserver|etcd|kube-contro
 
 def expire(host: Host, path: str, signer: Host, pki: str) -> None:
     """Replace a certificate by an expired copy from the CA in `pki`. A key in the same file is kept."""
-    pem = remote.output(host, f"openssl x509 -in {path}")
-    pem = remote.output(
-        signer, f"cd {pki}; openssl x509 -CA ca.crt -CAkey ca.key -set_serial 1 -days 0 <<PEM\n{pem}\nPEM"
-    )
+    old = x509.load_pem_x509_certificate(remote.output(host, f"openssl x509 -in {path}").encode())
+    key = load_pem_private_key(remote.output(signer, f"cat {pki}/ca.key").encode(), None)
+    assert isinstance(key, RSAPrivateKey | EllipticCurvePrivateKey)
+    start, end = (datetime.now(timezone.utc) - timedelta(days=days) for days in (366, 1))
+    copy = x509.CertificateBuilder(old.issuer, old.subject, old.public_key(), 1, extensions=list(old.extensions))
+    pem = copy.not_valid_before(start).not_valid_after(end).sign(key, SHA256()).public_bytes(Encoding.PEM).decode()
     remote.output(host, f"key=$(sed -n '/BEGIN.*KEY/,$p' {path}); cat >{path} <<PEM\n{pem.strip()}\n$key\nPEM")
 
 
@@ -130,7 +138,7 @@ def test_a_cluster_that_was_off_for_a_year_works_again(site: Site, figure: Figur
     script = "systemctl start kubelet; until journalctl -u kubelet --since=-1min | grep 'is expired'; do sleep 1; done"
     remote.on_all(nodes, script, timeout=30)
     assert set(site.renew("--check")[0].changed) == {host.name for host in nodes + members}
-    outcome, text = site.renew("-v")
+    outcome, text = site.renew()
     assert "PRIVATE KEY" not in text
     # A Node's status can be stale, so ask the kubelets themselves.
     checks = (

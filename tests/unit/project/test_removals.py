@@ -264,6 +264,7 @@ IN_TASKS: dict[str, tuple[str, ...]] = {
     ),
     "Refused, or left alone, where the program serves others.": (
         "etcd/configure.yml: Configure | Write the certificates, the configuration and the systemd unit",
+        "etcd/renew.yml: Renew | Write the certificates",
         "load_balancer/absent.yml: Remove | Stop load balancer services that are no longer needed",
         "load_balancer/main.yml: Configure the API server load balancer",
         "reset/load_balancer.yml: Load balancer | Stop keepalived and remove its configuration",
