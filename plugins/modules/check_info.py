@@ -52,7 +52,7 @@ options:
     default: ''
     aliases: [delegate_address]
   timeout:
-    description: Seconds in which the host must return its facts.
+    description: Seconds in which the host must return its facts. With more, fewer probes run concurrently.
     type: int
     default: 25
 attributes:

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import math
 import threading
 import time
 from collections.abc import Callable, Mapping
@@ -22,13 +23,18 @@ class Probed(NamedTuple):
     timed_out: list[str]
 
 
-def parallel(jobs: Mapping[str, Callable[[], object]], timeout: float) -> Probed:
-    """Run jobs in threads, for at most `timeout` seconds. An exception in a job becomes an error message."""
+def parallel(jobs: Mapping[str, Callable[[], object]], timeout: float, share: float = 1.0) -> Probed:
+    """Run jobs in threads, for at most `timeout` seconds. An exception in a job becomes an error message.
+
+    `share` is the fraction of the jobs that may run at the same time.
+    """
+    slots = threading.Semaphore(math.ceil(len(jobs) * share))
     outcomes: dict[str, tuple[object, str]] = {}
 
     def run(name: str, job: Callable[[], object]) -> None:
         try:
-            outcomes[name] = job(), ""
+            with slots:
+                outcomes[name] = job(), ""
         except Exception as error:
             outcomes[name] = None, error_message(error)
 

@@ -95,10 +95,10 @@ class Probes:
             return NOT_REPORTED
         return Unknown(self.failed[name]) if name in self.failed else cast("T", self._results[name])
 
-    def run(self, build: Callable[[], T], timeout: float) -> T:
+    def run(self, build: Callable[[], T], timeout: float, share: float = 1.0) -> T:
         """Call `build` twice: first to queue its probes, and again, after they have run, to build the result."""
         build()
-        results, failed, timed_out = parallel(self._pending, timeout)
+        results, failed, timed_out = parallel(self._pending, timeout, share)
         self._pending = {}
         self._results.update(results)
         self.failed.update(failed)

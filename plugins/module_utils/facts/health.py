@@ -179,7 +179,8 @@ def collect(runner: Runner, disk: Disk, options: Options) -> HealthFacts:
             ),
         )
 
-    return probe.run(build, seconds_left(options.timeout))
+    # On a slow host, concurrent probes would exceed their own timeouts. So with more time, fewer of them run at once.
+    return probe.run(build, seconds_left(options.timeout), share=TIMEOUT_SECONDS / max(1, options.timeout))
 
 
 def cluster_probes(

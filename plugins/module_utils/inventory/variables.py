@@ -757,7 +757,7 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
         ),
         Variable("kube_check_accept", "str", "", "Comma-separated conditions that check.yml does not report."),
         Variable("kube_check_strict", "bool", False, "Make check.yml fail on warnings too."),
-        Variable("kube_check_timeout", "int", 25, "Seconds that check.yml waits for each host.", HOST, minimum=10),
+        Variable("kube_check_timeout", "int", 25, "Seconds that check.yml waits for each host.", HOST, minimum=25),
         Variable("kube_check_json", "str", "", "File on the controller for the JSON report of check.yml."),
         Variable("kube_check_service", "str", "", "Service that check.yml diagnoses, as NAMESPACE/NAME."),
         Variable("kube_check_page", "str", "", "File on the controller for the HTML report of check.yml."),

@@ -22,3 +22,16 @@ def test_secrets_are_redacted_in_reasons() -> None:
         raise QuorumError("E2012", "https://me:hunter2@proxy refused", "a fix")
 
     assert parallel({"a": refused}, 5).failed == {"a": "https://me:…@proxy refused"}
+
+
+def test_only_a_share_of_the_jobs_runs_at_once():
+    running = []
+
+    def job():
+        running.append(None)
+        time.sleep(0.2)
+        count = len(running)
+        running.pop()
+        return count
+
+    assert max(parallel(dict.fromkeys("abcdef", job), 30, share=0.3).results.values()) == 2
