@@ -10,6 +10,7 @@ from __future__ import annotations
 
 import base64
 import binascii
+import contextlib
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import asdict, dataclass
 
@@ -49,12 +50,9 @@ _FILES = (
     ("etcd-ca", f"{paths.PKI}/etcd/ca.crt", AUTHORITY),
     ("kubelet-client", paths.KUBELET_CERTIFICATE, KUBELET),
     ("kubelet-server", f"{paths.KUBELET}/pki/kubelet-server-current.pem", KUBELET),
-    ("etcd's ca.crt", f"{paths.EXTERNAL_ETCD_PKI}/ca.crt", AUTHORITY),
-    *(
-        (f"etcd's {name}", f"{paths.EXTERNAL_ETCD_PKI}/{name}", EXTERNAL_ETCD)
-        for name in ("apiserver.crt", "client.crt", "peer.crt", "server.crt")
-    ),
 )
+# The files that the etcd role writes.
+_ETCD_FILES = ("ca.crt", "apiserver.crt", "client.crt", "peer.crt", "server.crt")
 
 
 @dataclass(frozen=True)
@@ -82,19 +80,37 @@ class Certificate:
 
 
 def read(disk: Disk) -> list[Certificate]:
-    """Every certificate of this host. A missing file is skipped; a corrupt one raises QuorumError."""
-    certificates = []
-    for name, path, component in _FILES:
-        text = disk.read(path)
-        if not text:
-            continue
-        try:
-            not_after = x509.not_after(_client_certificate(text) if path.endswith(".conf") else text)
-        except QuorumError as error:
-            fix = "restore the file from a backup, or regenerate it with kubeadm"
-            raise QuorumError("E2540", f"{path}: {error.problem}", fix) from error
-        certificates.append(Certificate(name, path, component, not_after, disk.modified(path)))
-    return certificates
+    """The certificates that matter for a renewal. A corrupt one raises QuorumError, unless it is external etcd's."""
+    found = _read_kubernetes(disk)
+    for name in _ETCD_FILES:
+        with contextlib.suppress(QuorumError):  # kubeadm can renew the others without it
+            found.append(_read_etcd(disk, name))
+    return found
+
+
+def read_all(disk: Disk) -> list[Certificate]:
+    """Every certificate, including unmanaged ones of external etcd. Any corrupt one raises QuorumError."""
+    names = [name for name in disk.names(paths.EXTERNAL_ETCD_PKI) if name.endswith(".crt")]
+    return _read_kubernetes(disk) + [_read_etcd(disk, name) for name in names]
+
+
+def _read_kubernetes(disk: Disk) -> list[Certificate]:
+    return [_read_one(disk, name, path, holder) for name, path, holder in _FILES if disk.read(path)]
+
+
+def _read_etcd(disk: Disk, name: str) -> Certificate:
+    holder = AUTHORITY if name == "ca.crt" else EXTERNAL_ETCD
+    return _read_one(disk, f"etcd's {name}", f"{paths.EXTERNAL_ETCD_PKI}/{name}", holder)
+
+
+def _read_one(disk: Disk, name: str, path: str, holder: str) -> Certificate:
+    text = disk.read(path)
+    try:
+        not_after = x509.not_after(_client_certificate(text) if path.endswith(".conf") else text)
+    except QuorumError as error:
+        fix = "restore the file from a backup, or regenerate it with kubeadm"
+        raise QuorumError("E2540", f"{path}: {error.problem}", fix) from error
+    return Certificate(name, path, holder, not_after, disk.modified(path))
 
 
 def _client_certificate(kubeconfig: str) -> str:

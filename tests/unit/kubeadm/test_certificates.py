@@ -8,6 +8,7 @@ from pathlib import Path
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.disk import Disk
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils.facts import health
 from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import certificates as kubeadm_certificates
 from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.certificates import DAY, Certificate
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import Host
@@ -29,6 +30,22 @@ def test_a_damaged_certificate_is_named(tmp_path: Path) -> None:
     Host(tmp_path).write("/etc/kubernetes/admin.conf", "users:\n- user:\n    client-certificate-data: AAAA\n")
     with pytest.raises(QuorumError, match=r"E2540 /etc/kubernetes/admin\.conf: "):
         kubeadm_certificates.read(Disk(str(tmp_path)))
+
+
+def test_corrupt_etcd_certificate_is_reported_but_does_not_block_renewal(tmp_path):
+    Host(tmp_path).write("/etc/kubernetes/pki/apiserver.crt", SHORT)
+    Host(tmp_path).write("/etc/etcd/pki/apiserver.crt", "truncated")
+    assert [one.name for one in kubeadm_certificates.read(Disk(str(tmp_path)))] == ["apiserver"]
+    (reported,) = health.certificate_expiry(Disk(str(tmp_path)))
+    assert reported["error"].startswith("/etc/etcd/pki/apiserver.crt: ")
+
+
+def test_unmanaged_etcd_certificate_is_checked_but_not_renewed(tmp_path):
+    for name in ("server.crt", "prometheus.crt", "server.key"):
+        Host(tmp_path).write(f"/etc/etcd/pki/{name}", SHORT)
+    assert [one.name for one in kubeadm_certificates.read(Disk(str(tmp_path)))] == ["etcd's server.crt"]
+    checked = sorted(one["name"] for one in health.certificate_expiry(Disk(str(tmp_path))))
+    assert checked == ["etcd's prometheus.crt", "etcd's server.crt"]
 
 
 def certificate(name: str, holder: str, days: float, written: float = 0.0) -> Certificate:
