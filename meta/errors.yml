@@ -1740,7 +1740,7 @@ Renewing certificates:
     title: A kubelet's expired client certificate cannot be renewed
     explanation: >-
       `renew_certs.yml` renews only a certificate that the cluster's current CA has signed, and needs that CA's key on the
-      control plane. The node was not changed. To skip it, add `--limit '!NAME'`.
+      control plane. The node was not changed. A worker that fails does not stop the renewal of other nodes.
 
 Upgrades:
   E2550:

@@ -76,7 +76,8 @@ def sign(certificate: str, check_mode: bool, runner: Runner, disk: Disk) -> Resu
     node = x509.node_name(certificate)
     if not (node and reissue.is_signed_by(runner, certificate, disk.path(CA.public))):
         problem = "the expired certificate is not a kubelet certificate of this cluster's CA"
-        raise QuorumError("E2547", problem, "run remove_node.yml for this node, then cluster.yml")
+        fix = "rejoin the node with remove_node.yml and cluster.yml; if it is the only control plane, run restore.yml"
+        raise QuorumError("E2547", problem, fix)
     if not disk.exists(CA.private):
         fix = f"issue {paths.KUBELET_CERTIFICATE} of {node} with your PKI, and restart its kubelet"
         raise QuorumError("E2547", authorities.no_key([CA.name]), fix)

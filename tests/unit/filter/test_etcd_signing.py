@@ -25,3 +25,9 @@ def test_the_first_candidate_makes_the_ca() -> None:
 def test_what_are_no_reports_is_refused_by_name(reports: Any, candidates: Any) -> None:
     with pytest.raises(AnsibleFilterError, match=r"quorum\.kubernetes\.etcd_signing"):
         signing(reports, candidates)
+
+
+def test_ca_key_is_not_reported_lost_while_a_host_was_not_inspected():
+    plan = signing({"etcd2": {"ca": "PEM", "requests": [{"name": "server"}]}}, ["etcd1", "etcd2"])
+    assert "may be on etcd1" in plan["problem"]
+    assert "backup" not in plan["problem"]

@@ -225,6 +225,9 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
     "The file that the user names for it.": ("callback/cost.py CallbackModule.v2_playbook_on_stats: write_text",),
 }
 IN_TASKS: dict[str, tuple[str, ...]] = {
+    "Only the role's own certificates, signed by the CA that they had.": (
+        "etcd/renew.yml: Renew | Write the certificates",
+    ),
     "One line of the file that the role writes.": ("etcd/quota.yml: Quota | Set the storage quota",),
     "Only old revisions, and never in an unmanaged etcd.": (
         "security/main.yml: Make sure that etcd stores all Secrets with that provider",
@@ -264,7 +267,6 @@ IN_TASKS: dict[str, tuple[str, ...]] = {
     ),
     "Refused, or left alone, where the program serves others.": (
         "etcd/configure.yml: Configure | Write the certificates, the configuration and the systemd unit",
-        "etcd/renew.yml: Renew | Write the certificates",
         "load_balancer/absent.yml: Remove | Stop load balancer services that are no longer needed",
         "load_balancer/main.yml: Configure the API server load balancer",
         "reset/load_balancer.yml: Load balancer | Stop keepalived and remove its configuration",
