@@ -21,7 +21,7 @@ from tests.support.waiting import wait_until
 
 LONGEST = 30.0  # seconds that a check may take, also when hosts are dead
 HEALED = 300.0
-WELL = "Healthy:"
+HEALTHY = "Healthy:"
 TIMELINE = "quorum.kubernetes.timeline"
 
 Check = Callable[..., tuple[str, float]]
@@ -33,8 +33,8 @@ def check(inventory: Inventory) -> Check:
 
     def run(*options: str) -> tuple[str, float]:
         argv = [tool("ansible-playbook"), "-i", str(inventory.path), *options, str(ROOT / "playbooks/check.yml")]
-        # Molecule sets another callback, with which the first line is Ansible's.
-        environment = {**os.environ, "ANSIBLE_STDOUT_CALLBACK": TIMELINE, "ANSIBLE_NOCOLOR": "1"}
+        # Molecule sets another callback and forces colors. Both change the first line.
+        environment = {**os.environ, "ANSIBLE_STDOUT_CALLBACK": TIMELINE, "ANSIBLE_FORCE_COLOR": "0"}
         environment["ANSIBLE_CONFIG"] = str(ROOT / "ansible.cfg")
         begin = time.monotonic()
         done = subprocess.run(argv, cwd=ROOT, env=environment, capture_output=True, text=True, timeout=300, check=False)
@@ -44,8 +44,8 @@ def check(inventory: Inventory) -> Check:
 
 
 @pytest.fixture
-def wounded(request: pytest.FixtureRequest, inventory: Inventory, lab: Lab, check: Check) -> Iterator[Fault]:
-    """The cluster with the fault. Afterwards it is healed, and nothing may be left to say."""
+def injected(request: pytest.FixtureRequest, inventory: Inventory, lab: Lab, check: Check) -> Iterator[Fault]:
+    """Inject the fault. After its repair, check.yml must report a healthy cluster."""
     fault = FAULTS[request.param]
     words = {name: host.address for name, host in inventory.hosts.items()}
 
@@ -64,23 +64,23 @@ def wounded(request: pytest.FixtureRequest, inventory: Inventory, lab: Lab, chec
         yield fault
     finally:
         do(fault.heals)
-        wait_until(lambda: "" if (text := check()[0]).startswith(WELL) else text, timeout=HEALED, what=WELL)
+        wait_until(lambda: "" if (text := check()[0]).startswith(HEALTHY) else text, timeout=HEALED, what=HEALTHY)
 
 
-def test_a_healthy_cluster_has_nothing_to_say(check: Check) -> None:
-    assert check()[0].startswith(WELL)
+def test_a_healthy_cluster_has_no_findings(check: Check) -> None:
+    assert check()[0].startswith(HEALTHY)
 
 
-@pytest.mark.parametrize("wounded", FAULTS, indirect=True, ids=lambda name: name.replace(" ", "-"))
+@pytest.mark.parametrize("injected", FAULTS, indirect=True, ids=lambda name: name.replace(" ", "-"))
 def test_the_first_line_names_the_cause(
-    request: pytest.FixtureRequest, wounded: Fault, check: Check, figure: Figure, tmp_path: Path
+    request: pytest.FixtureRequest, injected: Fault, check: Check, figure: Figure, tmp_path: Path
 ) -> None:
     late = tmp_path / "late.ini"
     late.write_text("w2 ansible_python_interpreter=/opt/late/python\n", encoding="utf-8")
-    options = [f"-i{late}"] if wounded.option == "late" else [wounded.option] if wounded.option else []
+    options = [f"-i{late}"] if injected.option == "late" else [injected.option] if injected.option else []
     text, seconds = check(*options)
     line = text.splitlines()[0]
     figure(f"{request.node.callspec.id.replace('-', ' ')} | {line} | {seconds:.0f} s")
-    assert wounded.condition in line, text
-    assert wounded.said in line, text
+    assert injected.condition in line, text
+    assert injected.said in line, text
     assert seconds < LONGEST
