@@ -125,7 +125,8 @@ def signing_plan(reports: Mapping[str, Report], candidates: Sequence[str]) -> Si
         problem = "no etcd host has the CA key (ca.key), which is needed to sign certificates; restore it from a backup"
         if absent := " or ".join(host for host in candidates if host not in reports):
             problem = f"the etcd CA key (ca.key) may be on {absent}, which is unreachable or excluded from this run"
-    signer = ca_key_hosts[0] if ca_key_hosts else (candidates[0] if candidates else "")
+    reporters = list(reports) if problem else []  # the signer reports the problem, so it must be reachable
+    signer = next(iter([*ca_key_hosts, *reporters, *candidates]), "")
     new_ca = not ca_key_hosts and not known_cas
     return {"host": signer, "requests": requests, "new_ca": new_ca, "ca": next(iter(known_cas), ""), "problem": problem}
 

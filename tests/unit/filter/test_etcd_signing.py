@@ -31,3 +31,4 @@ def test_ca_key_is_not_reported_lost_while_a_host_was_not_inspected():
     plan = signing({"etcd2": {"ca": "PEM", "requests": [{"name": "server"}]}}, ["etcd1", "etcd2"])
     assert "may be on etcd1" in plan["problem"]
     assert "backup" not in plan["problem"]
+    assert plan["host"] == "etcd2"  # the signing task reports the problem, so it must reach its host
