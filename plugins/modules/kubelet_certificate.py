@@ -76,7 +76,7 @@ def sign(certificate: str, check_mode: bool, runner: Runner, disk: Disk) -> Resu
     node = x509.node_name(certificate)
     if not (node and reissue.is_signed_by(runner, certificate, disk.path(CA.public))):
         problem = "the expired certificate is not a kubelet certificate of this cluster's CA"
-        fix = "rejoin the node with remove_node.yml and cluster.yml; if it is the only control plane, run restore.yml"
+        fix = "issue a new one as described in 'Kubelet client certificate rotation fails' on kubernetes.io"
         raise QuorumError("E2547", problem, fix)
     if not disk.exists(CA.private):
         fix = f"issue {paths.KUBELET_CERTIFICATE} of {node} with your PKI, and restart its kubelet"
