@@ -25,7 +25,7 @@ from tests.support.watch import MAY_FAIL, Watch
 AWAY = MINUTE  # the longest time for which the API of a single control plane may not answer
 RUNNING = (
     "kubectl --kubeconfig /etc/kubernetes/admin.conf --namespace kube-system get pods --selector tier=control-plane"
-    " --output jsonpath='{.items[*].status.containerStatuses[*].containerID}'"
+    " --output jsonpath='{range .items[*]}{.metadata.name}={.status.containerStatuses[*].containerID} {end}'"
 )
 
 
@@ -49,20 +49,17 @@ def site(administrator: KubeConfig, theirs: Inventory, scenario_folder: Path) ->
 
 
 def containers(inventory: Inventory) -> set[str]:
-    """The containers of all static pods."""
+    """The name and container ID of every static pod."""
     return set(remote.output(inventory.control_planes[0], RUNNING).split())
 
 
-def test_check_says_what_changes_and_changes_nothing(
-    site: RestoreSite, administrator: KubeConfig, figure: Figure
-) -> None:
+def test_check_says_what_changes_and_changes_nothing(site: RestoreSite, figure: Figure) -> None:
+    """Without clients: they can saturate the lab until a controller loses its lease and restarts."""
     before = containers(site.inventory)
-    with Watch(administrator) as watch:  # what fails here fails on a busy machine without any change
-        outcome, errors = site.run("cluster.yml", "--check", "--diff")
-        seen = watch.seen()
+    outcome, errors = site.run("cluster.yml", "--check", "--diff")
     found = parse_codes(site.last_log())
     changes = len(parse_changes(site.last_log()))
-    figure(f"--check --diff: {outcome.seconds:.0f} s, {changes} changes, {sorted(found)}; meanwhile {seen}")
+    figure(f"--check --diff: {outcome.seconds:.0f} s, {changes} changes, {sorted(found)}")
     assert errors == ""
     assert {code for code in found if code.startswith("E")} == set()
     is_alone = len(site.inventory.control_planes) == 1 and not site.inventory.group("etcd")
