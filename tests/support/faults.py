@@ -326,7 +326,7 @@ FAULTS = {
     ),
     "the administrator's binding is deleted": Fault(
         "ProbesSucceed",
-        "Forbidden",
+        'is forbidden: User "kubernetes-admin"',
         "cp1",
         SUPER_ADMIN + DELETE.format("clusterrolebinding kubeadm:cluster-admins"),
         SUPER_ADMIN + "kubectl create -f /root/good",
