@@ -112,7 +112,9 @@ FAULTS = {
         "no-such-flag",
         "cp3",
         edit("etcd", "s/- --name=.*/&\\n    - --no-such-flag/"),
-        f"cp /root/good {MANIFESTS}/etcd.yaml; systemctl restart kubelet",
+        # Without etcd, the API server lets requests hang, and the kubelet waits minutes for them before it starts etcd.
+        f"cp /root/good {MANIFESTS}/etcd.yaml; crictl stop --timeout=0 $(crictl ps -q --name kube-apiserver);"
+        " systemctl restart kubelet",
         75,  # the old pod may take half a minute to end
     ),
     "a member of etcd never started": Fault(
