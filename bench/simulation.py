@@ -26,7 +26,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.model 
 from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import kubeconfigs
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils import inventory_reader
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils.ansible_types import TaskVars
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, bare, living
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, bare, deployed
 
 PLUGINS = Path(__file__).resolve().parent / "connection"
 ANSWERS: dict[str, dict[str, Any]] = {
@@ -44,7 +44,7 @@ ANSWERS: dict[str, dict[str, Any]] = {
 def write(folder: Path, hosts: int) -> Path:
     """Write a running cluster's inventory and module results. Return the inventory's path."""
     inventory = write_inventory(folder, hosts)
-    world = living(_fresh(read(inventory)))
+    world = deployed(_fresh(read(inventory)))
     answers = folder / "answers"
     answers.mkdir()
     plan = world.plan()

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Spoil a good backup in the ways that a restore has to notice."""
+"""Corrupt a good backup in the ways that a restore has to notice."""
 
 from __future__ import annotations
 
@@ -69,7 +69,7 @@ def other_line(good: Path, bad: Path, passphrase: str) -> None:
     write(bad, {**parts, backups.MANIFEST: text.encode(), backups.SEALED: resealed})
 
 
-SPOILERS: dict[str, Callable[[Path, Path, str], None]] = {
+CORRUPTIONS: dict[str, Callable[[Path, Path, str], None]] = {
     "truncated": truncated,
     "one bit flipped": one_bit_flipped,
     "other manifest": other_manifest,

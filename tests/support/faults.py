@@ -25,8 +25,8 @@ class Fault(NamedTuple):
 
 MANIFESTS = "/etc/kubernetes/manifests"
 SCHEDULER = f"{MANIFESTS}/kube-scheduler.yaml"
-SPOIL_SCHEDULER = f"cp {SCHEDULER} /root/good; "
-MEND_SCHEDULER = f"cp /root/good {SCHEDULER}; systemctl restart kubelet"
+SAVE_SCHEDULER = f"cp {SCHEDULER} /root/good; "
+RESTORE_SCHEDULER = f"cp /root/good {SCHEDULER}; systemctl restart kubelet"
 KUBECTL = "export KUBECONFIG=/etc/kubernetes/admin.conf; "
 DNS = "-n kube-system deployment/coredns"
 SUPER_ADMIN = "export KUBECONFIG=/etc/kubernetes/super-admin.conf; "
@@ -229,8 +229,8 @@ FAULTS = {
         "ManifestsAreRead",
         "kube-scheduler.yaml",
         "cp2",
-        SPOIL_SCHEDULER + f"echo '  spoilt: [' >>{SCHEDULER}",
-        MEND_SCHEDULER,
+        SAVE_SCHEDULER + f"echo '  broken: [' >>{SCHEDULER}",
+        RESTORE_SCHEDULER,
         25,
     ),
     "a manifest has an image that does not exist": Fault(
@@ -238,7 +238,7 @@ FAULTS = {
         "kube-scheduler:v0",
         "cp2",
         edit("kube-scheduler", "s/kube-scheduler:v.*/kube-scheduler:v0/"),
-        MEND_SCHEDULER,
+        RESTORE_SCHEDULER,
         15,
     ),
     "an image cannot be pulled": Fault(

@@ -78,7 +78,7 @@ def notice(site: Site, host: Host, loss: str, *, cut: bool = False) -> Noticed:
     """Let a host lose its data by a script, let kubelets of workers start again meanwhile, then run cluster.yml."""
     # No answer goes to the other members any more; load balancers and workers still reach the host.
     others = [one.address for one in site.inventory.etcd_hosts if one != host and cut]
-    cut_off, mend = (
+    cut_off, reconnect = (
         "".join(f"ip route {verb} blackhole {address}/32\n" for address in others) for verb in ("add", "del")
     )
     workers = [one for one in site.inventory.kubernetes_hosts if one not in site.inventory.control_planes]
@@ -89,8 +89,8 @@ def notice(site: Site, host: Host, loss: str, *, cut: bool = False) -> Noticed:
         wait_acknowledged(writer, 10)
         pods = remote.on_all(workers, CONTAINERS)
         remote.output(host, cut_off + loss)
-        with contextlib.ExitStack() as mended:
-            mended.callback(remote.output, host, mend)
+        with contextlib.ExitStack() as cleanup:
+            cleanup.callback(remote.output, host, reconnect)
             time.sleep(NOTICE / 2 * PATIENCE)
             remote.on_all(workers, "systemctl restart kubelet")
             time.sleep(NOTICE / 2 * PATIENCE)

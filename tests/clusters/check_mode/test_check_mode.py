@@ -50,7 +50,7 @@ TASKS = 4  # one for files and one for labels, two of kubeadm's: on the host, an
 
 NOBODY = "192.0.2.41"  # an address of documentation (RFC 5737), which no machine has
 
-# Variable, a good value that is not the living cluster's, and the code of docs/errors.md.
+# Variable, a good value that is not the running cluster's, and the code of docs/errors.md.
 UNCHANGEABLE = (
     ("kube_pod_subnet", "10.200.0.0/16", "E1020"),
     ("kube_service_subnet", "10.112.0.0/12", "E1021"),
@@ -137,7 +137,7 @@ def test_check_run_on_the_finished_cluster_predicts_and_changes_nothing(
     assert ran.outcome.rc == 0, ran.printed
     assert sorted(ran.changes) == []
     assert (ran.touched, ran.written) == ((), ())
-    # What is judged of a living cluster finds nothing in its own inventory. W0125 is advice for the first build alone.
+    # A running cluster matches its own inventory. W0125 applies only to the installation.
     assert ran.codes == build.codes - {"W0125"}
 
 
@@ -195,7 +195,7 @@ def refused(ran: Ran, build: Ran, code: str) -> None:
 
 
 @pytest.mark.parametrize(("variable", "value", "code"), UNCHANGEABLE, ids=[name for name, *_ in UNCHANGEABLE])
-def test_what_cannot_change_on_a_living_cluster_is_refused_before_any_change(
+def test_what_cannot_change_on_a_running_cluster_is_refused_before_any_change(
     build: Ran, rehearsal: Rehearsal, figure: Figure, variable: str, value: str, code: str
 ) -> None:
     ran = rehearsal.real(**{variable: value})
@@ -203,7 +203,7 @@ def test_what_cannot_change_on_a_living_cluster_is_refused_before_any_change(
     refused(ran, build, code)
 
 
-def test_etcd_of_its_own_cannot_be_given_to_a_living_cluster(
+def test_etcd_of_its_own_cannot_be_given_to_a_running_cluster(
     build: Ran, rehearsal: Rehearsal, inventory: Inventory, tmp_path: Path
 ) -> None:
     group = tmp_path / "etcd.ini"
@@ -213,7 +213,7 @@ def test_etcd_of_its_own_cannot_be_given_to_a_living_cluster(
     refused(ran, build, "E0605")
 
 
-def test_another_runtime_on_a_living_node_is_refused(build: Ran, rehearsal: Rehearsal, inventory: Inventory) -> None:
+def test_another_runtime_on_a_running_node_is_refused(build: Ran, rehearsal: Rehearsal, inventory: Inventory) -> None:
     host = inventory.control_planes[0]
     with other_runtime(host):
         refused(rehearsal.real(), build, "E1028")

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The endpoint of a living cluster moves: from its only control plane to load balancers, then to another address.
+"""The endpoint of a running cluster moves: from its only control plane to load balancers, then to another address.
 
 The checks run one after the other on one cluster, while clients read and write.
 """

@@ -81,7 +81,7 @@ def test_data_of_yesterday(site: Site, figure: Figure) -> None:
     assert_unnoticed(noticed)
 
 
-def test_an_empty_cluster_beside_the_living_one_is_named_and_taken_apart(site: Site, figure: Figure) -> None:
+def test_an_empty_cluster_beside_the_running_one_is_named_and_taken_apart(site: Site, figure: Figure) -> None:
     host = site.inventory.control_planes[1]
     remote.output(host, BY_HAND.format(UNPROTECTED), timeout=300)
     site.wait_whole()
@@ -96,7 +96,7 @@ def test_an_empty_cluster_beside_the_living_one_is_named_and_taken_apart(site: S
     assert errors == ""
     repair = site.succeed("cluster.yml")
     took = f"refused after {outcome.seconds:.0f} s, joined in {repair.seconds:.0f} s"
-    figure(f"an empty cluster beside the living one: {took}")
+    figure(f"an empty cluster beside the running one: {took}")
 
 
 def test_the_next_run_changes_nothing(site: Site) -> None:

@@ -45,9 +45,9 @@ def test_a_bad_backup_is_refused_before_anything_is_touched(
     file, arguments = backup, [CONFIRMED]
     if case == "another cluster's":
         arguments = ["--extra-vars=kube_cluster_name=staging", "--extra-vars=kube_confirm_restore=staging"]
-    elif case in bad_backups.SPOILERS:
+    elif case in bad_backups.CORRUPTIONS:
         file = restore_site.folder / "bad.tar"
-        bad_backups.SPOILERS[case](backup, file, PASSPHRASE)
+        bad_backups.CORRUPTIONS[case](backup, file, PASSPHRASE)
     with passphrase("another than this check's" if case == "wrong passphrase" else PASSPHRASE):
         outcome, _errors = untouched(restore_site, file, *arguments)
     assert outcome.rc != 0

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""A backup is proved and fetched, and rolls a living cluster back.
+"""A backup is proved and fetched, and rolls a running cluster back.
 
 The checks run one after the other on one cluster.
 """
@@ -39,7 +39,7 @@ def test_a_restore_without_the_clusters_name_is_refused(
     figure(f"restore.yml without the cluster's name: refused after {outcome.seconds:.0f} s")
 
 
-def test_a_living_cluster_is_rolled_back(restore_site: RestoreSite, backup: Path, figure: Figure) -> None:
+def test_a_running_cluster_is_rolled_back(restore_site: RestoreSite, backup: Path, figure: Figure) -> None:
     later = restore_site.write_since()
     outcome = restore_site.restore(backup)
     writes = f"{len(restore_site.saved)} writes of the backup are there, {later} later ones are gone"

@@ -48,7 +48,7 @@ class Kubelets:
         return Result(0, json.dumps({"items": items}))
 
 
-def test_the_dead_is_known_when_its_lease_has_ended_and_the_living_when_it_renews() -> None:
+def test_a_node_is_down_when_its_lease_expires_and_up_when_it_is_renewed() -> None:
     kubelets = Kubelets("w1", w1=40, w2=40)
     assert kubelets.silent("w1", "w2") == {"w1"}
     assert kubelets.waited == pytest.approx(40, abs=heartbeats.POLL_SECONDS)

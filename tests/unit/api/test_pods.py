@@ -82,11 +82,11 @@ def test_pods_that_the_api_server_refuses_are_missed() -> None:
         times = {"lastTimestamp": f"2026-12-23T{time}Z"}
         return {"reason": "FailedCreate", "involvedObject": made_by, "message": message, **times}
 
-    failed = [event("web", "10:50:00", "first"), event("web", "10:59:00", FORBIDDEN), event("mended", "10:58:00")]
+    failed = [event("web", "10:50:00", "first"), event("web", "10:59:00", FORBIDDEN), event("corrected", "10:58:00")]
     failed.append(event("deleted", "10:20:00"))
     runner = FakeRunner().on(
         "kubectl get events --field-selector=reason=SuccessfulCreate",
-        Result(0, json.dumps({"items": [event("mended", "10:58:00")]})),
+        Result(0, json.dumps({"items": [event("corrected", "10:58:00")]})),
     )
     assert pods.rejected_pods(Kubectl(runner), failed, NOW) == [
         {"pod": "shop/web", "owned": True, "node": "", "message": "exceeded quota"}

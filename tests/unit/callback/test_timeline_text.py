@@ -38,7 +38,7 @@ def test_a_failure_is_its_message() -> None:
     assert text.failure_lines(result) == ["E2101 no swap allowed", "turn it off"]
 
 
-def test_a_commands_last_words_are_shown_once() -> None:
+def test_a_commands_last_log_lines_are_shown_once() -> None:
     result = {"msg": "non-zero return code", "rc": 1, "stderr": "E1\nE2\nE3\nE4\nE5\nE6\n"}
     assert text.failure_lines(result) == ["non-zero return code", "  E2", "  E3", "  E4", "  E5", "  E6"]
     assert text.failure_lines({"msg": "it said f", "stderr": "f\n"}) == ["it said f"]

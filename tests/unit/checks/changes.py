@@ -81,7 +81,7 @@ def fact(host: str, *path_and_value: Any) -> Change:
 
 
 def configured(*path_and_value: Any) -> Change:
-    """Set a value in the living cluster's ClusterConfiguration."""
+    """Set a value in the running cluster's ClusterConfiguration."""
 
     def change(made: World) -> None:
         for cluster in clusters(made):
@@ -142,7 +142,7 @@ def joins(host: str, address: str = "10.0.0.31", **facts: Any) -> Change:
 
 
 def node_versions(**versions: str) -> Change:
-    """Kubelet versions of the living cluster's nodes."""
+    """Kubelet versions of the running cluster's nodes."""
 
     def change(made: World) -> None:
         for cluster in clusters(made):
@@ -154,7 +154,7 @@ def node_versions(**versions: str) -> Change:
 
 
 def cluster_at(version: str) -> Change:
-    """The living cluster is at another version."""
+    """The running cluster is at another version."""
 
     def change(made: World) -> None:
         for cluster in clusters(made):
@@ -165,7 +165,7 @@ def cluster_at(version: str) -> Change:
 
 
 def etcd_runs(version: str) -> Change:
-    """The living cluster's members run another version."""
+    """The running cluster's members run another version."""
     return lambda made: [
         member.update(version=version) for cluster in clusters(made) for member in cluster["etcd"]["members"]
     ]

@@ -10,7 +10,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.world import (
     bare,
     behind_a_vip,
     clusters,
-    living,
+    deployed,
     world,
 )
 
@@ -49,8 +49,8 @@ def external_etcd() -> World:
 
 
 def upgrading(target: str = "1.37.3", current: str = "1.36.4", etcd: str = "3.6.14") -> World:
-    """A living cluster about to be upgraded."""
-    made = living(behind_a_vip().set("kube_version", current), current, etcd).set("kube_version", target)
+    """A running cluster about to be upgraded."""
+    made = deployed(behind_a_vip().set("kube_version", current), current, etcd).set("kube_version", target)
     made.purpose = "upgrade"
     return made
 
@@ -84,7 +84,7 @@ def vip6() -> World:
 
 def partly_built() -> World:
     """The first control plane stands, the second was interrupted, the rest is fresh."""
-    made = living()
+    made = deployed()
     for host in ("cp2", "cp3", "w1", "w2"):
         fresh = bare(host, made.facts[host]["addresses"][0]["address"])
         made.facts[host] = fresh

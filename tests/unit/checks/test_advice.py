@@ -108,8 +108,8 @@ def test_who_follows_the_advice_is_done(case: Case) -> None:
     changes = [*ways(finding, made), *(told if isinstance(told, tuple) else ())]
     assert changes or told, f"say in the case what this leads to: {finding}"
     for change in changes:
-        mended = copy.deepcopy(made)
-        change(mended)
-        after = mended.check()
+        corrected = copy.deepcopy(made)
+        change(corrected)
+        after = corrected.check()
         assert finding.code not in {one.code for one in after.findings}, after.lines
         assert {(one.code, one.subject) for one in after.errors} <= errors, after.lines

@@ -5,12 +5,12 @@
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host.authority import VARIABLE
 from ansible_collections.quorum.kubernetes.tests.unit.checks.cases.authorities import CA
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import living, world
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import deployed, world
 
 
 @pytest.mark.parametrize("is_related", [True, False])
 def test_restore_accepts_a_control_plane_with_another_ca_only_of_this_cluster(is_related):
-    site = living()
+    site = deployed()
     site.purpose = "restore"
     current = site.facts["cp1"]["kubeadm"]["ca_sha256"]
     site.facts["cp2"]["kubeadm"]["ca_sha256"] = "sha256:other"

@@ -12,7 +12,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.checks import re
 from ansible_collections.quorum.kubernetes.plugins.module_utils.checks.context import MAINTAIN
 from ansible_collections.quorum.kubernetes.tests.unit.checks.cases.firewalls import behind
 from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import partly_built
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import living, world
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import deployed, world
 from ansible_collections.quorum.kubernetes.tests.unit.host.test_packet_filter import UFW
 
 
@@ -30,7 +30,7 @@ def test_a_host_that_is_to_join_later_does_not_stop_a_playbook_that_joins_none()
 
 
 def test_the_cluster_is_asked_on_a_control_plane_that_answers() -> None:
-    made = living()
+    made = deployed()
     made.facts["cp1"]["cluster"]["api_ready"] = False
     assert made.context.first_control_plane() == made.context.facts["cp2"]
     assert world().context.first_control_plane() is None
@@ -43,7 +43,7 @@ def test_a_check_of_kubeadms_is_ignored_by_its_name_in_any_case(ignored: list[st
 
 
 def test_hosts_that_a_playbook_has_no_question_to_are_not_silent() -> None:
-    made = living()
+    made = deployed()
     del made.facts["w1"], made.facts["w2"]
     found = report.check_hosts(replace(made.context, skipped=frozenset(["w1"]))).findings
     assert [finding.host for finding in found if finding.code == "W1011"] == ["w2"]

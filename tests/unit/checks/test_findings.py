@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from ansible_collections.quorum.kubernetes.plugins.module_utils.checks.findings import Finding, in_order
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import living, world
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import deployed, world
 
 
 def test_hosts_that_share_a_value_share_a_line() -> None:
@@ -15,7 +15,7 @@ def test_hosts_that_share_a_value_share_a_line() -> None:
 
 
 def test_hosts_that_share_a_fate_are_named() -> None:
-    made = living().set("kube_version", "1.36.4")
+    made = deployed().set("kube_version", "1.36.4")
     for host in ("w7", "w8", "w9", "w10"):
         made.add(host, f"10.0.0.{len(made.facts) + 40}")
         made.raw.groups["kube_node"].append(host)

@@ -19,7 +19,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import (
     upgrading,
     with_endpoint,
 )
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, behind_a_vip, living, world
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, behind_a_vip, deployed, world
 
 SITES: dict[str, Callable[[], World]] = {
     "one node": lambda: one_node().set("kube_api_endpoint", "10.0.0.11:6443"),
@@ -35,12 +35,12 @@ SITES: dict[str, Callable[[], World]] = {
     "IPv6 only": ipv6,
     "external etcd of three": external_etcd,
     "a lab on cgroup v1": lab,
-    "a finished cluster": living,
-    "a finished cluster of one node": lambda: living(one_node()),
-    "a finished cluster with local load balancers": lambda: living(world()),
-    "a finished cluster with external etcd": lambda: living(external_etcd()),
-    "a finished cluster of two families": lambda: living(dual_stack()),
-    "a finished cluster on cgroup v1": lambda: living(lab()),
+    "a finished cluster": deployed,
+    "a finished cluster of one node": lambda: deployed(one_node()),
+    "a finished cluster with local load balancers": lambda: deployed(world()),
+    "a finished cluster with external etcd": lambda: deployed(external_etcd()),
+    "a finished cluster of two families": lambda: deployed(dual_stack()),
+    "a finished cluster on cgroup v1": lambda: deployed(lab()),
     "a cluster being built": partly_built,
     "an upgrade of a minor": upgrading,
 }
@@ -56,7 +56,7 @@ def test_a_right_inventory_is_accepted(name: str) -> None:
 def test_one_control_plane_is_accepted_with_advice_before_the_first_build(small: Callable[[], World]) -> None:
     report = small().check()
     assert [line.split()[0] for line in report.lines] == ["W0125"]
-    assert living(small()).check().lines == []
+    assert deployed(small()).check().lines == []
 
 
 def test_there_are_enough() -> None:

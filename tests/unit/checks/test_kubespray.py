@@ -8,7 +8,7 @@ import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.checks import report, scope
 from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import configured, fact, joins
 from ansible_collections.quorum.kubernetes.tests.unit.checks.test_scope import WRONG_FLAG, errors, run
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import OTHER_CA, World, living, world
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import OTHER_CA, World, deployed, world
 
 
 def its_inventory(made: World) -> World:
@@ -17,7 +17,7 @@ def its_inventory(made: World) -> World:
 
 
 def its_cluster(own_inventory: bool = False) -> World:
-    made = living(world())
+    made = deployed(world())
     for facts in made.facts.values():
         facts.update(kubespray="managed", theirs={"managed": False})
     etcd = {"caFile": "/etc/ssl/etcd/ssl/ca.pem", "endpoints": ["https://10.0.0.11:2379"]}
@@ -30,7 +30,7 @@ def its_cluster(own_inventory: bool = False) -> World:
 def adopted(name_server: str = "10.96.0.3") -> World:
     made = world().set("kube_network_plugin", "none").set("kube_cluster_configuration", {"dns": {"disabled": True}})
     made.set("kube_controller_manager_extra_args", [{"name": "allocate-node-cidrs", "value": "false"}])
-    return living(made.set("kube_kubelet_config", {"clusterDNS": [name_server]}))
+    return deployed(made.set("kube_kubelet_config", {"clusterDNS": [name_server]}))
 
 
 def printed(made: World, operation: str) -> list[str]:
@@ -69,7 +69,7 @@ def test_other_hosts_get_the_advice_for_a_new_cluster() -> None:
     assert at_once.note
     assert {"E0603", "E0905", "E0907"} <= {one.code for one in at_once.errors}
     assert run(made, "build").lines == at_once.lines
-    assert errors(its_inventory(living(world())), "backup") == ["E0603"]
+    assert errors(its_inventory(deployed(world())), "backup") == ["E0603"]
 
 
 @pytest.mark.parametrize("operation", ["downloads", "reset", "adopt"])
@@ -80,7 +80,7 @@ def test_errors_are_not_postponed_if_no_later_check_reports_them(operation: str)
 
 @pytest.mark.parametrize("state", ["adopting", "managed"])
 def test_one_host_is_enough_for_a_refusal(state: str) -> None:
-    made = living()
+    made = deployed()
     made.facts["w2"]["kubespray"] = state
     assert [(one.code, one.host) for one in run(made, "build").findings] == [("E0605", "w2" * (state == "managed"))]
 
@@ -104,7 +104,7 @@ def test_an_adoption_needs_the_port_of_the_local_load_balancer() -> None:
 @pytest.mark.parametrize("name_server", ["10.96.0.3", "169.254.25.10"])
 @pytest.mark.parametrize("operation", ["build", "upgrade", "patch", "rotate", "restore"])
 def test_an_adopted_cluster_is_like_any_other(operation: str, name_server: str) -> None:
-    assert printed(adopted(name_server), operation) == printed(living(world()), operation)
+    assert printed(adopted(name_server), operation) == printed(deployed(world()), operation)
 
 
 @pytest.mark.parametrize(("others", "codes"), [(["10.0.0.2"], []), ([], ["E0306"])])

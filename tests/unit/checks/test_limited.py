@@ -6,7 +6,7 @@ import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.checks.context import BUILD, MAINTAIN
 from ansible_collections.quorum.kubernetes.tests.unit.checks.cases.reachability import limited_to_workers, unreachable
 from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import external_etcd, upgrading
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, behind_a_vip, clusters, living, world
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, behind_a_vip, clusters, deployed, world
 
 
 def skipped(made: World, host: str) -> World:
@@ -16,12 +16,14 @@ def skipped(made: World, host: str) -> World:
 
 
 def test_nodes_that_were_not_asked_are_not_waited_for() -> None:
-    names = [node["name"] for node in skipped(living(), "w2").plan()["nodes"]]
+    names = [node["name"] for node in skipped(deployed(), "w2").plan()["nodes"]]
     assert names == ["cp1", "cp2", "cp3", "w1"]
 
 
 @pytest.mark.parametrize(
-    ("made", "host"), [(living(), "lb2"), (living(), "cp3"), (living(external_etcd()), "etcd1")], ids=lambda value: ""
+    ("made", "host"),
+    [(deployed(), "lb2"), (deployed(), "cp3"), (deployed(external_etcd()), "etcd1")],
+    ids=lambda value: "",
 )
 def test_what_others_are_told_about_a_host_needs_its_address(made: World, host: str) -> None:
     lines = [line for line in skipped(made, host).check().lines if line.startswith("E")]
@@ -32,11 +34,11 @@ def test_what_others_are_told_about_a_host_needs_its_address(made: World, host: 
 
 
 def test_nobody_is_told_about_a_worker() -> None:
-    assert not [line for line in skipped(living(), "w2").check().lines if line.startswith("E")]
+    assert not [line for line in skipped(deployed(), "w2").check().lines if line.startswith("E")]
 
 
 def test_a_control_plane_that_is_dead_may_be_removed_though_its_address_is_not_known() -> None:
-    made = skipped(living(), "cp3")
+    made = skipped(deployed(), "cp3")
     made.purpose = MAINTAIN
     assert not [line for line in made.check().lines if line.startswith("E")]
 
@@ -52,7 +54,7 @@ def test_workers_that_lost_all_control_planes_wait_for_a_restore_and_not_for_a_n
 
 
 def test_a_load_balancer_with_a_declared_address_need_not_be_asked() -> None:
-    made = living(behind_a_vip())
+    made = deployed(behind_a_vip())
     del made.facts["lb2"]
     assert not [line for line in made.check().lines if line.startswith("E")]
 
@@ -66,14 +68,14 @@ def test_an_upgrade_goes_on_without_a_dead_worker_if_the_version_skew_allows_it(
 
 
 def test_a_backup_goes_on_without_a_dead_control_plane():
-    made = living()
+    made = deployed()
     unreachable("cp3")(made)
     made.purpose = MAINTAIN
     assert [finding.code for finding in made.check().findings] == ["W1011"]
 
 
 def test_limit_relabels_and_waits_for_its_own_nodes_only():
-    made = living().set("kube_node_labels", {"rack": "a"})
+    made = deployed().set("kube_node_labels", {"rack": "a"})
     limited_to_workers(made)
     plan = made.plan()
     assert [node["name"] for node in plan["nodes"]] == ["w1", "w2"]
@@ -88,6 +90,6 @@ def test_limit_relabels_and_waits_for_its_own_nodes_only():
     ],
 )
 def test_limit_changes_a_kubelets_flags_but_not_what_a_control_plane_has_to_store(name, value, action):
-    made = living().set(name, value)
+    made = deployed().set(name, value)
     limited_to_workers(made)
     assert made.plan()["hosts"]["w1"]["action"] == action

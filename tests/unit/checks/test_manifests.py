@@ -17,7 +17,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.cases.takeover impo
     edited,
     move_data,
 )
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, living
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, deployed
 from ansible_collections.quorum.kubernetes.tests.unit.kubeadm.test_manual_changes import ENCRYPTION
 
 OVERWRITE = "kube_overwrite_manual_changes"
@@ -34,7 +34,7 @@ def upgrading(made: World) -> World:
     return made.set("kube_version", "1.37.3")
 
 
-@pytest.mark.parametrize("world", [living, by_hand])
+@pytest.mark.parametrize("world", [deployed, by_hand])
 def test_the_printed_lines_let_the_run_go_on(world) -> None:
     made = world().set("kube_apiserver_extra_args", EVENT_TTL)
     for host in ("cp1", "cp2", "cp3"):
@@ -47,7 +47,7 @@ def test_the_printed_lines_let_the_run_go_on(world) -> None:
 
 
 def test_a_change_of_another_component_only_warns() -> None:
-    made = living().set("kube_scheduler_extra_args", [{"name": "v", "value": "2"}])
+    made = deployed().set("kube_scheduler_extra_args", [{"name": "v", "value": "2"}])
     ALWAYS_PULL(made)
     assert codes(made) == ["W1071"]
 
@@ -56,7 +56,7 @@ def test_a_change_of_another_component_only_warns() -> None:
     ("change", "found", "overridden"), [(ALWAYS_PULL, "E1070", "W1071"), (move_data, "E1072", "E1072")]
 )
 def test_an_upgrade_stops_and_only_flags_can_be_overwritten(change, found: str, overridden: str) -> None:
-    made = upgrading(living())
+    made = upgrading(deployed())
     change(made)
     assert codes(made) == [found]
     assert codes(made.set(OVERWRITE, True)) == [overridden]
@@ -64,14 +64,14 @@ def test_an_upgrade_stops_and_only_flags_can_be_overwritten(change, found: str, 
 
 @pytest.mark.parametrize("purpose", [MAINTAIN, RESTORE])
 def test_backups_and_restores_are_not_concerned(purpose: str) -> None:
-    made = living().set("kube_apiserver_extra_args", EVENT_TTL)
+    made = deployed().set("kube_apiserver_extra_args", EVENT_TTL)
     ALWAYS_PULL(made)
     made.purpose = purpose
     assert codes(made) == []
 
 
 def test_broken_control_planes_are_repaired_first() -> None:
-    made = living().set(OVERWRITE, True)
+    made = deployed().set(OVERWRITE, True)
     for host in ("cp2", "cp3"):
         edited(host, "kube-apiserver", "--nonsense")(made)
         made.facts[host]["cluster"]["api_ready"] = False
@@ -80,7 +80,7 @@ def test_broken_control_planes_are_repaired_first() -> None:
 
 
 def test_an_interrupted_change_is_planned_without_any_api_server() -> None:
-    made = living()
+    made = deployed()
     for host in ("cp1", "cp2", "cp3"):
         made.facts[host]["cluster"] = {"api_ready": False}
     made.facts["cp3"]["configuration"]["unverified"] = ["kube-apiserver"]
@@ -89,6 +89,6 @@ def test_an_interrupted_change_is_planned_without_any_api_server() -> None:
 
 
 def test_the_port_of_an_api_server_that_was_restarting_is_read_from_its_manifest() -> None:
-    made = living()
+    made = deployed()
     made.facts["cp1"]["ports"] = {"10250": {"process": "kubelet"}}
     assert made.check().errors == ()

@@ -15,7 +15,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.other_
 )
 from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.variables import GROUPS, VARIABLES
 from ansible_collections.quorum.kubernetes.plugins.module_utils.plan import cluster
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import TODAY, living, world
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import TODAY, deployed, world
 from hypothesis import given, seed, settings
 from hypothesis import strategies as st
 
@@ -101,7 +101,7 @@ def paths(data: Any, prefix: tuple[Any, ...] = ()) -> list[tuple[Any, ...]]:
     return [prefix, *(path for key in keys for path in paths(data[key], (*prefix, key)))]
 
 
-PATHS = [path for path in paths(living().facts) if len(path) > 1]
+PATHS = [path for path in paths(deployed().facts) if len(path) > 1]
 
 
 @seed(6)
@@ -110,7 +110,7 @@ PATHS = [path for path in paths(living().facts) if len(path) > 1]
     st.lists(st.tuples(st.sampled_from(PATHS), VALUES), min_size=1, max_size=5), st.sampled_from(["build", "upgrade"])
 )
 def test_any_answer_of_a_host_is_judged(changes: list[tuple[tuple[Any, ...], Any]], purpose: str) -> None:
-    made = living()
+    made = deployed()
     made.purpose = purpose
     for path, value in changes:
         place: Any = made.facts

@@ -13,7 +13,7 @@ from typing import Any
 import pytest
 import yaml
 from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.variables import CONFIRMATIONS
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, living, world
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, deployed, world
 from ansible_collections.quorum.kubernetes.tests.unit.lab.test_inventory import MIRROR, NETWORK
 from ansible_collections.quorum.kubernetes.tests.unit.project.project import IMPORT, PLAYBOOKS, load
 
@@ -514,7 +514,7 @@ def site_of(made: World, folder: Path, operation: str, settings: str, *plays: di
 def test_a_doubtful_name_stops_only_the_first_build(
     tmp_path: Path, exists: bool, status: int, errors: list[str]
 ) -> None:
-    made = living(world(1, 0)) if exists else world(1, 0)
+    made = deployed(world(1, 0)) if exists else world(1, 0)
     site = site_of(made, tmp_path, "build", "dns_domain: example.com\n")
     assert site.run() == status, site.output
     assert [line.split()[0] for line in site.lines if line.startswith("E")] == errors
@@ -524,6 +524,6 @@ def test_the_end_of_a_restore_changes_no_host_if_a_setting_is_wrong(tmp_path: Pa
     [end] = [play for play in load(ROOT / "playbooks/restore.yml") if play.get(IMPORT) == "cluster.yml"]
     end = {**end, IMPORT: str(ROOT / "playbooks/cluster.yml")}
     wrong = "kube_pod_subnet: ten\nkube_api_endpoint: https://api\n"
-    site = site_of(living(world(1, 0)), tmp_path, end["vars"]["__operation"], wrong, end)
+    site = site_of(deployed(world(1, 0)), tmp_path, end["vars"]["__operation"], wrong, end)
     assert site.run() == 0, site.output
     assert not site.trace.exists()

@@ -11,14 +11,14 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.checks import re
 from ansible_collections.quorum.kubernetes.plugins.module_utils.checks.common import Rule
 from ansible_collections.quorum.kubernetes.plugins.module_utils.checks.context import Context
 from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.codes import severity
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import living, world
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import deployed, world
 
 
 def test_a_check_that_breaks_off_is_one_line_and_the_others_go_on() -> None:
     def broken(_context: Context) -> list[Any]:
         raise KeyError("gone")
 
-    made = living()
+    made = deployed()
     made.set("kube_cluster_name", "other")
     found = checks_report.run_rules((Rule("E0303", broken), *checks_report.HOST_RULES), made.context)
     assert [finding.code for finding in found] == ["E0999", "E1023"]

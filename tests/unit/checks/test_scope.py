@@ -21,7 +21,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.plan import clus
 from ansible_collections.quorum.kubernetes.tests.unit.checks.cases import CASES
 from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import configured, fact, moved_group, reset, value
 from ansible_collections.quorum.kubernetes.tests.unit.checks.test_properties import VALUES
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import OTHER_CA, Change, World, living, world
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import OTHER_CA, Change, World, deployed, world
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -50,7 +50,7 @@ def plan(made: World) -> Any:
 
 
 def stopped(change: Change) -> set[str]:
-    made = living()
+    made = deployed()
     change(made)
     return {operation for operation in ("build", *OPERATIONS) if errors(made, operation)}
 
@@ -116,27 +116,27 @@ def test_no_wrong_inventory_breaks_the_plan() -> None:
 @settings(max_examples=200, deadline=None)
 @given(st.dictionaries(st.sampled_from(sorted(VARIABLES)), VALUES, min_size=1, max_size=4))
 def test_no_value_breaks_the_plan(values: dict[str, object]) -> None:
-    made = living()
+    made = deployed()
     for name, one in values.items():
         made.set(name, one)
     can_go_on(made)
 
 
 def test_an_invalid_value_of_one_host_leaves_the_others_theirs() -> None:
-    made = living().set("kube_node_ip", "10.0.0.256", "w1").set("kube_node_ip", "10.0.0.11", "cp1")
+    made = deployed().set("kube_node_ip", "10.0.0.256", "w1").set("kube_node_ip", "10.0.0.11", "cp1")
     made.set("ansible_host", "192.0.2.11", "cp1")
     assert errors(made, "restore") == []
     assert plan(made)["hosts"]["cp1"]["node_ip"] == "10.0.0.11"
 
 
 def test_a_backup_takes_the_clusters_version_in_place_of_an_invalid_one() -> None:
-    made = living().set("kube_version", "1.99.0")
+    made = deployed().set("kube_version", "1.99.0")
     assert errors(made, "backup") == []
-    assert plan(made)["etcd"]["version"] == living().plan()["etcd"]["version"] != ""
+    assert plan(made)["etcd"]["version"] == deployed().plan()["etcd"]["version"] != ""
 
 
 def test_a_restore_that_rebuilds_the_control_planes_needs_the_settings_that_it_applies() -> None:
-    made = living().set("kube_drain_timeout", "5m").set("dns_domain", "example.com")
+    made = deployed().set("kube_drain_timeout", "5m").set("dns_domain", "example.com")
     reset("cp1", "cp2", "cp3")(made)
     for host in ("cp1", "cp2", "cp3"):
         made.facts[host]["addresses"] = made.facts[host]["addresses"][:1]
@@ -156,21 +156,21 @@ def test_a_restore_that_rebuilds_the_control_planes_needs_the_settings_that_it_a
     ],
 )
 def test_a_restore_applies_no_wrong_setting(change: Change, restore_only: bool) -> None:
-    made = living()
+    made = deployed()
     change(made)
     found = run(made, scope.AFTER_RESTORE)
     assert (found.errors, found.restore_only) == ((), restore_only)
 
 
 def test_a_restore_fails_if_a_wrong_setting_keeps_a_node_from_joining() -> None:
-    made = living()
+    made = deployed()
     WRONG_FLAG(made)
     reset("w2")(made)
     assert (errors(made, "restore"), errors(made, scope.AFTER_RESTORE)) == ([], ["E0816"])
 
 
 def test_check_yml_says_that_a_wrong_setting_would_stop_an_upgrade() -> None:
-    made = living()
+    made = deployed()
     WRONG_FLAG(made)
     assert errors(made, "check") == []
     assert [one.code for one in report.check_hosts(replace(made.context, purpose="upgrade")).errors] == ["E0816"]
@@ -197,12 +197,12 @@ def test_check_yml_says_that_a_wrong_setting_would_stop_an_upgrade() -> None:
 def test_what_a_cluster_already_runs_with_is_an_error_only_before_the_first_build(
     change: Change, code: str, alone: bool
 ) -> None:
-    new, running = world(), living()
+    new, running = world(), deployed()
     change(new)
     change(running)
     assert errors(new, "build") == [code]
     assert errors(running, "build") == errors(running, "upgrade") == []
-    assert set(running.inventory.hosts) <= set(living().inventory.hosts)
+    assert set(running.inventory.hosts) <= set(deployed().inventory.hosts)
     assert bool(report.check_inventory(running.raw, running.today, scope.INVENTORY).errors) == alone
 
 
@@ -216,6 +216,6 @@ def test_what_a_cluster_already_runs_with_is_an_error_only_before_the_first_buil
     ],
 )
 def test_what_stops_patching(change: Change, codes: list[str]) -> None:
-    made = living()
+    made = deployed()
     change(made)
     assert [finding.code for finding in run(made, "patch").errors] == codes

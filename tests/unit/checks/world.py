@@ -207,7 +207,7 @@ def behind_a_vip() -> World:
     return world(load_balancers=2).set("kube_api_vip", "10.0.0.100")
 
 
-def living(made: World | None = None, version: str = "1.37.1", etcd: str = "3.7.0") -> World:
+def deployed(made: World | None = None, version: str = "1.37.1", etcd: str = "3.7.0") -> World:
     """A world whose cluster stands, as the inventory says."""
     made = made or behind_a_vip()
     inventory = made.inventory
@@ -291,5 +291,5 @@ def node(name: str, version: str, ready: bool = True, control_plane: bool = Fals
 
 
 def clusters(made: World) -> Iterator[dict[str, Any]]:
-    """What each control plane says about the living cluster."""
+    """What each control plane says about the running cluster."""
     return (facts["cluster"] for facts in made.facts.values() if facts["cluster"])

@@ -10,7 +10,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks import sites, world
 
 @pytest.mark.parametrize("site", [None, sites.external_etcd()], ids=["etcd on control planes", "etcd on its own hosts"])
 def test_the_cluster_of_an_inventory_agrees_with_it(site: object) -> None:
-    made = world.living(site) if site else world.living()
+    made = world.deployed(site) if site else world.deployed()
     found = next(iter(world.clusters(made)))
     kept = drift.Configuration(*(found[f"{part}_configuration"] for part in ("cluster", "kubelet", "proxy")))
     assert drift.stored_changes(kept, settings.desired_config(made.inventory, kept)) == {}

@@ -177,7 +177,7 @@ PANIC = "2026-12-18T10:00:00Z stderr F panic: tocommit(26) is out of range [last
         ([(0, PANIC, 100), (1, "starting\n", 110)], True),
         ([(0, PANIC, 100), (1, "serving\n", 5000)], False),
     ],
-    ids=["well", "ended", "begun again", "mended since"],
+    ids=["well", "ended", "begun again", "corrected since"],
 )
 def test_stale_data_is_detected_from_the_crash_log(
     tmp_path: Path, logs: list[tuple[int, str, float]], outdated: bool

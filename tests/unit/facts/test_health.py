@@ -55,7 +55,7 @@ def no_sockets(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(socket, "create_connection", refuse)
 
 
-def test_services_that_ended_by_themselves_have_their_last_words() -> None:
+def test_services_that_ended_by_themselves_have_their_last_log_lines() -> None:
     runner = FakeRunner().on("systemctl show", Result(0, SHOWN.format(containerd="active", kubelet="exit-code")))
     runner.on(
         "journalctl _SYSTEMD_UNIT=kubelet.service",

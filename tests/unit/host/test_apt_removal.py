@@ -251,7 +251,7 @@ def test_marker_file_is_removed_last(prepared: Path) -> None:
     assert removal.plan([], ["containerd"]) == Plan(files=(KEY, SOURCES))
 
 
-# Where the removal mends what is half installed, apt can tell of it, and not of what was nobody's before it.
+# Where the removal repairs what is half installed, apt can tell of it, and not of what was nobody's before it.
 @pytest.mark.parametrize(("removable", "orphans"), [(UNABLE, ORPHANS), (REMOVABLE, UNABLE)])
 def test_dependencies_are_kept_if_the_simulation_fails(prepared: Path, removable: Result, orphans: Result) -> None:
     runner = packages(removable=removable, orphans=orphans)

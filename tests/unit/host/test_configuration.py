@@ -104,7 +104,7 @@ def test_swap_is_turned_off_persistently_and_can_be_restored(tmp_path: Path) -> 
 def test_swap_drop_in_is_written_on_new_nodes_but_not_existing_ones_without_swap(
     tmp_path: Path,
 ) -> None:
-    new, existing = Host(tmp_path / "new"), Host(tmp_path / "living").write("/var/lib/kubelet/config.yaml")
+    new, existing = Host(tmp_path / "new"), Host(tmp_path / "running").write("/var/lib/kubelet/config.yaml")
     assert swap_turned_off(new, FakeRunner()) == [f"write {NO_SWAP}"]
     assert swap_turned_off(existing, FakeRunner()) == []
     existing.write("/proc/swaps", "Filename Type\n/dev/sda3 partition\n")

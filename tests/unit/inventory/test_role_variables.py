@@ -10,7 +10,7 @@ from typing import Any
 import yaml
 from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory import own_variables, role_variables
 from ansible_collections.quorum.kubernetes.plugins.module_utils.plan import documents
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, living, world
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, deployed, world
 
 from tools.collection_link import ROOT
 
@@ -44,13 +44,13 @@ def test_a_variable_of_a_role_is_for_its_hosts_alone() -> None:
 
 
 def test_a_running_cluster_is_changed_by_them() -> None:
-    made = living().set("control_plane_scheduler_extra_args", [{"name": "v", "value": "3"}])
+    made = deployed().set("control_plane_scheduler_extra_args", [{"name": "v", "value": "3"}])
     changes = read(made.set("worker_kubelet_extra_args", [MAX_PODS], "w2")).plan()["changes"]
     assert sorted(changes) == ["cp1", "cp2", "cp3", "w2"]
 
 
 def test_they_are_checked_like_the_variable_that_they_replace() -> None:
-    report = read(living().set("control_plane_pod_subnet", "10.8.0.0/16")).check()
+    report = read(deployed().set("control_plane_pod_subnet", "10.8.0.0/16")).check()
     assert [one.code for one in report.findings] == ["W0947", "E1020"]
     assert "control_plane_pod_subnet" in report.errors[0].file
 

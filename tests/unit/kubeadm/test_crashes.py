@@ -53,7 +53,7 @@ def answers(attempt: int = 3, age: float = 50, **status: object) -> FakeRunner:
     return runner.on("crictl inspect", Result(0, json.dumps({"status": status})))
 
 
-def test_the_last_words_are_those_of_the_log(tmp_path: Path) -> None:
+def test_the_exit_reason_comes_from_the_log(tmp_path: Path) -> None:
     host = Host(tmp_path).write(LOG, "2026 stderr F panic: no space left\n2026 stderr F goroutine 1\n")
     (found,) = crashes.read(answers(exitCode=2, reason="Error"), host.disk, NOW)["exited"]
     assert (found["name"], found["pod"], found["restarts"], found["exit_code"]) == ("etcd", "etcd-cp1", 3, 2)

@@ -260,7 +260,7 @@ def test_only_the_manifest_is_plain_text(params: dict[str, Any]) -> None:
 )
 def test_damaged_backup_is_refused(params: dict[str, Any], tmp_path: Path, damage: str, code: str) -> None:
     created = cluster_backup.run(FakeModule(params), programs())
-    bad_backups.SPOILERS[damage](Path(created["path"]), tmp_path / "bad.tar", PASSPHRASE)
+    bad_backups.CORRUPTIONS[damage](Path(created["path"]), tmp_path / "bad.tar", PASSPHRASE)
     with pytest.raises(QuorumError, match=code):
         restore(created, programs(), tmp_path, backup=str(tmp_path / "bad.tar"))
 

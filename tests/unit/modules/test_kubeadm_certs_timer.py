@@ -16,7 +16,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.core.paths impor
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host import files as host_files
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host import timers
 from ansible_collections.quorum.kubernetes.plugins.modules.kubeadm_certs_timer import run
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import living
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import deployed
 from ansible_collections.quorum.kubernetes.tests.unit.host.test_timers import systemd
 from ansible_collections.quorum.kubernetes.tests.unit.plan.test_renewal import selected
 
@@ -24,7 +24,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.plan.test_renewal import s
 def test_install_and_remove(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(os, "chown", lambda *_given, **_named: None)
     monkeypatch.setattr(host_files, "_name_or_id", lambda _find, _number: "root")
-    disk, cluster = Disk(str(tmp_path)), living().set("kube_renew_schedule", "daily")
+    disk, cluster = Disk(str(tmp_path)), deployed().set("kube_renew_schedule", "daily")
     params = cluster.plan()["renewal"]
     assert [run(params, check, systemd(), disk)["changed"] for check in (True, False, False)] == [True, True, False]
     cluster.facts["cp1"]["timers"] = timers.fingerprints(systemd(), disk)

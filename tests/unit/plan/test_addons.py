@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import external_etcd
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, clusters, living, world
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, clusters, deployed, world
 
 GROUPS = {"quorum_addons", "quorum_tools", "quorum_kubelet_certificates"}
 
@@ -19,13 +19,13 @@ def groups(made: World) -> dict[str, set[str]]:
 
 
 def test_without_add_ons_no_host_is_asked_anything() -> None:
-    assert groups(world()) == groups(living()) == {}
-    assert living().plan()["kubelets"] == {}
+    assert groups(world()) == groups(deployed()) == {}
+    assert deployed().plan()["kubelets"] == {}
 
 
 def test_one_host_installs_add_ons_and_removes_them() -> None:
     assert groups(world().set("kube_addons", ["local-storage"])) == {"cp1": {"quorum_addons"}}
-    made = living()
+    made = deployed()
     for cluster in clusters(made):
         cluster["addons"] = ["local-storage"]
     assert groups(made) == {"cp1": {"quorum_addons"}}
@@ -34,7 +34,7 @@ def test_one_host_installs_add_ons_and_removes_them() -> None:
 def test_tools_are_for_control_planes_and_go_again() -> None:
     tools = {host: {"quorum_tools"} for host in ("cp1", "cp2", "cp3")}
     assert groups(world().set("kube_tools", ["helm"])) == tools
-    made = living()
+    made = deployed()
     made.facts["cp3"]["tools"] = True
     assert groups(made) == {"cp3": {"quorum_tools"}}
 
@@ -47,7 +47,7 @@ def test_etcd_hosts_are_selected_only_if_their_etcdctl_wrapper_must_change() -> 
 
 
 def test_metrics_need_certificates_of_all_kubelets_and_control_planes_that_approve_them() -> None:
-    made = living().set("kube_addons", ["metrics-server"])
+    made = deployed().set("kube_addons", ["metrics-server"])
     plan = made.plan()
     assert {host for host, one in plan["hosts"].items() if one["action"] != "none"} == {"cp1", "cp2", "cp3", "w1", "w2"}
     assert {host for host, own in groups(made).items() if "quorum_kubelet_certificates" in own} == {"cp1", "cp2", "cp3"}
@@ -57,19 +57,19 @@ def test_metrics_need_certificates_of_all_kubelets_and_control_planes_that_appro
 
 
 def test_other_add_ons_change_no_kubelet() -> None:
-    plan = living().set("kube_addons", ["local-storage"]).plan()
+    plan = deployed().set("kube_addons", ["local-storage"]).plan()
     assert {one["action"] for one in plan["hosts"].values()} == {"none"}
 
 
 def test_what_approved_certificates_goes_when_nobody_checks_them() -> None:
-    made = living()
+    made = deployed()
     made.facts["cp2"]["kubelet_certificates"] = True
     assert groups(made) == {"cp2": {"quorum_kubelet_certificates"}}
     assert made.plan()["kubelets"] == {}
 
 
 def test_nodes_that_did_not_answer_or_are_not_in_the_inventory_keep_their_certificates() -> None:
-    made = living().set("kube_addons", ["metrics-server"])
+    made = deployed().set("kube_addons", ["metrics-server"])
     made.unset("ansible_host", "w1")
     del made.facts["w1"]
     for cluster in clusters(made):
@@ -80,7 +80,7 @@ def test_nodes_that_did_not_answer_or_are_not_in_the_inventory_keep_their_certif
 
 def reporting(name: str, address: str) -> World:
     """A cluster in which w1 and cp3 are unreachable, and this node reports this address."""
-    made = living().set("kube_addons", ["metrics-server"]).set("kube_cert_extra_sans", ["192.0.2.7", "*.example.com"])
+    made = deployed().set("kube_addons", ["metrics-server"]).set("kube_cert_extra_sans", ["192.0.2.7", "*.example.com"])
     made.unset("ansible_host", "w1", "cp3")
     del made.facts["w1"], made.facts["cp3"]
     made.facts["cp1"]["configuration"]["sans"] += ["192.0.2.8", "former.lab"]
@@ -115,11 +115,11 @@ def test_a_node_outside_the_inventory_cannot_claim_a_name_of_the_api_or_a_servic
     ],
 )
 def test_requests_are_approved_whenever_the_inventory_makes_kubelets_send_them(name: str, value: object) -> None:
-    made = living().set(name, value)
+    made = deployed().set(name, value)
     assert groups(made) == {host: {"quorum_kubelet_certificates"} for host in ("cp1", "cp2", "cp3")}
     assert made.plan()["kubelets"]["w1"] == ["10.0.0.21"]
 
 
 def test_control_planes_answer_for_services_only_where_they_take_pods() -> None:
-    assert living().plan()["control_planes_take_pods"] is False
-    assert living().group("kube_node", "cp2", "w1", "w2").plan()["control_planes_take_pods"] is True
+    assert deployed().plan()["control_planes_take_pods"] is False
+    assert deployed().group("kube_node", "cp2", "w1", "w2").plan()["control_planes_take_pods"] is True

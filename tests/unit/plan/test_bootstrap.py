@@ -3,13 +3,13 @@
 
 """The flags for an external cloud provider."""
 
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import living, world
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import deployed, world
 
 FLAG = {"name": "cloud-provider", "value": "external"}
 
 
 def test_a_running_cluster_gets_the_flags():
-    plan = living().set("kube_cloud_provider", "external").plan()
+    plan = deployed().set("kube_cloud_provider", "external").plan()
     assert {"kube-controller-manager", "kubeadm-flags.env"} <= set(plan["changes"]["cp1"])
     assert plan["hosts"]["w1"]["added_kubelet_args"] == [FLAG]
 

@@ -1,21 +1,21 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Which hosts of a living cluster have to change, and which are left alone."""
+"""Which hosts of a running cluster have to change, and which are left alone."""
 
 from __future__ import annotations
 
 from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import external_etcd
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, clusters, living, world
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, clusters, deployed, world
 
 
 def change(made: World) -> dict[str, str]:
-    """Those hosts that the living cluster's configuration is to change on."""
+    """Those hosts that the running cluster's configuration is to change on."""
     return {host: one["action"] for host, one in made.plan()["hosts"].items() if one["action"] != "none"}
 
 
 def test_settings_of_the_control_plane_change_every_one_of_them_and_no_worker() -> None:
-    made = living().set("kube_scheduler_extra_args", [{"name": "v", "value": "3"}])
+    made = deployed().set("kube_scheduler_extra_args", [{"name": "v", "value": "3"}])
     assert change(made) == dict.fromkeys(("cp1", "cp2", "cp3"), "change_control_plane")
     for host in ("cp2", "cp3"):
         made.facts[host]["configuration"]["components"]["kube-scheduler"].append("--v=3")
@@ -23,15 +23,15 @@ def test_settings_of_the_control_plane_change_every_one_of_them_and_no_worker() 
 
 
 def test_one_worker_tries_new_kubelet_settings_unless_a_control_plane_is_broken() -> None:
-    assert living().set("kube_scheduler_extra_args", [{"name": "v", "value": "3"}]).plan()["kubelet_canary"] == []
-    made = living().set("kube_kubelet_config", {"maxPods": 50})
+    assert deployed().set("kube_scheduler_extra_args", [{"name": "v", "value": "3"}]).plan()["kubelet_canary"] == []
+    made = deployed().set("kube_kubelet_config", {"maxPods": 50})
     assert made.plan()["kubelet_canary"] == ["w1"]
     made.facts["cp3"]["cluster"]["api_ready"] = False
     assert made.plan()["kubelet_canary"] == []
 
 
 def test_what_the_cluster_keeps_is_written_when_every_host_is_done() -> None:
-    made = living().set("kube_scheduler_extra_args", [{"name": "v", "value": "3"}])
+    made = deployed().set("kube_scheduler_extra_args", [{"name": "v", "value": "3"}])
     for host in ("cp1", "cp2", "cp3"):
         made.facts[host]["configuration"]["components"]["kube-scheduler"].append("--v=3")
     assert change(made) == {"cp1": "change_control_plane"}
@@ -41,7 +41,7 @@ def test_what_the_cluster_keeps_is_written_when_every_host_is_done() -> None:
 
 
 def test_a_lost_member_of_etcd_is_replaced_before_any_other_restarts() -> None:
-    made = living().set("kube_scheduler_extra_args", [{"name": "v", "value": "3"}])
+    made = deployed().set("kube_scheduler_extra_args", [{"name": "v", "value": "3"}])
     made.facts["cp2"].update(cluster=None)
     made.facts["cp2"]["kubeadm"].update(state="none", role=None)
     assert change(made) == {"cp2": "join_control_plane"}
@@ -55,12 +55,12 @@ def test_a_lost_member_of_etcd_is_replaced_before_any_other_restarts() -> None:
 
 
 def test_another_name_for_the_certificates_changes_every_control_plane() -> None:
-    made = living().set("kube_cert_extra_sans", ["new.example.com"])
+    made = deployed().set("kube_cert_extra_sans", ["new.example.com"])
     assert set(change(made)) == {"cp1", "cp2", "cp3"}
 
 
 def test_api_servers_follow_the_members_of_external_etcd() -> None:
-    made = living(external_etcd())
+    made = deployed(external_etcd())
     assert change(made) == {}
     made.group("etcd", "etcd1", "etcd2", "etcd4")
     address = made.plan()["etcd"]["members"][2]["address"]
@@ -70,7 +70,7 @@ def test_api_servers_follow_the_members_of_external_etcd() -> None:
 
 
 def test_api_servers_are_left_alone_as_long_as_a_members_address_is_not_known() -> None:
-    made = living(external_etcd())
+    made = deployed(external_etcd())
     made.group("etcd", "etcd1", "etcd2", "etcd3", "etcd4")
     made.unset("ansible_host", "etcd4")
     del made.facts["etcd4"]
@@ -79,7 +79,7 @@ def test_api_servers_are_left_alone_as_long_as_a_members_address_is_not_known() 
 
 
 def test_a_setting_of_the_kubelets_changes_every_node() -> None:
-    made = living().set("kube_kubelet_config", {"maxPods": 50})
+    made = deployed().set("kube_kubelet_config", {"maxPods": 50})
     assert change(made) == {
         **dict.fromkeys(("cp1", "cp2", "cp3"), "change_control_plane"),
         **dict.fromkeys(("w1", "w2"), "change_worker"),
@@ -87,7 +87,7 @@ def test_a_setting_of_the_kubelets_changes_every_node() -> None:
 
 
 def test_a_flag_of_one_hosts_kubelet_changes_that_host_alone() -> None:
-    made = living().set("kube_kubelet_extra_args", [{"name": "v", "value": "4"}], "w1")
+    made = deployed().set("kube_kubelet_extra_args", [{"name": "v", "value": "4"}], "w1")
     assert change(made) == {"w1": "change_worker"}
     made.facts["w1"]["configuration"]["kubelet_flags"].append("--v=4")
     assert change(made) == {}
@@ -95,18 +95,18 @@ def test_a_flag_of_one_hosts_kubelet_changes_that_host_alone() -> None:
 
 
 def test_kube_proxy_is_changed_by_the_control_plane_that_speaks() -> None:
-    assert change(living().set("kube_proxy_mode", "nftables")) == {"cp1": "change_control_plane"}
+    assert change(deployed().set("kube_proxy_mode", "nftables")) == {"cp1": "change_control_plane"}
 
 
 def test_nothing_is_changed_while_the_cluster_does_not_say_what_it_keeps() -> None:
-    made = living().set("kube_kubelet_config", {"maxPods": 50})
+    made = deployed().set("kube_kubelet_config", {"maxPods": 50})
     for cluster in clusters(made):
         cluster["kubelet_configuration"] = None
     assert change(made) == {}
 
 
 def test_a_worker_that_was_not_asked_is_left_alone() -> None:
-    made = living().set("kube_kubelet_config", {"maxPods": 50})
+    made = deployed().set("kube_kubelet_config", {"maxPods": 50})
     made.facts.pop("w1")
     assert "w1" not in change(made)
 

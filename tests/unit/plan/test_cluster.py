@@ -17,7 +17,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.world import (
     World,
     behind_a_vip,
     clusters,
-    living,
+    deployed,
     world,
 )
 
@@ -45,7 +45,7 @@ def test_fresh_hosts_are_initialised_and_joined() -> None:
 
 
 def test_a_finished_cluster_has_nothing_to_do() -> None:
-    plan = living().plan()
+    plan = deployed().plan()
     assert set(actions(plan).values()) == {"none"}
     assert plan["initialized"] is True
     assert plan["ca_cert_hash"] == CA
@@ -77,13 +77,13 @@ def test_what_was_begun_is_finished_before_anything_new_is_begun() -> None:
 
 
 def test_the_first_control_plane_is_one_that_answers() -> None:
-    made = living()
+    made = deployed()
     made.facts["cp1"]["cluster"]["api_ready"] = False
     assert made.plan()["first_control_plane"] == "cp2"
 
 
 def test_a_new_first_in_the_group_does_not_found_a_second_cluster() -> None:
-    made = living()
+    made = deployed()
     made.add("cp0", "10.0.0.10")
     made.raw.groups["kube_control_plane"].insert(0, "cp0")
     plan = made.plan()
@@ -92,7 +92,7 @@ def test_a_new_first_in_the_group_does_not_found_a_second_cluster() -> None:
 
 
 def test_a_node_whose_object_is_gone_joins_again() -> None:
-    made = living()
+    made = deployed()
     for cluster in clusters(made):
         cluster["nodes"] = [node for node in cluster["nodes"] if node["name"] != "w2"]
     plan = made.plan()
@@ -101,7 +101,7 @@ def test_a_node_whose_object_is_gone_joins_again() -> None:
 
 
 def test_a_join_that_ended_after_the_others_were_looked_at_is_no_node_that_is_gone() -> None:
-    made = living()
+    made = deployed()
     older = next(clusters(made))
     older["nodes"] = [node for node in older["nodes"] if node["name"] not in ("cp2", "w2")]
     made.facts["w2"]["waited"] = True
@@ -119,7 +119,7 @@ def without_member(made: World, gone: str, agreement: bool = True) -> None:
 
 
 def test_a_control_plane_that_etcd_has_forgotten_joins_again() -> None:
-    made = living()
+    made = deployed()
     without_member(made, "cp2")
     hosts = made.plan()["hosts"]
     assert hosts["cp2"] == {**hosts["cp2"], "action": "join_control_plane", "clean": True, "state": "partial"}
@@ -157,7 +157,7 @@ def _no_agreement(made: World) -> None:
 
 @pytest.mark.parametrize("doubt", [_waited, _known_by_its_address, _sees_itself, _no_list, _other_etcd, _no_agreement])
 def test_in_doubt_a_control_plane_is_not_taken_for_forgotten(doubt: Callable[[World], None]) -> None:
-    made = living()
+    made = deployed()
     without_member(made, "cp2")
     doubt(made)
     plan = made.plan()
@@ -166,7 +166,7 @@ def test_in_doubt_a_control_plane_is_not_taken_for_forgotten(doubt: Callable[[Wo
 
 
 def test_hosts_that_were_not_asked_do_nothing() -> None:
-    made = living()
+    made = deployed()
     del made.facts["w2"]
     plan = made.plan()
     assert plan["hosts"]["w2"]["state"] == "unknown"
@@ -222,13 +222,13 @@ def test_one_node_is_both() -> None:
 
 
 def test_the_packages_of_a_node_follow_its_kubelet_while_that_is_older_than_the_cluster() -> None:
-    made = living()
+    made = deployed()
     made.facts["w1"]["versions"]["kubelet"] = "1.36.3"
     assert {host: one["version"] for host, one in made.plan()["hosts"].items() if one["version"]} == {"w1": "1.36.3"}
 
 
 def test_external_etcd_of_somebody_else_is_used_as_it_is() -> None:
-    made = living()
+    made = deployed()
     external = {"caFile": "/etc/kubernetes/pki/etcd/ca.crt", "endpoints": ["https://10.0.9.1:2379"]}
     for cluster in clusters(made):
         cluster["cluster_configuration"]["etcd"] = {"external": external}
@@ -245,7 +245,7 @@ def test_only_the_nodes_of_a_new_cluster_join_at_once() -> None:
     assert together == {"cp2", "cp3", "w1", "w2"}
     restored = world()
     restored.facts["cp1"]["kubeadm"].update(state="partial", role="control_plane")
-    for made in (restored, living(), world(1, 2)):
+    for made in (restored, deployed(), world(1, 2)):
         assert "quorum_join_together" not in str(made.plan()["hosts"])
 
 

@@ -4,7 +4,7 @@ import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host.runtime import DOCKER
 from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.model import Inventory
 from ansible_collections.quorum.kubernetes.plugins.module_utils.plan import downloads
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import living, world
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import deployed, world
 
 GATE = "ExtendWebSocketsToKubelet"
 
@@ -22,7 +22,7 @@ def test_only_the_docker_node_differs():
 
 
 def test_an_older_kubelet_does_not_get_the_gate():
-    made = living(mixed())
+    made = deployed(mixed())
     made.facts["w1"]["versions"]["kubelet"] = "1.35.4"
     assert made.plan()["hosts"]["w1"]["kubelet_patch"] == {}
 

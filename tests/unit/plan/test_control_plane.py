@@ -5,7 +5,7 @@ import json
 from ansible_collections.quorum.kubernetes.plugins.module_utils.plan import control_plane
 from ansible_collections.quorum.kubernetes.tests.unit.checks.cases.constraints import API, line
 from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import reset
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import living, world
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import deployed, world
 from ansible_collections.quorum.kubernetes.tests.unit.plan.test_hardening import settings
 
 FILES = [{"path": f"/etc/kubernetes/{name}/file", "content": "hunter2"} for name in ("api", "pki", "scheduler")]
@@ -26,7 +26,7 @@ def test_the_plan_has_no_content_of_the_user():
 
 
 def test_joining_control_planes_get_the_files_first_and_running_ones_in_the_rollout():
-    site = living().set(control_plane.VARIABLE, FILES[1:2])
+    site = deployed().set(control_plane.VARIABLE, FILES[1:2])
     reset("cp3")(site)
     plan = site.plan()
     assert plan["changes"] == {"cp1": ["files"], "cp2": ["files"]}
@@ -39,5 +39,5 @@ def test_unmanaged_files_are_inspected_but_not_those_that_kubeadm_creates():
 
 
 def test_pods_are_checked_only_in_a_running_cluster():
-    levels = [site.set("kube_hardening", "cis").plan()["pod_security"]["level"] for site in (world(), living())]
+    levels = [site.set("kube_hardening", "cis").plan()["pod_security"]["level"] for site in (world(), deployed())]
     assert levels == ["", "restricted"]

@@ -3,7 +3,7 @@
 
 """When the DNS step runs."""
 
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import clusters, living, world
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import clusters, deployed, world
 
 
 def selected(site):
@@ -17,13 +17,13 @@ def test_a_new_cluster_needs_a_budget_only_with_coredns_and_several_nodes():
 
 
 def test_a_running_cluster_is_selected_only_if_it_differs():
-    assert selected(living()) == []
-    assert selected(living().set("kube_dns_replicas", 3)) == ["cp1"]
-    assert selected(living().set("kube_dns_disruption_budget", False)) == ["cp1"]
+    assert selected(deployed()) == []
+    assert selected(deployed().set("kube_dns_replicas", 3)) == ["cp1"]
+    assert selected(deployed().set("kube_dns_disruption_budget", False)) == ["cp1"]
 
 
 def test_an_interrupted_change_is_resumed_without_its_variable():
-    site = living()
+    site = deployed()
     for cluster in clusters(site):
         cluster["dns"]["interrupted"] = True
     assert selected(site) == ["cp1"]

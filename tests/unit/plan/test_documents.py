@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, living, world
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, deployed, world
 
 CLUSTER = ["ClusterConfiguration", "KubeletConfiguration", "KubeProxyConfiguration"]
 
@@ -17,8 +17,8 @@ def test_the_first_control_plane_is_initialised_and_the_others_join() -> None:
     assert found["cp2"] == found["w1"] == ["JoinConfiguration"]
 
 
-def test_living_hosts_get_them_only_for_a_change() -> None:
-    made = living()
+def test_running_hosts_get_them_only_for_a_change() -> None:
+    made = deployed()
     assert set(map(tuple, kinds(made).values())) == {()}
     found = kinds(made.set("kube_apiserver_extra_args", [{"name": "v", "value": "3"}]))
     assert found["cp1"] == found["cp3"] == CLUSTER

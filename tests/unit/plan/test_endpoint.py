@@ -9,14 +9,14 @@ import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.addresses import join_host_port
 from ansible_collections.quorum.kubernetes.plugins.module_utils.plan import endpoint as plan_endpoint
 from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import with_endpoint
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, behind_a_vip, living, world
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, behind_a_vip, deployed, world
 
 
 @pytest.mark.parametrize(("endpoint", "made"), [("vip", behind_a_vip()), ("local", world())])
 def test_the_administrators_kubeconfig_is_the_same_when_the_first_control_plane_is_replaced(
     endpoint: str, made: World
 ) -> None:
-    whole = living(made).plan()
+    whole = deployed(made).plan()
     made.facts["cp1"]["kubeadm"].update(state="none", role="none")
     replacing = made.plan()
     assert (replacing["endpoint_kind"], replacing["first_control_plane"]) == (endpoint, "cp2")
@@ -25,7 +25,7 @@ def test_the_administrators_kubeconfig_is_the_same_when_the_first_control_plane_
 
 
 def test_a_control_plane_that_was_not_asked_gives_no_kubeconfig() -> None:
-    made = living()
+    made = deployed()
     del made.facts["cp1"]
     assert made.plan()["admin_host"] == "cp2"
 

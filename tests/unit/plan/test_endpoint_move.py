@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""How a living cluster gets another endpoint: who follows, what serves both meanwhile, and what goes at the end."""
+"""How a running cluster gets another endpoint: who follows, what serves both meanwhile, and what goes at the end."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.world import (
     World,
     behind_a_vip,
     clusters,
-    living,
+    deployed,
     world,
 )
 
@@ -20,7 +20,7 @@ ALONE, VIP, OTHER_VIP, LOCAL = "10.0.0.11:6443", "10.0.0.100:6443", "10.0.0.101:
 
 
 def balanced(made: World) -> World:
-    """The living cluster is to get two load balancers with a virtual address."""
+    """The running cluster is to get two load balancers with a virtual address."""
     for host in ("lb1", "lb2"):
         made.add(host, ADDRESSES[host])
     return made.group("load_balancer", "lb1", "lb2").set("kube_api_vip", "10.0.0.100").set("kube_confirm_endpoint", VIP)
@@ -28,7 +28,7 @@ def balanced(made: World) -> World:
 
 def grown() -> World:
     """A cluster that was built with one control plane and a worker, and is to get two more besides."""
-    return balanced(living(world(1, 1))).group("kube_control_plane", "cp1", "cp2", "cp3")
+    return balanced(deployed(world(1, 1))).group("kube_control_plane", "cp1", "cp2", "cp3")
 
 
 def in_group(plan: dict[str, Any], group: str) -> list[str]:
@@ -77,7 +77,7 @@ def test_the_next_run_finishes_what_a_killed_one_began_and_needs_no_confirmation
 
 
 def test_load_balancers_serve_both_virtual_addresses_until_everybody_has_followed() -> None:
-    made = living().set("kube_api_vip", "10.0.0.101").set("kube_load_balancer_port", 7443)
+    made = deployed().set("kube_api_vip", "10.0.0.101").set("kube_load_balancer_port", 7443)
     plan = made.plan()
     old = {"binds": ["*:6443"], "addresses": ["10.0.0.100/24 dev eth0"]}
     assert plan["load_balancer"]["before"] == {"lb1": old, "lb2": old}
@@ -88,7 +88,7 @@ def test_load_balancers_serve_both_virtual_addresses_until_everybody_has_followe
 
 
 def test_the_load_balancer_of_every_node_goes_when_hosts_of_their_own_have_taken_over() -> None:
-    made = balanced(living(world()))
+    made = balanced(deployed(world()))
     assert made.check().errors == ()
     nodes = ["cp1", "cp2", "cp3", "w1", "w2"]
     for places in ((), ("kubeadm-config", "admin.conf", "kubelet.conf", "cluster-info", "kube-proxy")):
@@ -100,12 +100,12 @@ def test_the_load_balancer_of_every_node_goes_when_hosts_of_their_own_have_taken
 
 def test_keepalived_goes_with_the_last_virtual_address() -> None:
     made = behind_a_vip()
-    plan = living(made).unset("kube_api_vip").set("kube_api_endpoint", "api.example.com:6443").plan()
+    plan = deployed(made).unset("kube_api_vip").set("kube_api_endpoint", "api.example.com:6443").plan()
     assert plan["load_balancer"]["unneeded"] == {"lb1": ["keepalived"], "lb2": ["keepalived"]}
 
 
 def test_after_a_backup_from_before_the_move_the_cluster_follows_its_hosts() -> None:
-    made = living()
+    made = deployed()
     move(made, OTHER_VIP, "kubeadm-config", "cluster-info", "kube-proxy")
     assert made.check().errors == ()
     plan = made.plan()
@@ -114,7 +114,7 @@ def test_after_a_backup_from_before_the_move_the_cluster_follows_its_hosts() -> 
 
 
 def test_a_cluster_that_was_built_without_an_endpoint_has_the_address_of_its_control_plane() -> None:
-    made = living(world(1, 1))
+    made = deployed(world(1, 1))
     for cluster in clusters(made):
         del cluster["cluster_configuration"]["controlPlaneEndpoint"]
     assert made.check().errors == ()
@@ -131,7 +131,7 @@ def resolving(made: World, address: str, *hosts: str) -> World:
 
 def behind_a_name() -> World:
     """A running cluster whose endpoint is a name of the virtual IP."""
-    return resolving(living(behind_a_vip().set("kube_api_endpoint", "api.lab:6443")), "10.0.0.100")
+    return resolving(deployed(behind_a_vip().set("kube_api_endpoint", "api.lab:6443")), "10.0.0.100")
 
 
 def served(made: World) -> tuple[dict[str, Any], list[str]]:
@@ -162,7 +162,7 @@ def test_keepalived_stays_while_the_endpoint_is_its_address() -> None:
     made = behind_a_name().unset("kube_api_vip")
     assert served(made)[1] == []
     assert served(resolving(made, "10.0.0.5"))[1] == ["lb1", "lb2"]
-    assert served(living().unset("kube_api_vip").set("kube_api_endpoint", VIP))[1] == []
+    assert served(deployed().unset("kube_api_vip").set("kube_api_endpoint", VIP))[1] == []
 
 
 def test_a_new_load_balancer_serves_the_old_address_too_because_it_may_become_the_vrrp_master() -> None:
@@ -174,7 +174,7 @@ def test_a_new_load_balancer_serves_the_old_address_too_because_it_may_become_th
 
 def interrupted() -> World:
     """A move to another virtual IP that has reached everything except the workers."""
-    made = living().set("kube_api_vip", "10.0.0.101")
+    made = deployed().set("kube_api_vip", "10.0.0.101")
     move(made, OTHER_VIP, "kubeadm-config", "admin.conf", "cluster-info", "kube-proxy")
     for host in ("lb1", "lb2"):
         made.facts[host]["load_balancer"]["addresses"].append("10.0.0.101/24 dev eth0")

@@ -3,7 +3,7 @@
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import drift
 from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import external_etcd
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import living
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import deployed
 
 MIB = {"kube_etcd_quota_mib": 4096}
 CONFIG = {"kube_etcd_config": {"quota_backend_bytes": 5}}
@@ -14,7 +14,7 @@ ARGS = {
 
 @pytest.mark.parametrize(("variables", "size"), [(MIB, 4 << 30), (MIB | CONFIG, 5), (MIB | CONFIG | ARGS, 6)])
 def test_cluster_and_defrag_apply_the_same_quota(variables, size):
-    site = living()
+    site = deployed()
     for name, value in variables.items():
         site.set(name, value)
     plan = site.plan()
@@ -23,7 +23,7 @@ def test_cluster_and_defrag_apply_the_same_quota(variables, size):
 
 
 def test_the_default_quota_adds_no_flag():
-    cluster = living().set("kube_etcd_quota_mib", 2048).plan()["configuration"][0]
+    cluster = deployed().set("kube_etcd_quota_mib", 2048).plan()["configuration"][0]
     assert drift.component_settings(cluster, "etcd") == ["--initial-cluster-state=existing"]
 
 

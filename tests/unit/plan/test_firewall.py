@@ -7,7 +7,7 @@ from __future__ import annotations
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host.firewall_rules import fingerprint, rules
 from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import joins
 from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import external_etcd
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, clusters, living, node, world
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, clusters, deployed, node, world
 
 ANYWHERE = {"0.0.0.0/0", "::/0"}
 
@@ -19,7 +19,7 @@ def with_ufw(made: World) -> World:
 
 
 def opened() -> World:
-    made = with_ufw(living())
+    made = with_ufw(deployed())
     plan = made.plan()
     for host, facts in made.facts.items():
         request = {**plan["hosts"][host]["firewall"], "sources": plan["firewall_sources"]}

@@ -7,14 +7,14 @@ from typing import Any
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.plan.flannel import NODE_IP
 from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import dual_stack, ipv6
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, clusters, living, world
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, clusters, deployed, world
 
 EARLIER = ["--ip-masq", "--kube-subnet-mgr"]
 
 
 def running(arguments: list[str], *addresses: str) -> World:
-    """A living cluster with flannel, and the address that it uses on each node."""
-    made = living()
+    """A running cluster with flannel, and the address that it uses on each node."""
+    made = deployed()
     for cluster in clusters(made):
         cluster["flannel"] = {"arguments": arguments}
         cluster["nodes"] = [
@@ -31,7 +31,7 @@ def running(arguments: list[str], *addresses: str) -> World:
         (dual_stack(), NODE_IP),
         (dual_stack().set("ansible_host", "fd00::1", "cp1"), ""),
         (world().set("kube_flannel_interface", "eth0"), "eth0"),
-        (living(), NODE_IP),
+        (deployed(), NODE_IP),
         (running(EARLIER, "10.0.0.11", "10.0.0.12"), ""),
         (running(EARLIER, "192.0.2.11", "192.0.2.12"), ""),
         (running(EARLIER, "10.0.2.15", "10.0.2.15"), NODE_IP),

@@ -8,7 +8,7 @@ from __future__ import annotations
 from typing import Any
 
 from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import one_node
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, clusters, living, world
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, clusters, deployed, world
 
 
 def left(made: World) -> dict[str, Any]:
@@ -18,7 +18,7 @@ def left(made: World) -> dict[str, Any]:
 
 
 def test_nothing_is_left_of_a_finished_cluster_but_to_compare_the_kubeconfig() -> None:
-    assert left(living()) == {"nodes": [], "tokens": False, "admin": "6f", "changed": []}
+    assert left(deployed()) == {"nodes": [], "tokens": False, "admin": "6f", "changed": []}
 
 
 def test_kubeadm_does_most_of_it_for_a_new_one_and_joins_delete_all_tokens() -> None:
@@ -28,7 +28,7 @@ def test_kubeadm_does_most_of_it_for_a_new_one_and_joins_delete_all_tokens() -> 
 
 
 def test_nodes_that_differ_or_join() -> None:
-    made = living().set("kube_node_labels", {"disk": "ssd"}, "w1").set("kube_node_labels", {}, "cp2")
+    made = deployed().set("kube_node_labels", {"disk": "ssd"}, "w1").set("kube_node_labels", {}, "cp2")
     for cluster in clusters(made):
         cluster["nodes"] = [node for node in cluster["nodes"] if node["name"] != "w2"]
     assert left(made)["nodes"] == ["w1", "w2"]
@@ -42,12 +42,12 @@ def test_a_restored_cluster_may_have_old_nodes_and_another_kubeconfig() -> None:
 
 def test_tokens_that_a_killed_run_left_or_that_nobody_could_list() -> None:
     for found in (["abcdef"], None):
-        made = living()
+        made = deployed()
         for cluster in clusters(made):
             cluster["tokens"] = found
         assert left(made)["tokens"] is True
 
 
 def test_only_changed_nodes_have_to_send_a_new_heartbeat() -> None:
-    made = living().set("kube_kubelet_extra_args", [{"name": "v", "value": "3"}], "w1")
+    made = deployed().set("kube_kubelet_extra_args", [{"name": "v", "value": "3"}], "w1")
     assert left(made)["changed"] == ["w1"]

@@ -4,7 +4,7 @@ import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory import cis
 from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import drift
 from ansible_collections.quorum.kubernetes.tests.unit.checks.cases.constraints import API, line
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import living, world
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import deployed, world
 
 
 def hardened():
@@ -41,13 +41,13 @@ def test_admission_plugins_are_merged():
 
 
 def test_all_kubelets_change_before_api_servers_verify_them():
-    site = living().set("kube_hardening", "cis")
+    site = deployed().set("kube_hardening", "cis")
     assert site.plan()["kubelet_canary"] == ["w1", "cp1", "cp2", "cp3", "w2"]
     assert site.set("kube_hardening_skip", ["kubelet-certificates"]).plan()["kubelet_canary"] == ["w1"]
 
 
 def test_kubelets_still_change_first_after_an_interruption():
-    site = living().set("kube_hardening", "cis")
+    site = deployed().set("kube_hardening", "cis")
     site.facts["cp2"]["configuration"]["unverified"] = ["kubelet"]
     site.facts["cp3"]["cluster"]["api_ready"] = False
     assert site.plan()["kubelet_canary"] == ["cp2", "w1", "cp1", "w2"]

@@ -7,7 +7,7 @@ from __future__ import annotations
 from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import configured
 from ansible_collections.quorum.kubernetes.tests.unit.checks.test_kubespray import adopted, its_cluster
 from ansible_collections.quorum.kubernetes.tests.unit.checks.test_scope import errors, plan
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import clusters, living
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import clusters, deployed
 
 
 def test_a_backup_has_the_clusters_name_unless_the_inventory_sets_one() -> None:
@@ -16,7 +16,7 @@ def test_a_backup_has_the_clusters_name_unless_the_inventory_sets_one() -> None:
     assert errors(made, "backup") == []
     assert plan(made)["kubespray"] == {"cluster_name": "cluster.local", "etcdutl_version": "3.6.14"}
     assert plan(made.set("kube_cluster_name", "shop"))["kubespray"]["cluster_name"] == "shop"
-    assert plan(living())["kubespray"] == {}
+    assert plan(deployed())["kubespray"] == {}
 
 
 def test_another_cluster_dns_is_probed_and_left_alone() -> None:

@@ -2,16 +2,16 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import drift
 from ansible_collections.quorum.kubernetes.plugins.module_utils.plan import metrics
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import living, world
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import deployed, world
 from ansible_collections.quorum.kubernetes.tests.unit.plan.test_ports import used
 
 
 def test_four_components_change_and_their_ports_must_be_open():
-    site = living().set("kube_metrics", True)
+    site = deployed().set("kube_metrics", True)
     plan = site.plan()
     assert plan["changes"]["cp2"] == ["etcd", "kube-controller-manager", "kube-scheduler"]
     assert plan["configuration"][2]["metricsBindAddress"] == "0.0.0.0:10249"
-    assert used(site) - used(living()) == {(port, "tcp") for port in (2381, 10249, 10257, 10259)}
+    assert used(site) - used(deployed()) == {(port, "tcp") for port in (2381, 10249, 10257, 10259)}
 
 
 def test_explicit_settings_take_precedence():

@@ -4,13 +4,13 @@
 
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import defaults, kubelet_patch, kubelet_shutdown
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import living, world
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import deployed, world
 
 VARIABLE = "kube_node_kubelet_config"
 
 
 def test_only_a_new_node_gets_its_patch_from_the_node_role():
-    new, running = (made.set(VARIABLE, {"maxPods": 7}, "w1").plan() for made in (world(), living()))
+    new, running = (made.set(VARIABLE, {"maxPods": 7}, "w1").plan() for made in (world(), deployed()))
     assert [file["path"] for file in new["hosts"]["w1"]["kubelet_files"]["files"]] == [kubelet_patch.PATH]
     assert kubelet_patch.PATH not in str(running["hosts"]["w1"]["kubelet_files"])
     assert running["changes"] == {"w1": ["kubelet"]}
@@ -31,7 +31,7 @@ def test_unattended_upgrades_is_masked_only_above_its_limit():
 
 
 def test_the_baseline_selects_hosts_that_lack_it():
-    made = living().set("kube_time_sync", False, "w1")
+    made = deployed().set("kube_time_sync", False, "w1")
     for host in ("lb1", "w1"):
         made.facts[host]["missing_baseline"] = ["inotify", "time_sync"]
     selected = {

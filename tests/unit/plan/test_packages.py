@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 
 import pytest
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, behind_a_vip, living, world
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, behind_a_vip, deployed, world
 
 
 def test_hosts_with_a_load_balancer_get_its_packages() -> None:
@@ -44,13 +44,13 @@ def containerd_versions(made: World) -> dict[str, str]:
         ("2.1.9", "ii", ""),  # too old for this Kubernetes
     ],
 )
-@pytest.mark.parametrize("make", [world, living])
+@pytest.mark.parametrize("make", [world, deployed])
 def test_a_supported_containerd_is_kept(make: Callable[[], World], installed: str, status: str, planned: str) -> None:
     assert set(containerd_versions(install(make(), installed, status=status)).values()) == {planned}
 
 
 def test_a_node_keeps_its_containerd_if_its_packages_could_not_be_listed() -> None:
-    made = install(living(), "2.3.6")
+    made = install(deployed(), "2.3.6")
     for facts in made.facts.values():
         facts["packages"] = None
     assert set(containerd_versions(made).values()) == {"2.3.*"}
@@ -62,13 +62,13 @@ def test_containerd_1_is_replaced_even_where_kubernetes_supports_it() -> None:
 
 
 def test_the_version_in_the_inventory_wins_even_if_it_is_the_default() -> None:
-    found = containerd_versions(install(living(), "2.3.6").set("kube_containerd_version", "2.4.*", "w1"))
+    found = containerd_versions(install(deployed(), "2.3.6").set("kube_containerd_version", "2.4.*", "w1"))
     assert (found["w1"], found["w2"]) == ("", "2.3.*")
 
 
 @pytest.mark.parametrize(("installed", "planned"), [("2.3.6", "2.3.*"), ("2.2.0", "")])
 def test_a_new_node_gets_the_line_of_the_cluster_until_its_end_of_life(installed: str, planned: str) -> None:
-    made = install(living(), installed).group("kube_node", "w1", "w2", "w3")
+    made = install(deployed(), installed).group("kube_node", "w1", "w2", "w3")
     assert containerd_versions(made)["w3"] == planned
 
 
@@ -77,7 +77,7 @@ def test_a_new_cluster_does_not_follow_what_one_host_happens_to_have() -> None:
 
 
 def test_only_hosts_that_are_not_nodes_yet_may_be_downgraded() -> None:
-    hosts = living().group("kube_node", "w1", "w2", "w3").plan()["hosts"]
+    hosts = deployed().group("kube_node", "w1", "w2", "w3").plan()["hosts"]
     assert [host for host in ("cp1", "w1", "w3") if hosts[host]["allow_downgrade"]] == ["w3"]
 
 

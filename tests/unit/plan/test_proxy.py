@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import joins
 from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import dual_stack, with_endpoint
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, living, world
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, deployed, world
 
 URL = "http://proxy.example.com:3128"
 
@@ -29,7 +29,7 @@ def test_hosts_without_a_proxy_need_no_exceptions() -> None:
 
 def test_a_new_node_and_a_run_with_limit_do_not_change_the_value_on_the_others() -> None:
     """containerd would restart for it."""
-    made = living().set("kube_http_proxy", URL)
+    made = deployed().set("kube_http_proxy", URL)
     made.facts["cp1"]["addresses"][0]["prefix"] = 16
     before = without_proxy(made)
     joins("w3", "10.0.200.31")(made)

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, living, world
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, deployed, world
 
 
 def selected(cluster: World) -> list[str]:
@@ -17,6 +17,6 @@ def test_new_control_planes_get_the_timer() -> None:
 
 
 def test_without_a_schedule_only_existing_timers_need_a_task() -> None:
-    cluster = living()
+    cluster = deployed()
     cluster.facts["cp2"]["timers"] = {"quorum-renew-certs": ""}
     assert selected(cluster) == ["cp2"]

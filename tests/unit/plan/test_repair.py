@@ -9,7 +9,7 @@ import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.checks.context import MAINTAIN, RESTORE
 from ansible_collections.quorum.kubernetes.tests.unit.checks.cases import unknown_facts
 from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import changed, joins, value
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import Change, World, living
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import Change, World, deployed
 
 
 def repairs(made: World) -> bool:
@@ -18,21 +18,23 @@ def repairs(made: World) -> bool:
 
 
 def test_there_is_no_play_unless_something_is_missing() -> None:
-    assert not repairs(living())
+    assert not repairs(deployed())
     assert not any(repairs(make()) for make in unknown_facts.RIGHT.values())
-    assert repairs(changed(living, unknown_facts.deleted(unknown_facts.COREDNS)))
+    assert repairs(changed(deployed, unknown_facts.deleted(unknown_facts.COREDNS)))
 
 
 def test_a_deleted_daemon_set_alone_is_not_a_removed_kube_proxy() -> None:
-    assert repairs(changed(living, value("kube_network_plugin", "none"), unknown_facts.deleted(unknown_facts.PROXY[1])))
+    assert repairs(
+        changed(deployed, value("kube_network_plugin", "none"), unknown_facts.deleted(unknown_facts.PROXY[1]))
+    )
 
 
 def test_a_join_needs_what_may_be_deleted_for_hardening() -> None:
-    assert repairs(changed(living, unknown_facts.deleted(unknown_facts.ANONYMOUS), joins("w3")))
+    assert repairs(changed(deployed, unknown_facts.deleted(unknown_facts.ANONYMOUS), joins("w3")))
 
 
 def test_check_mode_does_not_query_a_cluster_that_refuses_it() -> None:
-    made = changed(living, unknown_facts.failed(nodes=unknown_facts.FORBIDDEN))
+    made = changed(deployed, unknown_facts.failed(nodes=unknown_facts.FORBIDDEN))
     assert (repairs(made), made.plan()["can_check_cluster"]) == (True, False)
 
 
@@ -40,7 +42,7 @@ def test_check_mode_does_not_query_a_cluster_that_refuses_it() -> None:
     ("name", "other", "code"), [("kube_pod_subnet", "10.200.0.0/16", "E1020"), ("kube_version", "1.37.2", "E0511")]
 )
 def test_a_deleted_kubeadm_config_lets_no_immutable_setting_change(name: str, other: str, code: str) -> None:
-    made = changed(living, unknown_facts.without_kubeadm_config, value(name, other))
+    made = changed(deployed, unknown_facts.without_kubeadm_config, value(name, other))
     assert [one.code for one in made.check().errors] == [code]
 
 
@@ -54,6 +56,6 @@ def test_a_deleted_kubeadm_config_lets_no_immutable_setting_change(name: str, ot
     ],
 )
 def test_backup_and_restore_are_never_blocked(purpose: str, change: Change) -> None:
-    made = changed(living, change)
+    made = changed(deployed, change)
     made.purpose = purpose
     assert made.check().errors == ()

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from ansible_collections.quorum.kubernetes.tests.unit.checks.cases.containerd_edits import EDITED
 from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import reset
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import bare, behind_a_vip, living, world
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import bare, behind_a_vip, deployed, world
 
 
 def rollouts(made):
@@ -17,20 +17,20 @@ def test_a_new_cluster_has_no_rollout():
 
 
 def test_workers_go_first_and_the_holder_of_the_virtual_ip_after_its_standby():
-    made = living()
+    made = deployed()
     made.facts["lb1"]["addresses"].append({"interface": "eth0", "address": "10.0.0.100", "prefix": 24, "mtu": 1500})
     assert made.plan()["rollout_order"] == ["w1", "w2", "lb2", "lb1", "cp1", "cp2", "cp3"]
     assert {host for host, one in rollouts(made).items() if one["tier"] == "worker"} == {"w1", "w2"}
 
 
 def test_a_node_has_to_reach_the_api_and_dns_services():
-    probes = rollouts(living())["w1"]["probes"]
+    probes = rollouts(deployed())["w1"]["probes"]
     assert probes == {"load_balancer": False, "node_name": "w1", "services": ["10.96.0.1:443", "10.96.0.10:53"]}
-    assert rollouts(living(world()))["w1"]["probes"]["load_balancer"] is True
+    assert rollouts(deployed(world()))["w1"]["probes"]["load_balancer"] is True
 
 
 def test_an_unreachable_server_is_a_peer_and_a_new_one_is_not():
-    made = living()
+    made = deployed()
     del made.facts["cp2"], made.facts["lb2"]
     made.facts["cp3"] = bare("cp3", "10.0.0.13")
     found = rollouts(made)
@@ -40,17 +40,17 @@ def test_an_unreachable_server_is_a_peer_and_a_new_one_is_not():
 
 
 def test_a_new_load_balancer_starts_keepalived_after_its_peers_know_it():
-    hosts = living().group("load_balancer", "lb1", "lb2", "lb3").plan()["hosts"]
+    hosts = deployed().group("load_balancer", "lb1", "lb2", "lb3").plan()["hosts"]
     assert [host for host, one in hosts.items() if "quorum_keepalived" in one["groups"]] == ["lb3"]
 
 
 def test_keepalived_changes_everywhere_at_once_while_the_virtual_ip_moves():
-    found = rollouts(living().set("kube_api_vip", "10.0.0.101"))
+    found = rollouts(deployed().set("kube_api_vip", "10.0.0.101"))
     assert [found[host]["step"] for host in ("lb1", "lb2", "w1")] == ["apply", "apply", "stage"]
 
 
 def test_so_it_does_for_another_router_id():
-    made = living()
+    made = deployed()
     for host in ("lb1", "lb2"):
         made.facts[host]["load_balancer"]["router_id"] = made.inventory.number("kube_api_vip_router_id")
     assert rollouts(made)["lb1"]["step"] == "stage"
@@ -58,9 +58,9 @@ def test_so_it_does_for_another_router_id():
 
 
 def test_a_restore_without_control_planes_neither_waits_for_workers_nor_touches_their_runtime():
-    made = living()
+    made = deployed()
     EDITED(made)
     reset("cp1", "cp2", "cp3")(made)
     assert (rollouts(made)["w1"]["step"], rollouts(made)["w1"]["keeps_runtime"]) == ("apply", True)
     assert "E1090" not in {finding.code for finding in made.check().findings}
-    assert rollouts(living())["w1"]["keeps_runtime"] is False
+    assert rollouts(deployed())["w1"]["keeps_runtime"] is False

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """What kube_runtimes becomes in containerd and in the cluster."""
 
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import clusters, living, world
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import clusters, deployed, world
 
 LABEL = "runtime.quorum.kubernetes/crun"
 
@@ -21,7 +21,7 @@ def test_classes_and_labels_change_only_when_they_differ():
         labels = {node["name"]: node["labels"] for node in plan["left_to_hand_over"]["nodes"] if node["labels"]}
         return plan["runtime_classes"], labels
 
-    made = living().set("kube_runtimes", {"crun": {}}, "w1")
+    made = deployed().set("kube_runtimes", {"crun": {}}, "w1")
     assert steps() == (["crun"], {"w1": {LABEL: "true"}})
     for cluster in clusters(made):
         cluster["runtime_classes"] = {"crun": "current"}

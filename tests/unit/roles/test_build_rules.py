@@ -65,7 +65,7 @@ def test_no_order_is_left_to_the_filters_for_sets():
     assert [name for name, text in texts(".yml") if by_chance.search(text)] == []
 
 
-def test_control_planes_join_a_living_cluster_one_by_one() -> None:
+def test_control_planes_join_a_running_cluster_one_by_one() -> None:
     assert PLAYS[_place("Join the other control planes")]["serial"] == 1
     assert "serial" not in PLAYS[_place("Join the other nodes of a new cluster")]
 
@@ -74,7 +74,7 @@ def test_workers_join_at_once() -> None:
     assert "serial" not in PLAYS[_place("Join the workers")]
 
 
-def test_living_control_planes_change_one_by_one_and_workers_in_batches() -> None:
+def test_running_control_planes_change_one_by_one_and_workers_in_batches() -> None:
     assert PLAYS[_place("Reconfigure existing control planes")]["serial"] == 1
     assert "kube_upgrade_batch" in PLAYS[_place("Reconfigure existing workers")]["serial"]
 

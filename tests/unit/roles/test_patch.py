@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, living, world
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, deployed, world
 from ansible_collections.quorum.kubernetes.tests.unit.project.project import load
 from ansible_collections.quorum.kubernetes.tests.unit.roles.playing import run_plays
 
@@ -71,7 +71,7 @@ def run(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Run:
 
 
 def test_an_external_etcd_member_reboots_under_the_quorum_rule(run: Run) -> None:
-    calls, _output = run(living(world(1, 1).group("etcd", "e1", "e2", "e3")), "e2")
+    calls, _output = run(deployed(world(1, 1).group("etcd", "e1", "e2", "e3")), "e2")
     steps = ["etcd_info", "host_patch update", "etcd_info", "etcd_member follower", "reboot", "etcd_info"]
     assert [call for call, _args in calls[3:9]] == [f"e2 {step}" for step in steps]
     quorum = calls[5][1]
@@ -80,7 +80,7 @@ def test_an_external_etcd_member_reboots_under_the_quorum_rule(run: Run) -> None
 
 
 def test_a_control_plane_leaves_the_reachable_local_load_balancers(run: Run) -> None:
-    cluster = living(world())
+    cluster = deployed(world())
     del cluster.facts["w2"]
     calls, _output = run(cluster, "cp2")
     for state in ("drained", "ready"):
@@ -90,7 +90,7 @@ def test_a_control_plane_leaves_the_reachable_local_load_balancers(run: Run) -> 
 
 
 def test_a_batch_is_finished_but_the_next_does_not_start_after_a_failure(run: Run) -> None:
-    calls, output = run(living(world(1, 3)), "w*", fails="w1 reboot", kube_upgrade_batch=2)
+    calls, output = run(deployed(world(1, 3)), "w*", fails="w1 reboot", kube_upgrade_batch=2)
     names = [call for call, _args in calls]
     assert [name for name in names if "schedulable" in name] == ["w2 kube_drain schedulable"]
     assert [name for name in names if name.startswith("w3")] == ["w3 host_patch plan"]
@@ -99,12 +99,12 @@ def test_a_batch_is_finished_but_the_next_does_not_start_after_a_failure(run: Ru
 
 @pytest.mark.parametrize("fails", ["cp1 etcd_info", "cp1 kube_drain drained"])
 def test_nothing_follows_a_refused_quorum_or_a_failed_drain(run: Run, fails: str) -> None:
-    calls, _output = run(living(), "cp1,w1", fails=fails)
+    calls, _output = run(deployed(), "cp1,w1", fails=fails)
     assert calls[-1][0] == fails
 
 
 def test_the_versions_that_cluster_yml_requires_reach_the_plan(run: Run) -> None:
     more = [{"name": "haproxy", "version": "2.6.12-1"}, {"name": "jq"}]
     variables = {"kube_packages_more": more, "kube_packages_containerd_version": "2.3.7*"}
-    calls, _output = run(living(), "w1", fails="w1 host_patch plan", **variables)
+    calls, _output = run(deployed(), "w1", fails="w1 host_patch plan", **variables)
     assert (calls[0][1]["containerd_version"], calls[0][1]["pins"]) == ("2.3.7*", {"haproxy": "2.6.12-1"})

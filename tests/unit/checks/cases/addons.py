@@ -16,7 +16,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import (
     value,
 )
 from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import upgrading
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import Change, behind_a_vip, living, world
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import Change, behind_a_vip, deployed, world
 
 
 def needing(version: str) -> Change:
@@ -170,7 +170,7 @@ RIGHT = {
     "addresses as a network": lambda: changed(world, BALANCED, value(FREE, "10.0.0.192/27,fd00::100-fd00::1ff")),
     "a gateway beside an API at 443": lambda: changed(behind_a_vip, GATEWAY, value("kube_api_port", 443)),
     "add-ons as text": lambda: changed(world, value("kube_addons", "metrics-server,local-storage")),
-    "an add-on for a living cluster": lambda: changed(living, value("kube_addons", ["metrics-server"])),
+    "an add-on for a running cluster": lambda: changed(deployed, value("kube_addons", ["metrics-server"])),
     "an add-on for exactly this version": lambda: changed(world, needing("1.37")),
     "self-signed kubelets that nobody checks": lambda: changed(
         world, value("kube_addons", ["local-storage"]), value(KUBELET, {"serverTLSBootstrap": False})

@@ -18,12 +18,12 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import (
     value,
 )
 from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import dual_stack, vip6, with_endpoint
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, behind_a_vip, living, world
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, behind_a_vip, deployed, world
 
 
 def one_control_plane() -> World:
-    """A living cluster whose endpoint is the address of its only control plane."""
-    return living(world(1, 1))
+    """A running cluster whose endpoint is the address of its only control plane."""
+    return deployed(world(1, 1))
 
 
 def no_api(made: World) -> None:
@@ -62,7 +62,7 @@ WRONG = [
         "10.0.0.21 was the node IP at join time, but is no longer assigned (the host has 10.0.0.77). Fix:"
         " assign the address to the host again, if necessary as a secondary address, or remove the node"
         " (remove_node.yml) and add it again.",
-        living,
+        deployed,
         fix=moved("w1", "10.0.0.21"),
     ),
     Case(
@@ -70,7 +70,7 @@ WRONG = [
         both(moved("w1", "10.0.0.77"), value("kube_node_ip", "10.0.0.21", "w1")),
         "w1 address",
         "has 10.0.0.77",
-        living,
+        deployed,
         fix=moved("w1", "10.0.0.21"),
     ),
     Case(
@@ -87,7 +87,7 @@ WRONG = [
         "cp3 address",
         "10.0.0.13 was the node IP at join time, but is no longer assigned (the host has 10.0.7.3). Fix:"
         " assign the address to the host again, if necessary as a secondary address.",
-        living,
+        deployed,
         fix=both(*(moved(f"cp{number}", f"10.0.0.1{number}") for number in (1, 2, 3)), repaired),
     ),
     Case(
@@ -95,7 +95,7 @@ WRONG = [
         both(interface("w1", "eth1", "192.168.7.1", 24), value("kube_node_ip", "192.168.7.1", "w1")),
         "w1 address",
         "192.168.7.1 differs from 10.0.0.21, the address that the node joined with",
-        living,
+        deployed,
     ),
     Case(
         "E0210",

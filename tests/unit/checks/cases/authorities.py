@@ -13,7 +13,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import (
     unset,
     value,
 )
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import living, world
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import deployed, world
 from cryptography import x509
 from cryptography.hazmat.primitives.asymmetric import ec, ed25519
 
@@ -34,11 +34,11 @@ def invalid(code, text, entry):
 
 def with_own_ca():
     hashes = {"hashes": {"ca": ca_cert_hash(CA["certificate"])}}
-    return changed(living, value(VARIABLE, {"ca": CA}), fact("cp1", "authorities", hashes))
+    return changed(deployed, value(VARIABLE, {"ca": CA}), fact("cp1", "authorities", hashes))
 
 
 def keyless():
-    return changed(living, KEYLESS)
+    return changed(deployed, KEYLESS)
 
 
 def upgraded(site):

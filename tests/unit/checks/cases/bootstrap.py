@@ -5,7 +5,7 @@
 
 from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.model import Source
 from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import Case, changed, unset, value
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import living, world
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import deployed, world
 
 MANIFESTS, CLOUD = "kube_manifests", "kube_cloud_provider"
 
@@ -17,7 +17,7 @@ def helm_values(site):
 
 WRONG = [
     Case("E1150", helm_values, MANIFESTS, "/site/values.yaml", fix=unset(MANIFESTS)),
-    Case("W1151", value(CLOUD, "external"), "cp1", "providerID", living, unset(CLOUD)),
+    Case("W1151", value(CLOUD, "external"), "cp1", "providerID", deployed, unset(CLOUD)),
 ]
 
 RIGHT = {"a cloud provider for a new cluster": lambda: changed(world, value(CLOUD, "external"))}

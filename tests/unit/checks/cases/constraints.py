@@ -20,7 +20,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import (
     value,
 )
 from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import external_etcd, upgrading
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import Change, World, living, world
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import Change, World, deployed, world
 
 API = "kube_apiserver_extra_args"
 MANAGER = "kube_controller_manager_extra_args"
@@ -110,11 +110,11 @@ WRONG = [
         fix=unset(FLAGS),
     ),
     # A running kubelet may have the missing half in /etc/default/kubelet. Of a new host that is known.
-    of("W0855", KUBELET, {"imageGCHighThresholdPercent": 70}, "imageGCLowThresholdPercent", {}, living),
-    of("W0855", KUBELET, SOFT, "evictionSoftGracePeriod", SOFT | GRACE, living),
-    of("W0855", FLAGS, "eviction-soft=memory.available<1Gi", "eviction-soft", "", living),
-    of("W0855", KUBELET, {"shutdownGracePeriodCriticalPods": "10s"}, "shutdownGracePeriod", {}, living),
-    of("W0855", KUBELET, {"imageMaximumGCAge": "1m"}, "imageMinimumGCAge", {"imageMaximumGCAge": "1h"}, living),
+    of("W0855", KUBELET, {"imageGCHighThresholdPercent": 70}, "imageGCLowThresholdPercent", {}, deployed),
+    of("W0855", KUBELET, SOFT, "evictionSoftGracePeriod", SOFT | GRACE, deployed),
+    of("W0855", FLAGS, "eviction-soft=memory.available<1Gi", "eviction-soft", "", deployed),
+    of("W0855", KUBELET, {"shutdownGracePeriodCriticalPods": "10s"}, "shutdownGracePeriod", {}, deployed),
+    of("W0855", KUBELET, {"imageMaximumGCAge": "1m"}, "imageMinimumGCAge", {"imageMaximumGCAge": "1h"}, deployed),
     of("E0854", KUBELET, {"imageGCHighThresholdPercent": 70}, "imageGCLowThresholdPercent", {}),
     of("E0854", KUBELET, SOFT, "evictionSoftGracePeriod", SOFT | GRACE),
     Case("E0853", on_host("w1", "--cloud-provider=aws"), f"w1 {DEFAULT_FILE}", "cloud-provider", fix=on_host("w1")),
@@ -169,6 +169,6 @@ RIGHT: dict[str, Callable[[], World]] = {
     ),
     "flags in /etc/default/kubelet": lambda: changed(world, on_host("w1", "--node-ip", "10.0.0.21", "--fail_swap_on")),
     "a host's own address in its own flags": lambda: world().set(FLAGS, line("address=10.0.0.21"), "w1"),
-    "the address of the only control plane": lambda: living(world(1, 1).set(MANAGER, line("bind-address=10.0.0.11"))),
+    "the address of the only control plane": lambda: deployed(world(1, 1).set(MANAGER, line("bind-address=10.0.0.11"))),
     "settings for a mode that kube-proxy is not in": lambda: world().set(PROXY, {"ipvs": {"minSyncPeriod": "1m"}}),
 }

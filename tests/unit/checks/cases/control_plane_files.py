@@ -13,7 +13,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import (
     unset,
     value,
 )
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import living, world
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import deployed, world
 
 FILES = "kube_control_plane_files"
 FILE = {"path": OWN_FILE, "content": "text"}
@@ -47,8 +47,8 @@ WRONG = [
     entry("item 2", FILE),
     entry("earlier", FILE, path=f"{OWN_FILE}/below"),
     Case("E0750", unreadable_source, FILES, "UTF-8", fix=MANAGE),
-    Case("E1091", both(MANAGE, on_disk("cp2", "edited", "written")), "cp2", OWN_FILE, living),
-    Case("E1092", both(OWN_FLAG, on_disk("cp2", "")), "cp2", OWN_FILE, living, MANAGE),
+    Case("E1091", both(MANAGE, on_disk("cp2", "edited", "written")), "cp2", OWN_FILE, deployed),
+    Case("E1092", both(OWN_FLAG, on_disk("cp2", "")), "cp2", OWN_FILE, deployed, MANAGE),
     Case("E1092", both(reset("cp3"), on_disk("cp3", "")), "cp3", OWN_FILE, with_own_file, MANAGE),
     Case("W1093", both(on_disk("cp1", "a"), on_disk("cp2", "b")), OWN_FILE, "cp1 and cp2", with_own_file, repaired),
     Case("W1093", on_disk("cp2", ""), "cp2", OWN_FILE, with_own_file, MANAGE),

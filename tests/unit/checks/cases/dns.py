@@ -13,7 +13,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import (
     value,
 )
 from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import upgrading
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import clusters, living, world
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import clusters, deployed, world
 
 UPSTREAMS, ZONES, HOSTS = "kube_dns_upstreams", "kube_dns_zones", "kube_dns_hosts"
 RESOURCES, REPLICAS = "kube_dns_resources", "kube_dns_replicas"
@@ -45,13 +45,13 @@ WRONG = [
     wrong("E1142", RESOURCES, {"memory": "1Gi"}, "memory"),
     Case("E1143", both(UPSTREAM, value("kube_dns_corefile", ". {}")), UPSTREAMS, "corefile", fix=unset(UPSTREAMS)),
     Case("E1143", both(UPSTREAM, value(CONF, {"dns": {"disabled": True}})), UPSTREAMS, CONF, fix=unset(UPSTREAMS)),
-    Case("W1144", both(SCALED, value(REPLICAS, 3)), "CoreDNS replicas", REPLICAS, living, repaired),
-    Case("W1145", both(coredns(running={}), UPSTREAM), "CoreDNS", "kube_dns_", living, unset(UPSTREAMS)),
+    Case("W1144", both(SCALED, value(REPLICAS, 3)), "CoreDNS replicas", REPLICAS, deployed, repaired),
+    Case("W1145", both(coredns(running={}), UPSTREAM), "CoreDNS", "kube_dns_", deployed, unset(UPSTREAMS)),
     Case("W1146", coredns(reset_by_upgrade=True), "CoreDNS Corefile", UPSTREAMS, upgrading, repaired),
 ]
 
 RIGHT = {
     "name servers with ports": lambda: changed(world, value(UPSTREAMS, ["10.0.0.5:54", "[fd00::5]:54", "fd00::6"])),
     "a zone served by a Service": lambda: changed(world, value(ZONES, {"Consul.": "10.96.0.53"})),
-    "replicas that the inventory does not manage": lambda: changed(living, SCALED),
+    "replicas that the inventory does not manage": lambda: changed(deployed, SCALED),
 }

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import Case, both, changed, fact, unset, value
 from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import upgrading
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, living, world
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, deployed, world
 
 DOCKER = value("kube_container_runtime", "docker", "w1")
 RUNS_DOCKER = both(DOCKER, fact("w1", "kubeadm", "cri_socket", "unix:///run/cri-dockerd.sock"))
@@ -56,6 +56,6 @@ WRONG = [
 
 RIGHT = {
     "a new cluster with both runtimes": mixed,
-    "a running node with cri-dockerd": lambda: changed(living, RUNS_DOCKER),
+    "a running node with cri-dockerd": lambda: changed(deployed, RUNS_DOCKER),
     "an upgrade of a node with cri-dockerd": lambda: changed(upgrading, RUNS_DOCKER),
 }

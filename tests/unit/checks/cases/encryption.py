@@ -13,7 +13,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import (
     unset,
     value,
 )
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import behind_a_vip, living, node
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import behind_a_vip, deployed, node
 
 SWITCH = "kube_encrypt_secrets"
 KEY = {"key_name": "key-1", "encrypts": True}
@@ -23,7 +23,7 @@ SERVERS = ("cp1", "cp2", "cp3")
 
 
 def encrypted():
-    site = living(behind_a_vip().set(SWITCH, True))
+    site = deployed(behind_a_vip().set(SWITCH, True))
     for host in SERVERS:
         site.facts[host]["encryption"] = dict(KEY)
         site.facts[host]["cluster"]["encryption"] = KEY["key_name"]
@@ -31,7 +31,7 @@ def encrypted():
 
 
 def with_own_file():
-    return living(OWN_FLAG(behind_a_vip()))
+    return deployed(OWN_FLAG(behind_a_vip()))
 
 
 def unlisted_control_plane(site):
@@ -66,9 +66,16 @@ WRONG = [
     ),
     Case("E1095", fact("cp2", "encryption", "key_name", ""), "cp2", "edited", encrypted, repaired),
     Case(
-        "E1095", both(value(SWITCH, True), fact("cp2", "failed", {"encryption": "EIO"})), "cp2", "EIO", living, repaired
+        "E1095",
+        both(value(SWITCH, True), fact("cp2", "failed", {"encryption": "EIO"})),
+        "cp2",
+        "EIO",
+        deployed,
+        repaired,
     ),
-    Case("E1096", both(value(SWITCH, True), lambda site: site.facts.pop("cp3")), "encryption", "cp3", living, repaired),
+    Case(
+        "E1096", both(value(SWITCH, True), lambda site: site.facts.pop("cp3")), "encryption", "cp3", deployed, repaired
+    ),
     Case("E1096", both(value(SWITCH, False), unlisted_control_plane), "encryption", "cp9", encrypted, repaired),
     Case("E1094", both(ROLLED_BACK, upgraded), "encryption", "kubeadm-config", encrypted, repaired),
     Case("E1094", both(ROLLED_BACK, reset("cp3")), "encryption", "remove_node.yml", encrypted, repaired),

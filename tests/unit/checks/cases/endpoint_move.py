@@ -23,20 +23,20 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.world import (
     World,
     behind_a_vip,
     clusters,
-    living,
+    deployed,
     node,
     world,
 )
 
 
 def one_balancer() -> World:
-    """A living cluster whose endpoint is the address of its load balancer."""
-    return living(world(load_balancers=1))
+    """A running cluster whose endpoint is the address of its load balancer."""
+    return deployed(world(load_balancers=1))
 
 
 def began_alone() -> World:
-    """A living cluster whose endpoint is the address of its only control plane."""
-    return living(world(1, 1))
+    """A running cluster whose endpoint is the address of its only control plane."""
+    return deployed(world(1, 1))
 
 
 def more_control_planes(made: World) -> None:
@@ -49,7 +49,7 @@ moves = both(value("kube_api_vip", "10.0.0.101"), value("kube_confirm_endpoint",
 
 def behind_a_name() -> World:
     """A running cluster whose endpoint is a name of the virtual IP."""
-    return changed(lambda: living(behind_a_vip().set("kube_api_endpoint", "api.lab:6443")), resolves("10.0.0.100"))
+    return changed(lambda: deployed(behind_a_vip().set("kube_api_endpoint", "api.lab:6443")), resolves("10.0.0.100"))
 
 
 def resolves(address: str) -> Change:
@@ -78,7 +78,7 @@ WRONG = [
         "API endpoint",
         "would move from 10.0.0.100:6443 to 10.0.0.101:6443, which changes certificates and kubeconfigs."
         " Fix: to move the endpoint, run cluster.yml with -e kube_confirm_endpoint=10.0.0.101:6443; or set",
-        living,
+        deployed,
         fix=value("kube_confirm_endpoint", "10.0.0.101:6443"),
     ),
     Case(
@@ -96,7 +96,7 @@ WRONG = [
         both(value("kube_api_vip", "10.0.0.101"), value("kube_confirm_endpoint", "10.0.0.110:6443")),
         "API endpoint",
         "and kubeconfigs; kube_confirm_endpoint is 10.0.0.110:6443.",
-        living,
+        deployed,
         fix=value("kube_confirm_endpoint", "10.0.0.101:6443"),
     ),
     Case(
@@ -104,7 +104,7 @@ WRONG = [
         both(moves, lambda made: made.facts.pop("w2")),
         "API endpoint",
         "cannot move from 10.0.0.100:6443 while these nodes are unreachable: w2",
-        living,
+        deployed,
         fix=repaired,
     ),
     Case(
@@ -112,7 +112,7 @@ WRONG = [
         both(moves, lambda made: [one["nodes"].append(node("w9", "1.37.1")) for one in clusters(made)]),
         "API endpoint",
         "these nodes are not in the inventory: w9",
-        living,
+        deployed,
         fix=grouped("kube_node", "w1", "w2", "w9"),
     ),
     Case(
@@ -120,7 +120,7 @@ WRONG = [
         both(moves, reset("cp3")),
         "API endpoint",
         "are waiting to rejoin: cp3. Fix: join these nodes first, with kube_api_endpoint: '10.0.0.100:6443'",
-        living,
+        deployed,
         fix=repaired,
     ),
     Case(
@@ -139,7 +139,9 @@ WRONG = [
         behind_a_name,
         fix=value("kube_load_balancer_port", 6443),
     ),
-    Case("W0442", both(second_address, lambda made: made.facts.pop("w2")), "API endpoint", "w2", living, fix=repaired),
+    Case(
+        "W0442", both(second_address, lambda made: made.facts.pop("w2")), "API endpoint", "w2", deployed, fix=repaired
+    ),
     Case(
         "E0443",
         both(value("kube_api_vip", "fd00::100"), value("kube_allow_vip_outside_subnet", True)),
@@ -157,7 +159,7 @@ WRONG = [
         ),
         "kube_api_vip",
         "10.0.0.100",
-        living,
+        deployed,
         fix=value("kube_api_vip", "10.0.0.100"),
     ),
 ]
@@ -170,10 +172,10 @@ RIGHT: dict[str, Callable[[], World]] = {
         value("kube_allow_single_endpoint", True),
     ),
     "a cluster that began alone with a name, and gets load balancers": lambda: changed(
-        lambda: living(world(1, 1).set("kube_api_endpoint", "api.example.com:6443")),
+        lambda: deployed(world(1, 1).set("kube_api_endpoint", "api.example.com:6443")),
         more_control_planes,
         lambda made: made.group("load_balancer", "lb1", "lb2").set("kube_api_endpoint", "api.example.com:6443"),
         value("kube_api_vip", "10.0.1.100"),
     ),
-    "a virtual address that moves, confirmed": lambda: changed(living, moves),
+    "a virtual address that moves, confirmed": lambda: changed(deployed, moves),
 }

@@ -17,7 +17,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import (
     reset,
     value,
 )
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import ADDRESSES, Change, World, living
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import ADDRESSES, Change, World, deployed
 
 ALL = ("cp1", "cp2", "cp3")
 
@@ -50,7 +50,7 @@ def stopped(*hosts: str) -> Change:
 
 def healthy() -> World:
     """A cluster with three healthy etcd members."""
-    return changed(living, etcd_of(*ALL))
+    return changed(deployed, etcd_of(*ALL))
 
 
 def purpose(name: str) -> Change:

@@ -3,7 +3,7 @@
 """Cases of checks/etcd_space.py."""
 
 from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import Case, both, changed, clusters, unset, value
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import behind_a_vip, living
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import behind_a_vip, deployed
 
 QUOTA, CONFIG = "kube_etcd_quota_mib", "kube_etcd_config"
 
@@ -20,12 +20,12 @@ LARGE = member(db_size=3 << 30, db_size_quota=8 << 30)
 
 
 def large_database():
-    return changed(lambda: living(behind_a_vip().set(QUOTA, 8192)), LARGE)
+    return changed(lambda: deployed(behind_a_vip().set(QUOTA, 8192)), LARGE)
 
 
 WRONG = [
     Case("E1120", unset(QUOTA), QUOTA, "3072 MiB", large_database, (value(QUOTA, 8192), member(db_size=1 << 30))),
-    Case("W1121", member(alarms=["NOSPACE"]), "etcd", "defrag.yml", living, member(alarms=[])),
+    Case("W1121", member(alarms=["NOSPACE"]), "etcd", "defrag.yml", deployed, member(alarms=[])),
     Case(
         "W1122",
         both(value(QUOTA, 8192), value(CONFIG, {"quota-backend-bytes": 4 << 30})),
@@ -36,5 +36,5 @@ WRONG = [
 ]
 RIGHT = {
     "a lower etcd quota that is large enough": lambda: large_database().set(QUOTA, 4096),
-    "an etcd quota from a patch, which cluster.yml leaves alone": lambda: changed(living, LARGE),
+    "an etcd quota from a patch, which cluster.yml leaves alone": lambda: changed(deployed, LARGE),
 }

@@ -29,7 +29,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.world import (
     OTHER_CA,
     World,
     clusters,
-    living,
+    deployed,
     node,
 )
 
@@ -56,7 +56,7 @@ WRONG = [
         "downgrades are not supported",
         lambda: upgrading("1.36.7"),
     ),
-    Case("E0505", value("kube_version", "1.37.0"), "kube_version", "is older than the cluster (1.37.1)", living),
+    Case("E0505", value("kube_version", "1.37.0"), "kube_version", "is older than the cluster (1.37.1)", deployed),
     Case(
         "E0507",
         node_versions(cp1="1.37.1"),
@@ -70,7 +70,7 @@ WRONG = [
         node_versions(cp2="1.36.4"),
         "kube_version",
         "finish the earlier upgrade to 1.37.1 first",
-        living,
+        deployed,
         fix=repaired,
     ),
     # kubeadm was interrupted on the first control plane, and the cluster's configuration has the new version already.
@@ -79,7 +79,7 @@ WRONG = [
         node_versions(cp1="1.36.4", cp2="1.36.4", cp3="1.36.4"),
         "kube_version",
         "cp1 is at 1.36.4",
-        living,
+        deployed,
         fix=repaired,
     ),
     Case(
@@ -119,9 +119,9 @@ WRONG = [
         both(joins("w9"), value("kube_version", "1.36.4")),
         "w9",
         "would join with Kubernetes 1.36.4, but the cluster runs 1.37.1. Fix: set kube_version to '1.37.1'",
-        living,
+        deployed,
     ),
-    Case("E0511", value("kube_version", "1.37.2"), "kube_version", "use upgrade.yml", living),
+    Case("E0511", value("kube_version", "1.37.2"), "kube_version", "use upgrade.yml", deployed),
     Case("E0513", node_versions(w1="1.33.0"), "node w1", "at most 3 minor", upgrading, fix=repaired),
     Case("E0513", node_versions(w1="1.38.0"), "node w1", "must not be newer", upgrading, fix=repaired),
     Case(
@@ -145,7 +145,7 @@ WRONG = [
         configured("etcd", {"external": {}}),
         "etcd",
         "from external to stacked etcd",
-        living,
+        deployed,
         fix=repaired,
     ),
     Case(
@@ -153,7 +153,7 @@ WRONG = [
         configured("etcd", {"external": {"endpoints": ["https://10.0.0.11:2379", "https://10.0.0.12:2379"]}}),
         "etcd",
         "outside kubeadm",
-        living,
+        deployed,
         fix="a new cluster is built on other hosts",
     ),
     Case(
@@ -163,7 +163,7 @@ WRONG = [
         ),
         "etcd",
         "runs on e1",
-        living,
+        deployed,
         fix="it is no mistake",
     ),
     Case(
@@ -171,7 +171,7 @@ WRONG = [
         lambda w: w.group("etcd", "etcd1", "etcd2", "etcd3").set("kube_etcd_version", "3.7.1"),
         "etcd",
         "from stacked to external etcd",
-        living,
+        deployed,
         fix=grouped("etcd"),
     ),
     Case(
@@ -179,7 +179,7 @@ WRONG = [
         joins("w3", state="complete", role="worker", ca_sha256=OTHER_CA),
         "w3",
         "belongs to another cluster",
-        living,
+        deployed,
         fix=reset("w3"),
     ),
     Case(
@@ -187,7 +187,7 @@ WRONG = [
         joins("w3", state="partial", role="worker", ca_sha256=OTHER_CA),
         "w3",
         "kubeadm reset",
-        living,
+        deployed,
         fix=reset("w3"),
     ),
     Case(
@@ -202,7 +202,7 @@ WRONG = [
         lambda w: w.group("kube_control_plane", "cp1", "cp2", "cp3", "w1", "w2"),
         "w1",
         "is already a worker",
-        living,
+        deployed,
         fix=reset("w1", "w2"),
     ),
     Case(
@@ -210,7 +210,7 @@ WRONG = [
         lambda w: [w.group("kube_control_plane", "cp1", "cp2"), w.group("kube_node", "w1", "cp3")],
         "cp3",
         "is already a control plane",
-        living,
+        deployed,
         fix=reset("cp3"),
     ),
     Case(
@@ -221,7 +221,7 @@ WRONG = [
         lambda w: [c.update(api_ready=False, nodes=[], cluster_configuration=None) for c in clusters(w)],
         "cluster",
         "exists on cp1, cp2, cp3, but no API server",
-        living,
+        deployed,
         fix=repaired,
     ),
     Case(
@@ -246,7 +246,7 @@ WRONG = [
         lambda w: [c.update(uid="ab"[place == 1]) for place, c in enumerate(clusters(w))],
         "control planes",
         "cp1 and cp3; cp2. Fix: if nothing on cp2 is needed, run reset.yml --limit cp2, then cluster.yml.",
-        living,
+        deployed,
         fix=repaired,
     ),
     Case(
@@ -272,7 +272,7 @@ WRONG = [
         ),
         "cluster",
         "cp1, cp3 are postponed until cp2",
-        living,
+        deployed,
         fix=repaired,
     ),
     Case(
@@ -282,7 +282,7 @@ WRONG = [
         ),
         "cp2 etcd member",
         "has no data",
-        living,
+        deployed,
         fix="it tells what the run does, and asks for nothing",
     ),
     Case(
@@ -290,25 +290,25 @@ WRONG = [
         configured("networking", "podSubnet", "10.200.0.0/16"),
         "kube_pod_subnet",
         "(10.200.0.0/16)",
-        living,
+        deployed,
     ),
     Case(
         "E1021",
         configured("networking", "serviceSubnet", "10.112.0.0/12"),
         "kube_service_subnet",
         "immutable",
-        living,
+        deployed,
     ),
-    Case("E1022", value("kube_dns_domain", "other.local"), "kube_dns_domain", "(cluster.local)", living),
-    Case("E1023", value("kube_cluster_name", "other"), "kube_cluster_name", "(kubernetes)", living),
-    Case("E1029", value("kube_node_cidr_mask", 25), "kube_node_cidr_mask", "(24)", living),
-    Case("E1024", value("kube_node_name", "worker1", "w1"), "w1 node name", "set kube_node_name: w1", living),
+    Case("E1022", value("kube_dns_domain", "other.local"), "kube_dns_domain", "(cluster.local)", deployed),
+    Case("E1023", value("kube_cluster_name", "other"), "kube_cluster_name", "(kubernetes)", deployed),
+    Case("E1029", value("kube_node_cidr_mask", 25), "kube_node_cidr_mask", "(24)", deployed),
+    Case("E1024", value("kube_node_name", "worker1", "w1"), "w1 node name", "set kube_node_name: w1", deployed),
     Case(
         "W1025",
         value("kube_image_repository", "registry.example.com/k8s"),
         "kube_image_repository",
         "imageRepository, registry.k8s.io",
-        living,
+        deployed,
         fix=unset("kube_image_repository"),
     ),
     Case(
@@ -316,7 +316,7 @@ WRONG = [
         value("kube_api_port", 7443),
         "kube_api_port",
         "running API server on cp1",
-        living,
+        deployed,
         fix=value("kube_api_port", 6443),
     ),
     Case(
@@ -324,7 +324,7 @@ WRONG = [
         fact("w1", "kubeadm", "cri_socket", "unix:///var/run/cri-dockerd.sock"),
         "w1 container runtime",
         "unix:///run/containerd/containerd.sock",
-        living,
+        deployed,
         fix=repaired,
     ),
     Case(
@@ -332,7 +332,7 @@ WRONG = [
         lambda w: next(clusters(w))["nodes"].append(node("w9", "1.37.1")),
         "cluster",
         "not in the inventory: w9",
-        living,
+        deployed,
         fix=(joins("w9"), repaired),
     ),
     Case(
@@ -355,19 +355,19 @@ WRONG = [
 
 RIGHT: dict[str, Callable[[], World]] = {
     "containerd's socket under kubeadm's own name for it": lambda: changed(
-        living, fact("w1", "kubeadm", "cri_socket", "unix:///var/run/containerd/containerd.sock")
+        deployed, fact("w1", "kubeadm", "cri_socket", "unix:///var/run/containerd/containerd.sock")
     ),
-    "a new worker": lambda: changed(living, joins("w9")),
+    "a new worker": lambda: changed(deployed, joins("w9")),
     "an upgrade of a patch": lambda: upgrading("1.36.7"),
     "an upgrade begun before": lambda: changed(upgrading, node_versions(cp1="1.37.3")),
     "kubelets three minors behind": lambda: changed(upgrading, node_versions(w1="1.34.0")),
     "an upgrade from etcd's floor": lambda: changed(upgrading, etcd_runs("3.6.11")),
     "looking after a cluster whose API is gone": lambda: changed(
-        living,
+        deployed,
         lambda made: [
             cluster.update(api_ready=False, nodes=[], cluster_configuration=None) for cluster in clusters(made)
         ],
         lambda made: setattr(made, "purpose", "maintain"),
     ),
-    "the old endpoint kept": lambda: changed(living, value("kube_api_endpoint", "10.0.0.100:6443")),
+    "the old endpoint kept": lambda: changed(deployed, value("kube_api_endpoint", "10.0.0.100:6443")),
 }

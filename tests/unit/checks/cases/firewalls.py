@@ -18,7 +18,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import (
     value,
 )
 from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import external_etcd
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import Change, World, behind_a_vip, living, world
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import Change, World, behind_a_vip, deployed, world
 from ansible_collections.quorum.kubernetes.tests.unit.host.test_packet_filter import FIREWALLD, OWN, UFW
 from ansible_collections.quorum.kubernetes.tests.unit.plan.test_firewall import opened, with_ufw
 
@@ -111,7 +111,7 @@ RIGHT: dict[str, Callable[[], World]] = {
     ),
     "a closed firewall, allowed": lambda: changed(world, behind(UFW, "w1"), value("kube_allow_closed_ports", True)),
     "a load balancer that serves already": lambda: changed(
-        lambda: living(behind_a_vip()), behind(UFW, "lb1"), fact("lb1", "ports", {"6443": {"process": "haproxy"}})
+        lambda: deployed(behind_a_vip()), behind(UFW, "lb1"), fact("lb1", "ports", {"6443": {"process": "haproxy"}})
     ),
     "another pod network": lambda: changed(
         world,

@@ -9,7 +9,7 @@ from collections.abc import Callable
 
 from ansible_collections.quorum.kubernetes.tests.unit.checks.cases.constraints import API, FLAGS, MANAGER, line, of
 from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import CONF, KUBELET, Case, both, fact, value
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, living, world
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, deployed, world
 
 PLUGINS = "enable-admission-plugins="
 MEMORY = {"evictionHard": {"memory.available": "500Mi"}}
@@ -34,7 +34,7 @@ WRONG = [
         ),
         "w1 /var/lib/containerd",
         "imagefs.available<15%",
-        living,
+        deployed,
         value(KUBELET, {"evictionHard": {**MEMORY["evictionHard"], "imagefs.available": "1Gi"}}),
     ),
 ]

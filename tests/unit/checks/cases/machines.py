@@ -19,7 +19,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import (
     value,
 )
 from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import external_etcd, upgrading
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import NOW, World, behind_a_vip, living, world
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import NOW, World, behind_a_vip, deployed, world
 
 WRONG = [
     Case("W0216", fact("w2", "hostname", "w1"), "w1 and w2", "both have the host name 'w1'", fix=repaired),
@@ -99,7 +99,7 @@ WRONG = [
         both(value("kube_addons", ["gateway"]), fact("w1", "ports", {"443": {"process": "apache2"}})),
         "w1: port",
         "443 is in use by apache2",
-        living,
+        deployed,
     ),
     Case("E0820", fact("w1", "ports", {"8443": {"process": "java", "pid": 7}}), "w1: port", "8443 is in use by java"),
     Case("E0820", fact("lb1", "ports", {"6443": {"process": "nginx"}}), "lb1: port", "in use by nginx", behind_a_vip),
@@ -166,7 +166,7 @@ WRONG = [
 
 RIGHT: dict[str, Callable[[], World]] = {
     "a backup while a web server has the gateway's ports": lambda: changed(
-        living,
+        deployed,
         value("kube_addons", ["gateway"]),
         fact("w1", "ports", {"80": {"process": "apache2"}}),
         lambda made: setattr(made, "purpose", "maintain"),

@@ -16,7 +16,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import (
     joins,
     value,
 )
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import Change, World, clusters, living, world
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import Change, World, clusters, deployed, world
 
 OWN, SYSTEMD = "/etc/resolv.conf", "/run/systemd/resolve/resolv.conf"
 MINE = "/etc/resolv-pods.conf"
@@ -34,7 +34,7 @@ def with_systemd(*hosts: str) -> Change:
 
 
 def stored(path: str) -> Change:
-    """The file that kubeadm has stored in a living cluster for all kubelets."""
+    """The file that kubeadm has stored in a running cluster for all kubelets."""
     return lambda made: [cluster["kubelet_configuration"].update(resolvConf=path) for cluster in clusters(made)]
 
 
@@ -65,7 +65,7 @@ WRONG = [
         )
         for old in ("1.36.4", "1.37.0")
     ),
-    Case("E0848", both(stored(SYSTEMD), joins("w3")), f"w3 {SYSTEMD}", "does not exist", living),
+    Case("E0848", both(stored(SYSTEMD), joins("w3")), f"w3 {SYSTEMD}", "does not exist", deployed),
 ]
 
 RIGHT: dict[str, Callable[[], World]] = {
@@ -86,5 +86,5 @@ RIGHT: dict[str, Callable[[], World]] = {
     "a local resolver, allowed": lambda: changed(
         world, servers("w1", OWN, "127.0.0.1"), value("kube_allow_local_resolver", True)
     ),
-    "a local resolver on a node that has joined": lambda: changed(living, servers("w1", OWN, "127.0.0.1")),
+    "a local resolver on a node that has joined": lambda: changed(deployed, servers("w1", OWN, "127.0.0.1")),
 }

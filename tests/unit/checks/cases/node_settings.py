@@ -8,7 +8,7 @@ from __future__ import annotations
 from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.kubelet_shutdown import VENDOR_DROP_IN
 from ansible_collections.quorum.kubernetes.tests.unit.checks.cases.containerd_edits import EDITED
 from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import Case, changed, fact, unset, value
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import living, world
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import deployed, world
 
 PACKAGES, RUNTIMES, KUBELET = "kube_host_packages", "kube_runtimes", "kube_node_kubelet_config"
 CRUN = value(RUNTIMES, {"crun": {}})
@@ -27,12 +27,12 @@ WRONG = [
 ]
 
 RIGHT = {
-    "a manual runtime that kube_runtimes has too": lambda: changed(living, EDITED, value(RUNTIMES, {"nvidia": {}})),
+    "a manual runtime that kube_runtimes has too": lambda: changed(deployed, EDITED, value(RUNTIMES, {"nvidia": {}})),
     "a default runtime from kube_runtimes": lambda: changed(
         world, CRUN, value("kube_containerd_config", DEFAULT_RUNTIME)
     ),
     "a long shutdown beside unattended-upgrades": lambda: changed(
-        living,
+        deployed,
         value("kube_kubelet_config", {"shutdownGracePeriod": "2m"}),
         value(KUBELET, {"shutdownGracePeriodCriticalPods": "1m"}, "w1"),
         fact("w1", "configuration", "shutdown_limit", {VENDOR_DROP_IN: 30}),

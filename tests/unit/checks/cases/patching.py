@@ -7,13 +7,13 @@ from __future__ import annotations
 from ansible_collections.quorum.kubernetes.plugins.module_utils.checks.context import MAINTAIN
 from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.model import Source
 from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import Case, repaired, reset, value
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, living, world
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, deployed, world
 
 VALID = value("kube_hooks", {"before_drain": "/srv/hooks/silence.yml"})
 
 
 def patching() -> World:
-    made = living()
+    made = deployed()
     made.purpose, made.raw.deferred = MAINTAIN, {"operation": "patch"}
     return made
 

@@ -14,7 +14,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import (
     value,
 )
 from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import dual_stack, ipv6, upgrading
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import Change, World, clusters, living, world
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import Change, World, clusters, deployed, world
 
 
 def found(**network: object) -> Change:
@@ -28,16 +28,16 @@ def found(**network: object) -> Change:
 
 
 def on_cilium() -> World:
-    """A living cluster with Cilium."""
+    """A running cluster with Cilium."""
     files = fact("cp1", "theirs", "networks", ["05-cilium.conflist"])
-    return changed(lambda: living(world().set("kube_network_plugin", "cilium")), found(cilium="1.20.5"), files)
+    return changed(lambda: deployed(world().set("kube_network_plugin", "cilium")), found(cilium="1.20.5"), files)
 
 
 def on_calico() -> World:
-    """A living cluster with Calico."""
+    """A running cluster with Calico."""
     files = fact("cp1", "theirs", "networks", ["10-calico.conflist"])
     network = found(calico="kube-system", vxlan="Always")
-    return changed(lambda: living(world().set("kube_network_plugin", "calico")), network, files)
+    return changed(lambda: deployed(world().set("kube_network_plugin", "calico")), network, files)
 
 
 def newest() -> World:
@@ -61,7 +61,7 @@ SERVICE_IP = interface("w1", "kube-ipvs0", "10.96.0.1", 32)
 
 def on_nftables() -> World:
     """A running cluster with kube-proxy in nftables mode."""
-    return living(world().set("kube_proxy_mode", "nftables"))
+    return deployed(world().set("kube_proxy_mode", "nftables"))
 
 
 def runs_ipvs(made: World) -> None:
@@ -166,10 +166,10 @@ WRONG = [
         found(unenforced="shop/deny-all"),
         "kube_network_plugin",
         "shop/deny-all",
-        living,
+        deployed,
         fix=found(unenforced=""),
     ),
-    Case("W1290", runs_ipvs, "kube_proxy_mode", "ipvs", living, fix=value("kube_proxy_mode", "nftables")),
+    Case("W1290", runs_ipvs, "kube_proxy_mode", "ipvs", deployed, fix=value("kube_proxy_mode", "nftables")),
     Case("W1291", SERVICE_IP, "w1", "kube-ipvs0", on_nftables, fix=repaired),
 ]
 
@@ -180,13 +180,13 @@ RIGHT = {
     ),
     "Calico as it runs": on_calico,
     "a flannel that was applied manually": lambda: changed(
-        living, found(unmanaged={"plugin": "flannel", "helm": False, "settings": {}})
+        deployed, found(unmanaged={"plugin": "flannel", "helm": False, "settings": {}})
     ),
     "a Cilium that stays with Helm": lambda: changed(
         on_cilium, by_helm(ipam="cluster-pool"), value("kube_network_plugin", "none")
     ),
     "Cilium one minor back": lambda: changed(on_cilium, value("kube_cilium_version", "1.19.7")),
     "another pod network that enforces policies": lambda: changed(
-        living, value("kube_network_plugin", "none"), found(unenforced="shop/deny-all")
+        deployed, value("kube_network_plugin", "none"), found(unenforced="shop/deny-all")
     ),
 }

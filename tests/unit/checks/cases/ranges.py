@@ -16,7 +16,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import (
     value,
 )
 from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import dual_stack, ipv6
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, behind_a_vip, living, world
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, behind_a_vip, deployed, world
 
 WRONG = [
     Case("E0301", value("kube_pod_subnet", "10.244.0.0"), "kube_pod_subnet", "prefix length"),
@@ -142,7 +142,7 @@ WRONG = [
 ]
 
 RIGHT: dict[str, Callable[[], World]] = {
-    "blanks round a range": lambda: living(world().set("kube_pod_subnet", " 10.244.0.0/16 ")),
+    "blanks round a range": lambda: deployed(world().set("kube_pod_subnet", " 10.244.0.0/16 ")),
     "service range /12": lambda: world().set("kube_service_subnet", "10.96.0.0/12"),
     "service range /28": lambda: world().set("kube_service_subnet", "10.96.0.0/28"),
     "pod range /8 with /24 for nodes": lambda: world().set("kube_pod_subnet", "11.0.0.0/8"),

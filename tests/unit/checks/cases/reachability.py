@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import Case, both, changed, repaired, unset, value
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import Change, World, living
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import Change, World, deployed
 
 FLAG = [{"name": "event-ttl", "value": "2h"}]
 
@@ -22,19 +22,19 @@ def limited_to_workers(made: World) -> None:
 
 
 WRONG = [
-    Case("W1011", unreachable("w2"), "w2", "is unreachable", living, fix=repaired),
+    Case("W1011", unreachable("w2"), "w2", "is unreachable", deployed, fix=repaired),
     Case("W1011", lambda w: w.facts.pop("w2"), "w2", "--limit", fix=repaired),
     Case("E1012", lambda w: w.facts.pop("cp2"), "cp2", "kube_control_plane", fix=repaired),
-    Case("E1015", unreachable("cp2"), "cp2", "--limit '!cp2'", living, fix=repaired),
-    Case("E1015", unreachable("lb2"), "lb2", "--limit '!lb2'", living, fix=repaired),
+    Case("E1015", unreachable("cp2"), "cp2", "--limit '!cp2'", deployed, fix=repaired),
+    Case("E1015", unreachable("lb2"), "lb2", "--limit '!lb2'", deployed, fix=repaired),
     Case(
         "W1016",
         both(limited_to_workers, value("kube_apiserver_extra_args", FLAG)),
         "cluster configuration",
         "kubeadm-config",
-        living,
+        deployed,
         fix=unset("kube_apiserver_extra_args"),
     ),
 ]
 
-RIGHT = {"--limit on workers": lambda: changed(living, limited_to_workers)}
+RIGHT = {"--limit on workers": lambda: changed(deployed, limited_to_workers)}

@@ -3,13 +3,13 @@
 """Cases of checks/rotation.py."""
 
 from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import Case, fact, value
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import behind_a_vip, living, world
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import behind_a_vip, deployed, world
 
 JOURNAL = {"rotation_id": "1", "names": ["ca"], "finished": "trust"}
 
 
 def running():
-    return living(behind_a_vip())
+    return deployed(behind_a_vip())
 
 
 WRONG = [

@@ -20,7 +20,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import (
     reset,
     value,
 )
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import Change, World, clusters, living, world
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import Change, World, clusters, deployed, world
 
 API = {"servers": ["10.0.0.11:6443", "cp2:6443"], "uses": [], "stats": False}
 TO_API = {"servers": [], "uses": ["masters"], "stats": False}
@@ -30,7 +30,7 @@ WEB = {"servers": ["10.0.0.50:80"], "uses": [], "stats": False}
 
 def by_hand(made: World | None = None) -> World:
     """A cluster that this collection has never seen."""
-    made = living(made)
+    made = deployed(made)
     for facts in made.facts.values():
         facts["theirs"] = {"managed": False, "networks": ["10-flannel.conflist"]}
     return made
@@ -87,7 +87,7 @@ WRONG = [
         ),
         "w1 kube_kubelet_config",
         "sets InhibitDelayMaxSec to 30 s",
-        living,
+        deployed,
         fix=repaired,
     ),
     Case(
@@ -95,7 +95,7 @@ WRONG = [
         both(ALWAYS_PULL, value("kube_apiserver_extra_args", EVENT_TTL)),
         "cp2 static pod manifests",
         "AlwaysPullImages); this run would drop the changes to kube-apiserver",
-        living,
+        deployed,
         fix=value("kube_apiserver_extra_args", [*EVENT_TTL, *KEEP_PULL]),
     ),
     Case(
@@ -103,7 +103,7 @@ WRONG = [
         ALWAYS_PULL,
         "cp2 static pod manifests",
         "kube-apiserver: --enable-admission-plugins=NodeRestriction,AlwaysPullImages",
-        living,
+        deployed,
         fix=value("kube_apiserver_extra_args", KEEP_PULL),
     ),
     Case(
@@ -114,16 +114,16 @@ WRONG = [
         ),
         "cp2 etcd data",
         "is in /var/lib/etcd-new",
-        living,
+        deployed,
         fix=repaired,
     ),
-    Case("W1073", move_data, "cp2 etcd data", "is in /var/lib/etcd-new", living, fix=repaired),
+    Case("W1073", move_data, "cp2 etcd data", "is in /var/lib/etcd-new", deployed, fix=repaired),
     Case(
         "W1074",
         configured("etcd", "local", {"dataDir": "/data/etcd"}),
         "etcd data",
         "is in /data/etcd",
-        living,
+        deployed,
         fix=repaired,
     ),
     Case(

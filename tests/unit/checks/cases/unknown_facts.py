@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import CONF, Case, changed, fact, repaired, value
 from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import upgrading
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import Change, World, clusters, living
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import Change, World, clusters, deployed
 
 FORBIDDEN = "kubectl get nodes failed: Error from server (Forbidden): nodes is forbidden"
 COREDNS = "Deployment kube-system/coredns"
@@ -33,18 +33,20 @@ def without_kubeadm_config(made: World) -> None:
 
 
 WRONG = [
-    Case("E1080", failed(configuration="timed out after 50 s"), "cp1", "timed out after 50 s", living, fix=repaired),
+    Case("E1080", failed(configuration="timed out after 50 s"), "cp1", "timed out after 50 s", deployed, fix=repaired),
     Case("E1080", failed(nodes="(Unauthorized)"), "cp1", "nodes ((Unauthorized))", upgrading, fix=repaired),
     Case("E1081", without_kubeadm_config, "cluster", "kube-system/kubeadm-config", upgrading, fix=repaired),
     Case("E1081", failed(nodes=FORBIDDEN), "cluster", "kubeadm:cluster-admins", upgrading, fix=repaired),
-    Case("W1082", fact("w1", "failed", {"disk": "timed out after 105 s"}), "w1", "disk (timed", living, fix=repaired),
-    Case("W1082", failed(tokens="timed out after 50 s"), "cp1", "tokens (timed", living, fix=repaired),
-    Case("W1083", deleted(COREDNS, *PROXY), "cluster", COREDNS, living, fix=repaired),
-    Case("W1083", failed(nodes=FORBIDDEN), "cluster", "kubeadm:cluster-admins", living, fix=repaired),
+    Case("W1082", fact("w1", "failed", {"disk": "timed out after 105 s"}), "w1", "disk (timed", deployed, fix=repaired),
+    Case("W1082", failed(tokens="timed out after 50 s"), "cp1", "tokens (timed", deployed, fix=repaired),
+    Case("W1083", deleted(COREDNS, *PROXY), "cluster", COREDNS, deployed, fix=repaired),
+    Case("W1083", failed(nodes=FORBIDDEN), "cluster", "kubeadm:cluster-admins", deployed, fix=repaired),
 ]
 
 RIGHT = {
-    "CoreDNS is turned off": lambda: changed(living, value(CONF, {"dns": {"disabled": True}}), deleted(COREDNS)),
-    "kube-proxy was removed for a CNI": lambda: changed(living, value("kube_network_plugin", "none"), deleted(*PROXY)),
-    "cluster-info is private": lambda: changed(living, deleted(ANONYMOUS)),
+    "CoreDNS is turned off": lambda: changed(deployed, value(CONF, {"dns": {"disabled": True}}), deleted(COREDNS)),
+    "kube-proxy was removed for a CNI": lambda: changed(
+        deployed, value("kube_network_plugin", "none"), deleted(*PROXY)
+    ),
+    "cluster-info is private": lambda: changed(deployed, deleted(ANONYMOUS)),
 }

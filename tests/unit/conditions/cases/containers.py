@@ -17,7 +17,7 @@ def loop(world: World) -> None:
     world.on_control_planes("objects", {"nodes": [], "coredns": ["CoreDNS has 0 of 2 replicas available"]})
 
 
-def spoil_manifest(world: World) -> None:
+def corrupt_manifest(world: World) -> None:
     """The scheduler manifest has a syntax error."""
     world.facts["cp2"]["manifests"] = ["kube-scheduler.yaml: couldn't parse as pod"]
     world.facts["cp2"]["containers"]["running"].remove("kube-scheduler")
@@ -44,7 +44,7 @@ def exposed(restricted: bool, stacked: int) -> Callable[[World], object]:
 
 
 CASES = (
-    Case("ManifestsAreRead", "cp2", "kube-scheduler.yaml: couldn't parse", spoil_manifest, effects="ComponentsRun"),
+    Case("ManifestsAreRead", "cp2", "kube-scheduler.yaml: couldn't parse", corrupt_manifest, effects="ComponentsRun"),
     Case("ComponentsRun", "cp2", "is not running: ErrImagePull: not found", misname_image, effects="PodsStart"),
     Case(
         "ComponentsRun",

@@ -30,7 +30,7 @@ def overlay(host: str, **changes: object) -> Callable[[World], object]:
 
 def service(**link: object) -> Callable[[World], object]:
     """Set the diagnosis of the checked Service on all control planes."""
-    found = {"name": "shop/web", "path": "", "fix": "mend it", "nodes": ["w1"], **link}
+    found = {"name": "shop/web", "path": "", "fix": "repair it", "nodes": ["w1"], **link}
     return lambda world: world.on_control_planes("service", found)
 
 
