@@ -18,11 +18,13 @@ from tests.support.inventory import Inventory, node_name
 from tests.support.kube_api import KubeConfig, read_kubeconfig
 from tests.support.nodes import Lab
 from tests.support.playbook import changed_tasks, parse_changes, parse_codes
+from tests.support.precedence import servers_first
 from tests.support.restoring import RestoreSite, passphrase
 from tests.support.site import MINUTE
 from tests.support.watch import MAY_FAIL, Watch
 
 AWAY = MINUTE  # the longest time for which the API of a single control plane may not answer
+INTERVAL = 0.25  # seconds between requests; faster clients and three control planes can saturate two cores
 RUNNING = (
     "kubectl --kubeconfig /etc/kubernetes/admin.conf --namespace kube-system get pods --selector tier=control-plane"
     " --output jsonpath='{range .items[*]}{.metadata.name}={.status.containerStatuses[*].containerID} {end}'"
@@ -67,9 +69,9 @@ def test_check_says_what_changes_and_changes_nothing(site: RestoreSite, figure: 
     assert containers(site.inventory) == before
 
 
-def test_clients_hardly_notice_it(site: RestoreSite, administrator: KubeConfig, figure: Figure) -> None:
+def test_clients_hardly_notice_it(site: RestoreSite, administrator: KubeConfig, lab: Lab, figure: Figure) -> None:
     before = containers(site.inventory)
-    with Watch(administrator) as watch:
+    with servers_first(lab.containers()), Watch(administrator, INTERVAL) as watch:
         outcome = site.succeed("cluster.yml")
         seen = watch.seen()
     restarted = len(before - containers(site.inventory))
