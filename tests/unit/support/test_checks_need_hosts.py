@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""No check passes, or is skipped, without hosts that answer."""
+"""No cluster test passes, or is skipped, without reachable hosts."""
 
 from __future__ import annotations
 
@@ -18,23 +18,15 @@ FOLDERS = sorted(folder.name for folder in (ROOT / "tests/clusters").iterdir() i
 UNREACHABLE = "[kube_control_plane]\ncp1 ansible_host=127.0.0.1 ansible_port=1\n[kube_node]\ncp1\n"
 
 
-def _outcomes(tmp_path: Path, folder: str, inventory: Path) -> tuple[int, int]:
-    """How many checks there are and how many of them failed."""
-    report = tmp_path / "report.xml"
-    command = [sys.executable, "-m", "pytest", f"tests/clusters/{folder}", "-q", "-p", "no:cacheprovider"]
-    command += [f"--junit-xml={report}", f"--ansible-inventory={inventory}"]
-    subprocess.run(command, cwd=ROOT, capture_output=True, timeout=120, check=False)
-    cases = list(ET.parse(report).getroot().iter("testcase"))
-    failed = [case for case in cases if case.find("error") is not None or case.find("failure") is not None]
-    return len(cases), len(failed)
-
-
-@pytest.mark.parametrize("folder", FOLDERS)
 @pytest.mark.parametrize("text", [EMPTY, UNREACHABLE, None], ids=["empty", "unreachable", "missing"])
-def test_every_check_fails_without_hosts_that_answer(tmp_path: Path, folder: str, text: str | None) -> None:
-    inventory = tmp_path / "inventory.ini"
+def test_every_cluster_test_fails_without_reachable_hosts(tmp_path: Path, text: str | None) -> None:
+    inventory, report = tmp_path / "inventory.ini", tmp_path / "report.xml"
     if text is not None:
         inventory.write_text(text, encoding="utf-8")
-    checks, failed = _outcomes(tmp_path, folder, inventory)
-    assert checks > 0
-    assert failed == checks
+    command = [sys.executable, "-m", "pytest", "tests/clusters", "-q", "--tb=native", "-p", "no:cacheprovider"]
+    command += [f"--junit-xml={report}", f"--ansible-inventory={inventory}"]
+    done = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, timeout=300, check=False)
+    assert done.returncode == pytest.ExitCode.TESTS_FAILED, done.stdout  # a collection error has another status
+    cases = list(ET.parse(report).getroot().iter("testcase"))
+    assert sorted({case.attrib["classname"].split(".")[2] for case in cases}) == FOLDERS
+    assert [case.attrib for case in cases if case.find("error") is None and case.find("failure") is None] == []
