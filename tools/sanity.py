@@ -39,7 +39,11 @@ def main() -> int:
     for name in EXCLUDED:
         argv += ["--skip-test", name]
     environment = {**os.environ, "HOME": str(HOME)}
-    return subprocess.run(argv, check=False, cwd=CHECKOUT, env=environment).returncode
+    # ansible-test uses one core, so the slowest test runs next to all others.
+    parts = [
+        subprocess.Popen([*argv, flag, "pylint"], cwd=CHECKOUT, env=environment) for flag in ("--test", "--skip-test")
+    ]
+    return max(abs(part.wait()) for part in parts)
 
 
 def lay_out(tarball: Path) -> None:
