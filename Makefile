@@ -34,7 +34,7 @@ lab: venv  ## Build a real cluster on this machine (TOPOLOGY=ha, single, small, 
 lab-down: venv  ## Delete that cluster's nodes (TOPOLOGY=...)
 	@$(LAB) down --name $(CLUSTER)
 
-test: venv  ## Run lint, sanity, unit, packaging and cluster tests (within 70 minutes)
+test: venv  ## Run lint, sanity, unit, packaging and cluster tests (about an hour, plus the first build)
 	@$(GATES)
 
 test-long: venv  ## Run the long scenarios: recovery, upgrades, interrupted runs, the newest Ansible (several hours)

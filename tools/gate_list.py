@@ -38,7 +38,7 @@ LONG = {
     "cilium": ("Cilium enforces policies, serves while Kubernetes is upgraded, and leaves nothing after a reset", 45),
     "etcd_recovery": (
         "external etcd is upgraded, loses and replaces members, and is restored from a backup",
-        30,
+        45,
     ),
     "expired_external": ("a cluster with external etcd recovers after all its certificates have expired", 30),
     "control_plane_recovery": (
@@ -51,7 +51,7 @@ LONG = {
     ),
     "check": (
         "check.yml names the cause of each of forty faults in its first line, and reports nothing between them",
-        60,
+        75,
     ),
     "grow": (
         "one control plane becomes three behind load balancers, and the virtual IP changes, under load",

@@ -30,7 +30,7 @@ from tools.tool_versions import print_versions
 
 ROOT = Path(__file__).resolve().parent.parent
 LOGS = ROOT / "build" / "logs"
-BUDGET = 87.0  # minutes; `make test` finishes within 70 on two idle cores, and slower machines need more
+BUDGET = 87.0  # minutes; just below the limit of CI, so that the summary is still printed
 TAIL_LINES = 80
 FAILURES = ("FAILED ", "ERROR ", "E   ", "fatal: ")  # prefixes of pytest's and Ansible's error lines
 PASSED, PASSED_AGAIN, TIMEOUT, SKIPPED = "passed", "passed at a second attempt", "timeout", "skipped"
