@@ -41,7 +41,7 @@ def main() -> int:
     environment = {**os.environ, "HOME": str(HOME)}
     # ansible-test uses one core, so the slowest test runs next to all others.
     parts = [
-        subprocess.Popen([*argv, flag, "pylint"], cwd=CHECKOUT, env=environment) for flag in ("--test", "--skip-test")
+        subprocess.Popen([*argv, flag, "import"], cwd=CHECKOUT, env=environment) for flag in ("--test", "--skip-test")
     ]
     return max(abs(part.wait()) for part in parts)
 
