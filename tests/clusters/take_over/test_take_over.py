@@ -56,7 +56,7 @@ def containers(inventory: Inventory) -> set[str]:
 
 
 def test_check_says_what_changes_and_changes_nothing(site: RestoreSite, figure: Figure) -> None:
-    """Without clients: they can saturate the lab until a controller loses its lease and restarts."""
+    """Runs without clients, so that an overloaded lab cannot be the cause of a restart."""
     before = containers(site.inventory)
     outcome, errors = site.run("cluster.yml", "--check", "--diff")
     found = parse_codes(site.last_log())
