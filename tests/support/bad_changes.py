@@ -19,7 +19,7 @@ from tests.support import remote
 from tests.support.inventory import node_ip
 from tests.support.nodes import Lab
 from tests.support.precedence import servers_first
-from tests.support.probe import ApiProbe, Request
+from tests.support.probe import ApiProbe, Report, Request
 from tests.support.resume import Moment
 from tests.support.site import Site
 from tests.support.waiting import NotInTime, wait_until
@@ -80,15 +80,15 @@ class Damage:
     hosts: tuple[str, ...]
     exit_status: int
     errors: str
-    failed: int
-    sent: int
+    api: Report
+    service: Report
     differences: str
     seconds: float
 
     def __str__(self) -> str:
         return (
             f"hosts affected {len(self.hosts)} ({' '.join(self.hosts) or '-'}), exit status {self.exit_status}, "
-            f"failed requests {self.failed} of {self.sent}, as before: {'no' if self.differences else 'yes'}, "
+            f"API: {self.api}; Service: {self.service}; as before: {'no' if self.differences else 'yes'}, "
             f"{self.seconds:.0f} s"
         )
 
@@ -101,7 +101,7 @@ class Damage:
 
     def assert_unnoticed(self) -> None:
         """Clients lost at most 1 in 1,000 requests."""
-        assert self.failed <= self.sent * MAY_FAIL
+        assert self.api.failed + self.service.failed <= (self.api.sent + self.service.sent) * MAY_FAIL
 
 
 MISSING_RUNTIME = BadChange(
@@ -144,10 +144,9 @@ def apply(site: Site, lab: Lab, change: BadChange) -> Damage:
         outcome, errors = site.run("cluster.yml", *arguments(site, change.variables))
         differences = _settle(site, state)
         end = time.monotonic()
-        reports = [client.report(begin, end) for client in clients]
+        api_report, service_report = (client.report(begin, end) for client in clients)
     affected = tuple(name for name, now in remote.on_all(hosts, _TOUCHED).items() if now != touched[name])
-    failed, sent = sum(one.failed for one in reports), sum(one.sent for one in reports)
-    return Damage(affected, outcome.rc, errors, failed, sent, differences, end - begin)
+    return Damage(affected, outcome.rc, errors, api_report, service_report, differences, end - begin)
 
 
 def _starting(site: Site) -> str:
