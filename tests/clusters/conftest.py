@@ -1,11 +1,11 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Fixtures of the checks: the inventory decides which hosts and which kinds of cluster there are.
+"""Shared fixtures. The inventory determines the hosts and the topology.
 
     pytest tests/clusters/cluster --ansible-inventory PATH
 
-An inventory that is empty, missing or names hosts that do not answer makes every check fail; a check that does not
-apply to a kind of cluster is skipped only after that.
+Every test fails if the inventory is missing or empty, or if a host is unreachable. That includes tests that would be
+skipped for this topology.
 """
 
 from __future__ import annotations
@@ -55,7 +55,7 @@ _read: dict[str, Inventory | InventoryError] = {}
 
 
 def _inventory(config: pytest.Config) -> Inventory:
-    """The inventory of the command line, read once. InventoryError if it is of no use."""
+    """Read the inventory from the command line once. Raises InventoryError if it is unusable."""
     given = str(config.getoption("ansible_inventory") or "")
     if given not in _read:
         try:
@@ -71,7 +71,7 @@ def _inventory(config: pytest.Config) -> Inventory:
 
 
 def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
-    """One test a host. Where there is no host, one test remains, which fails or says that it does not apply."""
+    """Generate one test per host. Without hosts, a single test fails or is skipped."""
     for name, choose in MACHINES.items():
         if name not in metafunc.fixturenames:
             continue
@@ -84,7 +84,7 @@ def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
 
 @pytest.fixture(scope="session")
 def unreachable(request: pytest.FixtureRequest) -> dict[str, str]:
-    """Hosts that did not answer when the checks began, with the reasons."""
+    """The hosts that were unreachable at the start, with the reasons."""
     try:
         return remote.unreachable(list(_inventory(request.config).hosts.values()))
     except InventoryError:
@@ -93,7 +93,7 @@ def unreachable(request: pytest.FixtureRequest) -> dict[str, str]:
 
 @pytest.fixture(scope="session")
 def inventory(request: pytest.FixtureRequest, unreachable: dict[str, str]) -> Inventory:
-    """The inventory, whose hosts all answer; everything fails otherwise."""
+    """The inventory. Fails unless all its hosts are reachable."""
     found = _inventory(request.config)
     if unreachable:
         pytest.fail(f"hosts do not answer: {unreachable}", pytrace=False)
@@ -102,7 +102,7 @@ def inventory(request: pytest.FixtureRequest, unreachable: dict[str, str]) -> In
 
 @pytest.fixture(autouse=True)
 def _hosts_answer(inventory: Inventory) -> None:
-    """No check may pass, or be skipped, without hosts."""
+    """No test may pass, or be skipped, without hosts."""
     assert inventory.control_planes
 
 
@@ -123,13 +123,13 @@ def kubeconfig(inventory: Inventory) -> KubeConfig:
 
 @pytest.fixture(scope="session")
 def api(kubeconfig: KubeConfig) -> KubeApi:
-    """The API as the administrator reaches it."""
+    """An API client with the administrator's credentials."""
     return KubeApi(kubeconfig)
 
 
 @pytest.fixture(scope="session")
 def lab() -> Lab:
-    """The lab's hand on the nodes, for checks that take nodes away."""
+    """Controls the lab's nodes, for tests that stop them."""
     topology, name = os.environ.get("LAB_TOPOLOGY", ""), os.environ.get("LAB_NAME", "").replace("_", "-")
     if not (topology and name):
         pytest.skip("LAB_TOPOLOGY and LAB_NAME do not name a lab cluster: nothing here may be stopped")
@@ -138,7 +138,7 @@ def lab() -> Lab:
 
 @pytest.fixture(scope="session")
 def scenario_folder() -> Path:
-    """Where the scenario's earlier steps left what they saw."""
+    """The directory with the results of the scenario's earlier steps."""
     folder = os.environ.get("MOLECULE_EPHEMERAL_DIRECTORY", "")
     if not folder:
         pytest.skip("outside molecule there is no earlier step to compare with")
@@ -147,7 +147,7 @@ def scenario_folder() -> Path:
 
 @pytest.fixture(scope="module")
 def restore_site(request: pytest.FixtureRequest, inventory: Inventory, scenario_folder: Path) -> Iterator[RestoreSite]:
-    """The cluster of a check that restores it; its playbooks know the passphrase."""
+    """The cluster for restore tests. Its playbooks get the passphrase."""
     with passphrase():
         yield RestoreSite(request.path.parent.name, inventory, scenario_folder)
 
@@ -160,7 +160,7 @@ def backup(restore_site: RestoreSite) -> Path:
 
 @pytest.fixture
 def figure(capsys: pytest.CaptureFixture[str]) -> Figure:
-    """Print a measured value so that it is seen even when everything passes."""
+    """Print a measurement, even if all tests pass."""
 
     def write(text: str) -> None:
         with capsys.disabled():

@@ -21,12 +21,12 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd.client impo
 )
 from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd.members import ClusterView, disagreements
 
-# The addresses certificates are made for; a member stays on its own port when it is started again.
+# The certificates' SANs. A restarted member keeps its port.
 SAN = "subjectAltName=IP:127.0.0.1,DNS:localhost\nextendedKeyUsage=serverAuth,clientAuth\n"
 
 
 def openssl(*arguments: str | Path, stdin: str | None = None) -> None:
-    """Run openssl and fail with what it says."""
+    """Run openssl, which must succeed."""
     done = subprocess.run(["openssl", *map(str, arguments)], input=stdin, capture_output=True, text=True, check=False)
     assert done.returncode == 0, done.stderr
 
@@ -52,7 +52,7 @@ def make_pki(directory: Path) -> Credentials:
 
 
 def free_port() -> int:
-    """A port nobody listens on right now."""
+    """A currently unused port."""
     with socket.socket() as probe:
         probe.bind(("127.0.0.1", 0))
         return int(probe.getsockname()[1])
@@ -146,11 +146,11 @@ class RealEtcd:
 
     @property
     def endpoints(self) -> list[str]:
-        """The client URLs of those that run."""
+        """The client URLs of the running members."""
         return [node.client_url for node in self.nodes.values() if node.process is not None]
 
     def look(self) -> ClusterView:
-        """What all members say."""
+        """Query the status of all members."""
         return query_cluster(self.gateway, self.endpoints)
 
     def settle(self, timeout: float = 20) -> ClusterView:

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Health, the quorum rule and changes of members on real etcd; no acknowledged write is lost by any of them."""
+"""Health checks, the quorum rule and membership changes on real etcd. No acknowledged write may be lost."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ def membership(etcd: RealEtcd) -> Membership:
 
 
 def put(etcd: RealEtcd, key: str) -> bool:
-    """Write once, to any member that takes it; whether the write was acknowledged."""
+    """Write once to any member, and return whether the write was acknowledged."""
     for endpoint in etcd.endpoints:
         try:
             etcd.gateway.call(endpoint, PUT, {"key": coded(key), "value": coded(key)})
@@ -76,7 +76,7 @@ class Writer:
         wait_until(lambda: len(self.acknowledged), missing, 30, "E2305", interval=0.05)
 
     def lost(self) -> set[str]:
-        """Acknowledged keys that are not there any more."""
+        """The acknowledged keys that are missing."""
         body = {"key": coded("writer/"), "range_end": coded("writer0"), "keys_only": True}
         answer = self.etcd.gateway.call(self.etcd.endpoints[0], etcd_client.RANGE, body)
         present = {base64.b64decode(entry["key"]).decode() for entry in answer.get("kvs", ())}

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""etcd itself knows every setting that role etcd makes: it only warns of an unknown one, so nobody would notice."""
+"""etcd recognizes every setting that the etcd role writes. It would only log a warning for an unknown one."""
 
 from __future__ import annotations
 

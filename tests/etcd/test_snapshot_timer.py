@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The program that a timer runs saves a member of real etcd, and a cluster is made of what it saved."""
+"""The timer's script takes a snapshot of a real etcd member, from which a cluster is restored."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ KEEP = 2
 
 
 class Timer:
-    """The program on a host with one member of etcd, as the timer starts it: without this project's modules."""
+    """Runs the script as the timer does on an etcd host: without this project's modules."""
 
     def __init__(self, etcd: RealEtcd, member: str, folder: Path) -> None:
         self.etcd, self.member = etcd, member

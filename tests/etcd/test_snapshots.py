@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Snapshots of real etcd are proved, bad ones are refused, a restored cluster has all and only what was saved."""
+"""Snapshots of real etcd are verified, bad ones are refused, and a restore yields exactly the saved data."""
 
 from __future__ import annotations
 
@@ -150,7 +150,7 @@ def test_a_restored_cluster_has_what_was_saved_and_nothing_later(etcd: RealEtcd,
     assert keys(etcd) == before
     assert view["cluster_id"] != old
     assert all(member["revision"] > BUMP_REVISION for member in view["members"])
-    # A controller that asks for what it saw before is told that this is gone, instead of getting another past.
+    # A controller that requests an old revision gets a compaction error, not a different history.
     with pytest.raises(QuorumError, match="compacted"):
         body = {"key": coded("saved0000"), "revision": str(described["revision"])}
         etcd.gateway.call(etcd.endpoints[0], etcd_client.RANGE, body)
@@ -159,7 +159,7 @@ def test_a_restored_cluster_has_what_was_saved_and_nothing_later(etcd: RealEtcd,
 
 
 def test_a_cluster_that_is_rolled_back_twice_never_goes_back_in_revisions(etcd: RealEtcd, tmp_path: Path) -> None:
-    """Further back the second time; a watcher that has lived through the first takes no past for the present."""
+    """The second snapshot is older. A watcher that survived the first restore must not see revisions reused."""
     saved = []
     for name in ("earlier", "later"):
         fill(etcd, name, 30)
@@ -167,7 +167,7 @@ def test_a_cluster_that_is_rolled_back_twice_never_goes_back_in_revisions(etcd: 
         saved.append((path, save(etcd, path), keys(etcd)))
     seen = 0
     for number, (path, described, before) in enumerate(reversed(saved)):
-        # Ten minutes lie between the two.
+        # The two restores are ten minutes apart.
         moved = snapshots.revision_bump(described["revision"], time.time() + 600 * number)
         for name in etcd.nodes:
             etcd.kill(name)
@@ -180,6 +180,6 @@ def test_a_cluster_that_is_rolled_back_twice_never_goes_back_in_revisions(etcd: 
         assert min(revisions) > seen
         fill(etcd, "since", 20)
         seen = max(member["revision"] for member in etcd.settle().as_dict()["members"])
-    # What is saved afterwards can be proved and counted as ever.
+    # Later snapshots can still be verified.
     assert save(etcd, tmp_path / "again.db")["revision"] == seen
     print(f"figure: rolled back twice, revision {seen}")

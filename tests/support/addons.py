@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""What the tests of add-ons share: a namespace, pods that do one thing, and pods that serve a page."""
+"""Helpers for the add-on tests: a namespace, one-shot pods and web servers."""
 
 from __future__ import annotations
 
@@ -52,7 +52,7 @@ def _still_there(api: KubeApi, path: str) -> str:
 
 
 def serve(api: KubeApi, name: str, pods: int = 1, **service: Any) -> None:
-    """Let pods, each on another node, answer at port 80 of a service with PAGE. `service` is what its spec has more."""
+    """Serve PAGE on port 80 of a Service, from pods on different nodes. `service` is merged into its spec."""
     labels = {"app": name}
     command = f"echo {PAGE} > /tmp/index.html && exec httpd -f -p 8080 -h /tmp"
     container = {"name": "main", "image": IMAGE, "command": ["sh", "-c", command]}
@@ -80,7 +80,7 @@ def workloads(api: KubeApi) -> Iterator[tuple[str, str]]:
 
 
 def certificate_of(host: Host, config: KubeConfig) -> str:
-    """The serial number of the certificate with which a kubelet serves. The cluster's CA and the node's address fit."""
+    """The serial number of a kubelet's serving certificate, verified against the cluster CA and the node's IP."""
     plain = socket.create_connection((node_ip(host), _KUBELET_PORT), timeout=10)
     with plain, config.trust().wrap_socket(plain, server_hostname=node_ip(host)) as connection:
         certificate = connection.getpeercert() or {}
@@ -88,7 +88,7 @@ def certificate_of(host: Host, config: KubeConfig) -> str:
 
 
 def certificates_object(kind: str, name: str, **spec: Any) -> tuple[str, dict[str, Any]]:
-    """Return path and content of an object of cert-manager in our namespace."""
+    """Return the path and content of a cert-manager object in the test namespace."""
     version = "cert-manager.io/v1"
     path = f"/apis/{version}/namespaces/{NAMESPACE}/{kind.lower()}s/{name}"
     return path, {"apiVersion": version, "kind": kind, "metadata": {"name": name}, "spec": spec}

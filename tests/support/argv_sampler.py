@@ -1,12 +1,12 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Write down every argument vector that appears in /proc, on this machine and in the containers that run on it.
+"""Record every argument vector that appears in /proc, on this machine and in the containers that run on it.
 
     python -m tests.support.argv_sampler start|stop --folder DIR
 
-The lab's nodes are containers of this machine, so its /proc shows the processes of all nodes. A process is looked at
+The lab's nodes are containers of this machine, so its /proc shows the processes of all nodes. A process is sampled
 every 20 ms during its first second, because it gets its final arguments only after fork and exec. Each distinct
-vector is written once, as one JSON list a line, as soon as it is seen.
+vector is written once, as one JSON list per line, as soon as it is seen.
 """
 
 from __future__ import annotations
@@ -23,9 +23,9 @@ from typing import TextIO
 
 from tests.support.nodes import ROOT
 
-INTERVAL = 0.02  # seconds between two looks
+INTERVAL = 0.02  # seconds between samples
 YOUNG = 1.0  # seconds during which a process may still change its arguments
-LIMIT = 3600.0  # seconds after which a forgotten sampler ends
+LIMIT = 3600.0  # seconds after which an abandoned sampler exits
 SAMPLES = "argv.jsonl"
 PID_FILE = "argv.pid"
 
@@ -53,7 +53,7 @@ class Sampler:
             with open(f"{self._proc}/{pid}/cmdline", "rb") as file:
                 raw = file.read()
         except OSError:
-            return  # the process ended meanwhile
+            return  # the process has exited
         vector = tuple(part.decode(errors="replace") for part in raw.rstrip(b"\0").split(b"\0"))
         if raw and vector not in self._written:
             self._written.add(vector)
@@ -68,7 +68,7 @@ def read_samples(path: Path) -> list[list[str]]:
 
 
 def sample(folder: Path) -> None:
-    """Sample into `folder` until LIMIT is over or somebody ends the process."""
+    """Sample into `folder` until LIMIT is reached or the process is killed."""
     end = time.monotonic() + LIMIT
     with (folder / SAMPLES).open("w", encoding="utf-8") as output:
         sampler = Sampler(output)
@@ -87,7 +87,7 @@ def start(folder: Path) -> None:
 
 
 def stop(folder: Path) -> None:
-    """End the sampler that was started for `folder`, if it still runs."""
+    """Stop the sampler for `folder`, if it is running."""
     pid_file = folder / PID_FILE
     if not pid_file.is_file():
         return
@@ -97,12 +97,12 @@ def stop(folder: Path) -> None:
         vector = Path(f"/proc/{pid}/cmdline").read_bytes()
     except OSError:
         return
-    if b"argv_sampler" in vector:  # the number may belong to somebody else by now
+    if b"argv_sampler" in vector:  # the PID may have been reused
         os.kill(pid, signal.SIGTERM)
 
 
 def main() -> int:
-    """Start, stop or be the sampler."""
+    """Start, stop or run the sampler."""
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("verb", choices=("start", "stop", "sample"))
     parser.add_argument("--folder", type=Path, required=True)

@@ -26,7 +26,7 @@ def read(backup: Path) -> Parts:
 
 
 def write(path: Path, parts: Parts) -> None:
-    """Make a backup of files."""
+    """Write these files as a backup."""
     with tarfile.open(path, "w") as archive:
         for name, content in parts.items():
             entry = tarfile.TarInfo(name)
@@ -35,7 +35,7 @@ def write(path: Path, parts: Parts) -> None:
 
 
 def truncated(good: Path, bad: Path, _passphrase: str) -> None:
-    """The copy broke off."""
+    """An interrupted copy."""
     bad.write_bytes(good.read_bytes()[:-CUT_OFF])
 
 
@@ -48,7 +48,7 @@ def one_bit_flipped(good: Path, bad: Path, _passphrase: str) -> None:
 
 
 def other_manifest(good: Path, bad: Path, _passphrase: str) -> None:
-    """The manifest in the open says another time than the sealed one."""
+    """The plaintext manifest has a different timestamp than the encrypted one."""
     parts = read(good)
     manifest = json.loads(parts[backups.MANIFEST])
     manifest["created"] = "20200101T000000Z"
@@ -56,7 +56,7 @@ def other_manifest(good: Path, bad: Path, _passphrase: str) -> None:
 
 
 def other_line(good: Path, bad: Path, passphrase: str) -> None:
-    """A member of a later line of etcd wrote the snapshot; every digest and seal is right."""
+    """A newer minor version of etcd wrote the snapshot. All integrity checks pass."""
     parts = read(good)
     manifest = json.loads(parts[backups.MANIFEST])
     manifest["snapshot"]["etcd_version"] = OTHER_LINE

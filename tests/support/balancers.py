@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Which API servers the haproxy of load balancer hosts was told to keep clients away from."""
+"""Query which API servers are drained in haproxy on the load balancer hosts."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ with socket.socket(socket.AF_UNIX) as stream:
     print(b"".join(iter(lambda: stream.recv(65536), b"")).decode())
 PYTHON
 """
-NOTHING = "0"  # of the administrative state: haproxy's checks decide alone
+NOTHING = "0"  # the administrative state in which only health checks decide
 
 
 def parse(text: str) -> dict[str, str]:
@@ -28,12 +28,12 @@ def parse(text: str) -> dict[str, str]:
 
 
 def servers(inventory: Inventory) -> dict[str, dict[str, str]]:
-    """The administrative state of each server by the names of the load balancer hosts, which are asked at once."""
+    """The administrative state of each server, by load balancer host. The hosts are queried in parallel."""
     return {host: parse(text) for host, text in on_all(inventory.load_balancers, SCRIPT).items()}
 
 
 def drained(inventory: Inventory) -> dict[str, list[str]]:
-    """The servers that are kept away from clients, by load balancer host; hosts without such are left out."""
+    """The drained servers of each load balancer host that has any."""
     found = {
         host: [name for name, state in states.items() if state != NOTHING]
         for host, states in servers(inventory).items()

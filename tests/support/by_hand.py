@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""What docs/operations.md tells a person to do who joins a host by hand: a play, and a command on that host."""
+"""Extract the manual join procedure from docs/operations.md: a play, and a command for the new host."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ def documented() -> tuple[dict[str, Any], str]:
 
 
 def play_for(host: str, **values: str) -> str:
-    """The documented play for another host, with other values of the variables that it sets; no other variable."""
+    """The documented play for another host. Only variables that it already sets can be overridden."""
     play, _command = documented()
     play["hosts"] = host
     variables = play["tasks"][0]["vars"]

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""What a person wants to know about all hosts after something failed, before the nodes are gone.
+"""Collect diagnostics from all hosts after a failure, before the nodes are deleted.
 
 python -m tests.support.diagnosis --inventory FILE
 """
@@ -40,7 +40,7 @@ true
 
 
 def diagnose(path: Path) -> str:
-    """The script's output of all hosts of an inventory, one after the other; hosts that do not answer are named."""
+    """Concatenate the script's output from all hosts, and name the unreachable ones."""
 
     def ask(host: Host) -> str:
         try:

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Ask every etcd member for its own view, on its own host, through etcd's JSON gateway."""
+"""Query each etcd member's view of the cluster on its own host, through etcd's JSON gateway."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ print(json.dumps({
     "alarms": ask("maintenance/alarm", {"action": "GET"}).get("alarms", []),
 }))
 """
-_LIMIT = 10 * PATIENCE  # seconds for one answer
+_LIMIT = 10 * PATIENCE  # seconds per request
 
 
 def script(code: str) -> str:
@@ -56,7 +56,7 @@ class Member:
 
 @dataclass(frozen=True)
 class View:
-    """What one member says: its own id, its leader's ("0" for none), all members, alarms and errors."""
+    """One member's view: its ID, its leader's ID ("0" for none), all members, alarms and errors."""
 
     member: str
     leader: str
@@ -66,7 +66,7 @@ class View:
 
 
 def parse(text: str) -> View:
-    """Make a view of the JSON that the script prints."""
+    """Parse the script's JSON output."""
     answer = json.loads(text)
     status = answer["status"]
     members = [
@@ -84,12 +84,12 @@ def parse(text: str) -> View:
 
 
 def views(inventory: Inventory) -> dict[str, View]:
-    """Every member's view by host name, asked at once. RemoteError if a member does not answer."""
+    """Query all members in parallel, by host name. Raises RemoteError if one does not respond."""
     return {host: parse(text) for host, text in on_all(inventory.etcd_hosts, ASK, timeout=60).items()}
 
 
 def disagreement(inventory: Inventory) -> str:
-    """In words why etcd is not whole: a member that does not answer, a learner, two opinions; "" if it is."""
+    """Why etcd is unhealthy: an unreachable member, a learner or conflicting views; "" if it is healthy."""
     try:
         seen = views(inventory)
     except RemoteError as error:

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""What administrators meet, as data: how to cause it on the lab, how to heal it, and what check.yml must say first."""
+"""Common faults: how to inject and repair each on the lab, and what check.yml must report first."""
 
 from __future__ import annotations
 
@@ -92,11 +92,11 @@ SMALL_DISK = "mount -t tmpfs -o size=1m,nr_inodes={} none /var/log; "
 
 
 def edit(name: str, change: str) -> str:
-    """Change the manifest of a component, after a copy was made of it."""
+    """Back up a component's manifest, then edit it."""
     return f"cp {MANIFESTS}/{name}.yaml /root/good; sed -i '{change}' {MANIFESTS}/{name}.yaml"
 
 
-#: The first ones are those of people's reports that concern a check; then come others.
+#: The first faults come from user reports.
 FAULTS = {
     "a run was killed on a new host": Fault(
         "HostsAreNodes",
@@ -115,7 +115,7 @@ FAULTS = {
         # Without etcd, the API server lets requests hang, and the kubelet waits minutes for them before it starts etcd.
         f"cp /root/good {MANIFESTS}/etcd.yaml; crictl stop --timeout=0 $(crictl ps -q --name kube-apiserver);"
         " systemctl restart kubelet",
-        75,  # the old pod may take half a minute to end
+        75,  # the old pod may take half a minute to terminate
     ),
     "a member of etcd never started": Fault(
         "EtcdMembersWork",

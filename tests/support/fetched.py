@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""What hosts fetched, by the log of the mirror's files, and by what containerd and apt have on them."""
+"""Find what hosts downloaded, from the mirror's access log, containerd and apt."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ _PACKAGE = re.compile(r"([^\s:]+):\S+ \(([^)]*)\)")
 
 
 def paths(log: str, hosts: Collection[str], since: float) -> set[str]:
-    """What these addresses got since that time, without apt's lists of packages."""
+    """The paths that these addresses downloaded since that time, except apt's package indexes."""
     found = {
         path
         for host, time, path in _REQUEST.findall(log)
@@ -31,7 +31,7 @@ def package(path: str) -> str:
 
 
 def asked_for(history: str) -> set[str]:
-    """The packages that apt installed because they were asked for, from its history.log."""
+    """The explicitly installed packages in apt's history.log."""
     lines = _INSTALLED.findall(history)
     return {name for line in lines for name, version in _PACKAGE.findall(line) if "automatic" not in version}
 

@@ -35,7 +35,7 @@ ETCD_KUBELET = {
 
 
 def settings(inventory: Inventory) -> str:
-    """What official.sh reads: where the site has its packages and images, and what its machines force."""
+    """The variables for official.sh: package and image sources, and the settings that the hosts require."""
     variable = inventory.variable
     minor = str(variable("kube_version")).rpartition(".")[0]
     mirrors = variable("kube_registry_mirrors", {})
@@ -59,7 +59,7 @@ def settings(inventory: Inventory) -> str:
 
 
 def taken(inventory: Inventory) -> Inventory:
-    """What `build` uses of an inventory. Playbooks know nothing of etcd's hosts, which are somebody else's."""
+    """The part of an inventory that `build` uses. The etcd hosts are unmanaged, so playbooks do not see them."""
     etcd = [host.name for host in inventory.group("etcd")]
     if not etcd:
         return inventory
@@ -69,7 +69,7 @@ def taken(inventory: Inventory) -> Inventory:
 
 
 def build(inventory: Inventory, folder: Path) -> Path:
-    """Build what these machines are for; the path of the administrator's kubeconfig."""
+    """Build the cluster for this topology, and return the path of the administrator's kubeconfig."""
     path = folder / "admin.conf"
     if inventory.load_balancers:  # the same script that the benchmark compares cluster.yml with
         images = {"control_plane": [SANDBOX_IMAGE], "worker": [SANDBOX_IMAGE]}
@@ -81,7 +81,7 @@ def build(inventory: Inventory, folder: Path) -> Path:
 
 
 def official(inventory: Inventory) -> None:
-    """One control plane without an endpoint, and workers, as the official instructions make them."""
+    """Follow kubeadm's documentation: one control plane without controlPlaneEndpoint, and workers."""
     script = settings(inventory) + SCRIPT.read_text(encoding="utf-8")
     first, *workers = inventory.kubernetes_hosts
     remote.on_all(list(inventory.hosts.values()), f"{script}prepare", timeout=STEP)
@@ -106,7 +106,7 @@ def external_etcd(inventory: Inventory, script: str) -> str:
         text = documents(inventory, host, {"local": local})
         remote.output(host, f"{script}etcd_member {shlex.quote(authority)} {shlex.quote(text)}", timeout=STEP)
     first = inventory.control_planes[0]
-    client = remote.output(hosts[0], f"{script}etcd_client", timeout=STEP)  # when the members have found each other
+    client = remote.output(hosts[0], f"{script}etcd_client", timeout=STEP)  # once the members have formed a cluster
     remote.output(first, f"echo {shlex.quote(client)} | base64 -d | tar -C / -x")
     pki = "/etc/kubernetes/pki"
     files = {"caFile": "etcd/ca.crt", "certFile": "apiserver-etcd-client.crt", "keyFile": "apiserver-etcd-client.key"}

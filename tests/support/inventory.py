@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The inventory as Ansible itself reads it, for checks and tools that talk to the hosts without Ansible."""
+"""The inventory as Ansible parses it, for tests and tools that reach the hosts without Ansible."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from typing import Any
 
 
 class InventoryError(Exception):
-    """The inventory cannot be used; the text says why."""
+    """The inventory is unusable."""
 
 
 @dataclass(frozen=True)
@@ -79,7 +79,7 @@ def node_ip(host: Host) -> str:
 
 
 def endpoint(inventory: Inventory) -> str:
-    """host:port that the administrator's kubeconfig must name, by the documented rules and not by our own code."""
+    """The host:port expected in the administrator's kubeconfig, computed independently of the collection."""
     given = inventory.variable("kube_api_endpoint", "")
     if given:
         return str(given)
@@ -99,12 +99,12 @@ def kubeconfig_path(inventory: Inventory) -> Path:
 
 
 def tool(name: str) -> str:
-    """A command of Ansible: the one beside this Python, so that no other on PATH is taken."""
+    """The path of an Ansible command in this Python environment, regardless of PATH."""
     return str(Path(sys.executable).parent / name)
 
 
 def read_inventory(path: Path) -> Inventory:
-    """Read an inventory with `ansible-inventory`. InventoryError says what is missing in it."""
+    """Read an inventory with `ansible-inventory`. Raises InventoryError if it is incomplete."""
     if not path.is_file():
         raise InventoryError(f"there is no inventory at {path}")
     command = [tool("ansible-inventory"), "--list", "-i", str(path)]
@@ -118,7 +118,7 @@ def read_inventory(path: Path) -> Inventory:
 
 
 def part(inventory: Inventory, hosts: Collection[str]) -> Inventory:
-    """The inventory of these hosts alone, written beside the whole one so that its variables count."""
+    """Write an inventory of only these hosts, next to the full one so that its variables apply."""
     path = inventory.path.parent / f"part-{len(hosts)}.ini"
     text = inventory.path.read_text(encoding="utf-8")
     path.write_text(part_of_inventory(text, set(inventory.hosts), set(hosts)), encoding="utf-8")
@@ -126,14 +126,14 @@ def part(inventory: Inventory, hosts: Collection[str]) -> Inventory:
 
 
 def part_of_inventory(text: str, every: set[str], wanted: set[str]) -> str:
-    """An INI inventory without the lines of hosts that are not wanted."""
+    """Filter an INI inventory to the given hosts."""
     absent = every - wanted
     lines = [line for line in text.splitlines() if not line.split() or line.split()[0] not in absent]
     return "\n".join(lines) + "\n"
 
 
 def parse_inventory(path: Path, listing: dict[str, Any]) -> Inventory:
-    """Make an Inventory of what `ansible-inventory --list` prints."""
+    """Parse the output of `ansible-inventory --list`."""
     variables: dict[str, dict[str, Any]] = listing.get("_meta", {}).get("hostvars", {})
     groups = {name: tuple(_members(listing, name)) for name in listing if name != "_meta"}
     names = dict.fromkeys(name for members in groups.values() for name in members if name != "localhost")

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Kill a run of a playbook: at a moment that is seen on a host, or right before a task where a moment is too short."""
+"""Kill a playbook run when a condition becomes true on a host, or right before a task."""
 
 from __future__ import annotations
 
@@ -23,10 +23,10 @@ done 2>/dev/null; true
 
 
 def kill_at(moment: Moment, site: Site, playbook: str, *arguments: str, modules_on: Host | None = None) -> float:
-    """Kill a run with all its workers as soon as the moment has come; the seconds until then.
+    """Kill a run and its workers when the condition becomes true, and return the elapsed seconds.
 
-    What the run has begun on the hosts may go on there, except for the modules on the host `modules_on`.
-    NotInTime if the run ends before the moment.
+    Processes on the hosts keep running, except for the modules on `modules_on`. Raises NotInTime if the run finishes
+    first.
     """
     try:
         with site.start(playbook, *arguments) as run:
@@ -40,9 +40,9 @@ def kill_at(moment: Moment, site: Site, playbook: str, *arguments: str, modules_
 
 
 def kill_before(play: str, task: str, site: Site, playbook: str, *arguments: str) -> float:
-    """Kill a run right before a task of a play, by the names that it prints; the seconds until then.
+    """Kill a run right before the named task of the named play, and return the elapsed seconds.
 
-    Ansible itself does it, by a callback: nothing runs on a host at that moment.
+    A callback does it, so nothing is running on a host at that time.
     """
     more = {"ANSIBLE_CALLBACK_PLUGINS": str(CALLBACKS), "QUORUM_STRIKE_PLAY": play, "QUORUM_STRIKE_TASK": task}
     with site.start(playbook, *arguments, more=more) as run:

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""A small client of the Kubernetes API that speaks with the certificate of a kubeconfig, as kubectl would."""
+"""A small Kubernetes API client that authenticates with a kubeconfig's client certificate."""
 
 from __future__ import annotations
 
@@ -20,11 +20,11 @@ import yaml
 from tests.support.waiting import PATIENCE
 
 REQUEST_TIMEOUT = 10.0 * PATIENCE  # seconds for one request
-TRANSIENT = frozenset({429, 500, 502, 503, 504})  # what an API server says while it starts or stops
+TRANSIENT = frozenset({429, 500, 502, 503, 504})  # statuses of an API server that is starting or stopping
 
 
 class ApiError(OSError):
-    """The API answered with an error, or not at all. `status` is 0 where there was no answer."""
+    """An API request failed. `status` is 0 if there was no response."""
 
     def __init__(self, status: int, text: str) -> None:
         super().__init__(text)
@@ -33,7 +33,7 @@ class ApiError(OSError):
 
 @dataclass(frozen=True)
 class KubeConfig:
-    """What a kubeconfig with one cluster and an embedded client certificate says."""
+    """A kubeconfig with one cluster and an embedded client certificate."""
 
     server: str
     ca: bytes
@@ -47,7 +47,7 @@ class KubeConfig:
         return str(url.hostname), int(url.port or 443)
 
     def trust(self) -> ssl.SSLContext:
-        """A TLS context that trusts this cluster's CA alone and shows no client certificate."""
+        """A TLS context that trusts only this cluster's CA and presents no client certificate."""
         context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
         context.load_verify_locations(cadata=self.ca.decode())
         context.verify_flags |= ssl.VERIFY_X509_PARTIAL_CHAIN  # the CA may be an intermediate
@@ -82,7 +82,7 @@ def _named(entries: list[dict[str, Any]], name: str) -> dict[str, Any]:
 
 
 class KubeApi:
-    """Requests to the API. Each opens a connection of its own, so that a dead server is never asked twice."""
+    """An API client. Each request opens a new connection, so that none sticks to a dead server."""
 
     def __init__(self, config: KubeConfig) -> None:
         self._config = config
@@ -91,9 +91,9 @@ class KubeApi:
     def request(
         self, method: str, path: str, body: Any = None, *, content: str = "application/json", retry_for: float = 30
     ) -> Any:
-        """The decoded answer. Answers of a server that starts or stops are tried again for `retry_for` seconds.
+        """Return the decoded response. Transient errors are retried for `retry_for` seconds.
 
-        ApiError carries the last answer. Only idempotent requests should be made with `retry_for` above 0.
+        ApiError has the last response. Only idempotent requests should be retried.
         """
         deadline = time.monotonic() + retry_for * PATIENCE
         while True:
@@ -119,7 +119,7 @@ class KubeApi:
         return self.request("PATCH", where, document, content="application/apply-patch+yaml")
 
     def delete(self, path: str) -> None:
-        """Delete; an object that is not there is fine."""
+        """Delete an object, if it exists."""
         try:
             self.request("DELETE", path)
         except ApiError as error:
@@ -144,13 +144,13 @@ class KubeApi:
 
 
 def node_ready(node: dict[str, Any]) -> bool:
-    """Whether a Node object says Ready."""
+    """Whether a Node is Ready."""
     conditions = node.get("status", {}).get("conditions", [])
     return any(entry["type"] == "Ready" and entry["status"] == "True" for entry in conditions)
 
 
 def nodes_missing(nodes: list[dict[str, Any]], wanted: list[str]) -> str:
-    """Which of the wanted nodes are not there or not Ready, in words; "" if none."""
+    """Describe the expected nodes that are missing or not Ready; "" if there are none."""
     ready = {node["metadata"]["name"] for node in nodes if node_ready(node)}
     known = {node["metadata"]["name"] for node in nodes}
     absent = [

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Find secrets of a cluster in text that must not carry any: bootstrap tokens, certificate keys, private keys."""
+"""Find leaked bootstrap tokens, certificate keys and private keys in text."""
 
 from __future__ import annotations
 
@@ -20,13 +20,13 @@ ENCODED_PRIVATE_KEY = re.compile(
         for kind in ("", "RSA ", "EC ")
     )
 )
-# What stands before a hash: the annotation with that of flannel's configuration, and the name of a snapshot's.
+# Prefixes of harmless hashes: flannel's configuration annotation, and a snapshot's checksum.
 HASH = re.compile(r"quorum\.kubernetes/config.*|sha256\W{1,12}$", re.DOTALL)
 RUNTIMES = frozenset({"containerd-shim-runc-v2", "runc", "crun", "conmon", "podman", "exe", "crictl", "ctr"})
 
 
 def in_text(text: str) -> Iterator[str]:
-    """What looks like a secret in a log or a file, one sentence each; the secret itself is cut short."""
+    """Describe each apparent secret in a log or a file. The secret is truncated."""
     for kind, pattern in (
         ("bootstrap token", TOKEN),
         ("certificate key", LABELLED_KEY),
@@ -38,7 +38,7 @@ def in_text(text: str) -> Iterator[str]:
 
 
 def in_log(text: str) -> Iterator[str]:
-    """The same for a log, in which 64 bare hexadecimal digits can only be a certificate key, or are called a hash."""
+    """The same for a log, where 64 hexadecimal digits count as a certificate key unless labeled as a hash."""
     yield from in_text(text)
     for match in BARE_KEY.finditer(text):
         if not HASH.search(text[max(0, match.start() - 60) : match.start()]):
@@ -46,12 +46,12 @@ def in_log(text: str) -> Iterator[str]:
 
 
 def in_logs(texts: Mapping[str, str]) -> dict[str, list[str]]:
-    """The same for several logs by name, each sentence once; logs without such are left out."""
+    """The distinct findings of each log that has any."""
     return {name: found for name, text in texts.items() if (found := sorted(set(in_log(text))))}
 
 
 def in_arguments(vectors: Iterable[list[str]]) -> Iterator[str]:
-    """What looks like a secret in argument vectors. Container runtimes name containers by 64 hexadecimal digits."""
+    """Find secrets in argument vectors. Container IDs also have 64 hexadecimal digits."""
     for vector in vectors:
         line = " ".join(vector)
         found = list(in_text(line))

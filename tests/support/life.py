@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""One cluster from its first to its last day: which hosts its inventory names now, and what must come of its runs."""
+"""A cluster through its whole lifecycle: its current inventory, and assertions about its runs."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ INTERVAL = 0.5  # seconds between requests; at 0.1 the clients and five idle con
 
 
 class Life(Site):
-    """The cluster. Its hosts are some of the lab's, and other ones later."""
+    """A cluster on a changing subset of the lab's hosts."""
 
     def __init__(self, lab: Lab, whole: Inventory, folder: Path) -> None:
         super().__init__("life", whole, folder)
@@ -29,25 +29,25 @@ class Life(Site):
 
     @property
     def every_control_plane(self) -> list[str]:
-        """The lab's machines for control planes, whether the inventory names them now or not."""
+        """All the lab's control plane hosts, including those outside the current inventory."""
         return [host.name for host in self._whole.control_planes]
 
     def name_control_planes(self, *names: str) -> None:
-        """Let the inventory name these control planes and no other, as a user edits it."""
+        """Edit the inventory to list exactly these control planes."""
         others = set(self.every_control_plane) - set(names)
         self.inventory = part(self._whole, set(self._whole.hosts) - others)
 
     def ask_for(self, kubernetes: str) -> None:
-        """Fill the mirror with this version and let the inventory ask for it, as a user edits kube_version."""
+        """Add this version to the mirror, and set kube_version to it."""
         self.lab.offer(kubernetes)
         self.name_control_planes(*(host.name for host in self.inventory.control_planes))
 
     def host(self, name: str) -> Host:
-        """A host of the lab, whether the inventory names it now or not."""
+        """Any lab host, even one outside the current inventory."""
         return self._whole.hosts[name]
 
     def refused(self, code: str, playbook: str, *arguments: str) -> float:
-        """Run a playbook, which must stop with this code before anything is changed; the seconds that took."""
+        """Run a playbook, which must fail with this code before any change, and return its duration."""
         outcome, _errors = self.run(playbook, *arguments)
         assert outcome.rc != 0
         assert f"{code} " in self.last_log()
@@ -56,12 +56,12 @@ class Life(Site):
 
     @contextlib.contextmanager
     def watch(self) -> Iterator[Watch]:
-        """Clients at work. etcd comes first meanwhile: it answers too late if all machines want the processors."""
+        """Run clients. etcd gets CPU priority, because it times out when all nodes compete for the CPUs."""
         with servers_first(self.lab.containers()), Watch(self.config, INTERVAL) as watch:
             yield watch
 
     def watched(self, playbook: str, *arguments: str) -> tuple[Outcome, Seen]:
-        """Run a playbook, which must succeed; what came of it, and what clients saw meanwhile."""
+        """Run a playbook, which must succeed, and return its outcome and the clients' results."""
         with self.watch() as watch:
             return self.succeed(playbook, *arguments), watch.seen()
 
@@ -73,7 +73,7 @@ class Life(Site):
         assert set(outcome.recap) >= {host.name for host in self.inventory.kubernetes_hosts}
 
     def versions(self) -> dict[str, str]:
-        """What kubelets and static pods run, by node and component."""
+        """The versions of kubelets and static pods, by node and component."""
         found = {
             item["metadata"]["name"]: item["status"]["nodeInfo"]["kubeletVersion"]
             for item in self.api.items("/api/v1/nodes")
@@ -83,7 +83,7 @@ class Life(Site):
         return found
 
     def wanted_versions(self) -> dict[str, str]:
-        """What `versions` says of a whole cluster of the inventory's hosts and version, and of no other host."""
+        """The expected result of `versions` for the inventory's hosts and version."""
         release = release_of(str(self.inventory.variable("kube_version")))
         kubernetes = f"v{release.kubernetes}"
         found = {node_name(host): kubernetes for host in self.inventory.kubernetes_hosts}
@@ -95,7 +95,7 @@ class Life(Site):
         return found
 
     def unwanted_versions(self) -> str:
-        """In what `versions` and `wanted_versions` differ."""
+        """The differences between `versions` and `wanted_versions`."""
         return ", ".join(sorted(map(" ".join, self.versions().items() ^ self.wanted_versions().items())))
 
     def movable_pods(self, host: Host) -> list[str]:

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Let a host lose the data of its member of etcd while clients read, write and run pods, and say what they noticed."""
+"""Destroy an etcd member's data while clients read, write and run pods, and report the impact on them."""
 
 from __future__ import annotations
 
@@ -20,24 +20,24 @@ from tests.support.site import Site, wait_acknowledged
 from tests.support.waiting import PATIENCE
 from tests.support.workload import NAMESPACE, Workload
 
-NOTICE = 20.0  # seconds in which clients and kubelets may meet the member that has lost its data
-REPAIR = 120.0  # seconds within which cluster.yml brings it back, on a machine of the usual pace
+NOTICE = 20.0  # seconds for which clients and kubelets are exposed to the empty member
+REPAIR = 120.0  # seconds for cluster.yml to repair it, on a machine of reference speed
 
 STACKED = "/var/lib/etcd"
-# As after a power cut: no container of Kubernetes is left when the kubelet begins.
+# As after a power loss, no container is running when the kubelet starts.
 POWER_OFF = """
 systemctl stop kubelet
 crictl pods --quiet | xargs --no-run-if-empty crictl rmp --force >/dev/null 2>&1
 """
 POWER_ON = "systemctl start kubelet\n"
-# What ends a container of etcd that keeps its pod, so that the kubelet starts it again in the same place.
+# Stops the etcd container but keeps its sandbox, so that the kubelet restarts it in place.
 END_CONTAINER = "crictl ps --name etcd --quiet | xargs --no-run-if-empty crictl stop --timeout 0 >/dev/null\n"
 
 CONTAINERS = f"crictl ps --quiet --label io.kubernetes.pod.namespace={NAMESPACE}"
 
 
 class RightAnswers(ApiProbe):
-    """Asks for one object; an answer that only another cluster could give is remembered as wrong."""
+    """Reads one object, and records responses that could only come from a different cluster."""
 
     def __init__(self, config: KubeConfig, path: str, uid: str) -> None:
         super().__init__(config.endpoint, config.login(), itertools.repeat(Request(path)))
@@ -55,7 +55,7 @@ class RightAnswers(ApiProbe):
 
 @dataclass(frozen=True)
 class Noticed:
-    """What clients noticed of a loss, and the seconds until cluster.yml had repaired it."""
+    """The impact of the data loss on clients, and the duration of the repair."""
 
     wrong_answers: int
     lost_writes: int
@@ -75,8 +75,8 @@ class Noticed:
 
 
 def notice(site: Site, host: Host, loss: str, *, cut: bool = False) -> Noticed:
-    """Let a host lose its data by a script, let kubelets of workers start again meanwhile, then run cluster.yml."""
-    # No answer goes to the other members any more; load balancers and workers still reach the host.
+    """Destroy a host's data with a script, restart the workers' kubelets, then run cluster.yml."""
+    # Partition the host from the other members. Load balancers and workers still reach it.
     others = [one.address for one in site.inventory.etcd_hosts if one != host and cut]
     cut_off, reconnect = (
         "".join(f"ip route {verb} blackhole {address}/32\n" for address in others) for verb in ("add", "del")
@@ -108,6 +108,6 @@ def _gone(before: dict[str, str], after: dict[str, str]) -> int:
 
 
 def assert_unnoticed(noticed: Noticed) -> None:
-    """Nobody may notice it, and the repair has its limit."""
+    """Assert that clients were unaffected, and that the repair finished in time."""
     assert (noticed.wrong_answers, noticed.lost_writes, noticed.killed_pods) == (0, 0, 0), str(noticed)
     assert noticed.repair <= REPAIR * max(PATIENCE, noticed.slowness), str(noticed)

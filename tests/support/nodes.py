@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Stop, kill and start nodes of the lab, and find the cluster's inventory, through the lab's own command."""
+"""Control lab nodes and find their inventory, through the lab's command line."""
 
 from __future__ import annotations
 
@@ -17,16 +17,16 @@ from lab.nodes import container_name
 from lab.podman import listed
 
 ROOT = Path(__file__).resolve().parents[2]
-FAVOURED, EQUAL = 8192, 1024  # shares of the processors, which all machines of the lab use
+FAVOURED, EQUAL = 8192, 1024  # CPU shares
 
 
 class LabError(Exception):
-    """The lab's command failed; the text carries its last lines."""
+    """A lab command failed. The message has the tail of its output."""
 
 
 @dataclass(frozen=True)
 class Lab:
-    """One lab cluster, by its topology and name, and what its inventory asks for beside them."""
+    """A lab cluster: its topology, name and inventory options."""
 
     topology: str
     name: str
@@ -44,7 +44,7 @@ class Lab:
 
     @contextlib.contextmanager
     def favoured(self, node: str) -> Iterator[None]:
-        """A machine keeps its processors while others install packages, as machines of their own do."""
+        """Give a node a larger CPU share while others install packages, to imitate separate machines."""
         self._share(node, FAVOURED)
         try:
             yield
@@ -56,11 +56,11 @@ class Lab:
         subprocess.run(command, capture_output=True, timeout=60, check=True)
 
     def containers(self) -> list[str]:
-        """The IDs of the nodes that run."""
+        """The container IDs of the running nodes."""
         return [str(found["Id"]) for found in listed(("ps",), self.name)]
 
     def renew(self) -> None:
-        """Remove the nodes and make new ones of the same names."""
+        """Recreate the nodes with the same names."""
         self.down()
         self._up(timeout=900)
 
@@ -69,7 +69,7 @@ class Lab:
         self._run("down", timeout=180)
 
     def offer(self, kubernetes: str, system: str = DEFAULT_SYSTEM) -> None:
-        """Fill the mirror with this version and let the inventory ask for it. `system` is what the nodes run."""
+        """Add this version to the mirror and select it in the inventory. `system` is the nodes' OS."""
         self._up("--kubernetes", kubernetes, "--os", system, timeout=2700)
 
     def inventory(self) -> Path:

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Everything a cluster keeps, as fingerprints of what was asked for: what a run that changes nothing must not touch."""
+"""Fingerprint the desired state of all API objects, to prove that a run changed none."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from tests.support.kube_api import KubeApi
 
 Objects = dict[str, str]  # "deployments kube-system/coredns" -> fingerprint
 
-# What the cluster writes by itself all the time; of a lease only that it is there counts.
+# Kinds that the cluster updates constantly. For a Lease, only its existence counts.
 _EVENTS = "events"
 _LEASES = "leases"
 _BOOKKEEPING = ("resourceVersion", "managedFields", "generation")
@@ -29,14 +29,14 @@ def take(api: KubeApi) -> Objects:
 
 
 def fingerprint(kind: str, item: dict[str, Any]) -> str:
-    """A digest of what somebody wants of an object; its status and the server's bookkeeping do not count."""
+    """A digest of an object, without its status and server-managed metadata."""
     kept = {key: value for key, value in item.items() if key != "status" and not (kind == _LEASES and key == "spec")}
     kept["metadata"] = {key: value for key, value in item["metadata"].items() if key not in _BOOKKEEPING}
     return hashlib.sha256(json.dumps(kept, sort_keys=True).encode()).hexdigest()[:12]
 
 
 def differences(before: Objects, after: Objects) -> list[str]:
-    """What changed, one line an object."""
+    """One line per changed object."""
     names = sorted(name for name in before.keys() | after.keys() if before.get(name) != after.get(name))
     return [f"{name}: {before.get(name, 'absent')} -> {after.get(name, 'absent')}" for name in names]
 

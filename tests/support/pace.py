@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""How fast this machine is, measured by Ansible's own module that does nothing."""
+"""Measure this machine's speed with Ansible's ping module."""
 
 from __future__ import annotations
 
@@ -18,13 +18,13 @@ USUAL = 8.0  # seconds that the calls of `slowness` take with seven hosts on the
 
 
 def empty_plays(calls: Mapping[str, int]) -> list[dict[str, object]]:
-    """Plays that call each host so often."""
+    """Plays that call each host the given number of times."""
     play = {"become": True, "gather_facts": False, "tasks": [{"ansible.builtin.ping": None}]}
     return [{"hosts": [host for host in calls if calls[host] > done], **play} for done in range(max(calls.values()))]
 
 
 def slowness(inventory: Inventory, folder: Path) -> float:
-    """How many times as long as usual the round trips of a second run take here, at least 1."""
+    """The time for an unchanged run's round trips, relative to the reference machine; at least 1."""
     playbook = folder / "pace.yml"
     calls = {**dict.fromkeys(inventory.hosts, 2), inventory.control_planes[0].name: 6}
     playbook.write_text(json.dumps(empty_plays(calls)), encoding="utf-8")

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Run a playbook in the background, end it as a user or a dying controller would, and read its recap."""
+"""Run a playbook in the background, interrupt or kill it, and parse its recap."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ Change = tuple[str, str]  # the host and the name of a task that reported a chan
 
 @dataclass(frozen=True)
 class Outcome:
-    """How a run ended: exit status, seconds, and the counters of each host's line of the recap."""
+    """A run's exit status, duration, and recap counters by host."""
 
     rc: int
     seconds: float
@@ -44,7 +44,7 @@ class Outcome:
 
 
 def parse_recap(text: str) -> dict[str, dict[str, int]]:
-    """The counters of `PLAY RECAP` by host, of the last recap in the text; empty where the run did not get to it."""
+    """The counters of the last `PLAY RECAP`, by host; empty if there is none."""
     _, found, tail = ESCAPES.sub("", text).rpartition("PLAY RECAP")
     if not found:
         return {}
@@ -76,12 +76,12 @@ def parse_changes(text: str) -> frozenset[Change]:
 
 
 def parse_codes(text: str) -> frozenset[str]:
-    """The codes of docs/errors.md of the findings that a run printed, one a line."""
+    """The error and warning codes that a run printed, one per line."""
     return frozenset(FINDING.findall(ESCAPES.sub("", text)))
 
 
 def descendants(pid: int) -> list[int]:
-    """A process and everything below it, parents first. Ansible's workers have sessions of their own."""
+    """A process and its descendants, parents first. Ansible's workers run in separate sessions."""
     parents: dict[int, list[int]] = {}
     for entry in os.listdir("/proc"):
         if not entry.isdigit():
@@ -156,9 +156,9 @@ class PlaybookRun:
         return self._process.poll() is None
 
     def end(self, kind: signal.Signals, *, timeout: float = 30) -> None:
-        """Send a signal to ansible-playbook and all its workers, and wait until none is left.
+        """Signal ansible-playbook and all its workers, and wait until they have exited.
 
-        What survives a TERM for `timeout` seconds is killed: the next run must not meet workers of this one.
+        Processes that survive SIGTERM for `timeout` seconds are killed, so that they cannot disturb the next run.
         """
         tree = descendants(self._process.pid) if self.running else []
         _signal(tree, kind)
@@ -169,7 +169,7 @@ class PlaybookRun:
             wait_until(lambda: self._left(tree), timeout=timeout, what="the end of the killed playbook", interval=0.1)
 
     def wait(self, timeout: float) -> Outcome:
-        """Wait for the end of the run. NotInTime, with the end of the log, if that takes over `timeout` seconds."""
+        """Wait for the run to finish. Raises NotInTime with the log's tail after `timeout` seconds."""
         try:
             self._process.wait(timeout)
         except subprocess.TimeoutExpired:
@@ -182,8 +182,10 @@ class PlaybookRun:
         return self.log.read_text(encoding="utf-8", errors="replace")
 
     def tail(self, characters: int = 3000) -> str:
-        """What a person wants to see of a failed run: the errors, otherwise its last lines."""
-        lines = [line for line in self.text().splitlines() if not line.startswith("<")]  # no chatter of connections
+        """A failed run's errors, or else its last lines."""
+        lines = [
+            line for line in self.text().splitlines() if not line.startswith("<")
+        ]  # omit the connection debug output
         errors = [line[:1500] for line in lines if line.startswith(("fatal:", "[ERROR]", "ERROR"))]
         return "\n".join(errors or lines)[-characters:]
 
@@ -202,7 +204,7 @@ def _signal(tree: list[int], kind: signal.Signals) -> None:
 
 
 def _alive(pid: int) -> bool:
-    """Whether a process exists and is more than a zombie."""
+    """Whether a process exists and is not a zombie."""
     try:
         text = Path(f"/proc/{pid}/stat").read_text(encoding="utf-8", errors="replace")
     except OSError:

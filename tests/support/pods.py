@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""One pod on every node that answers on a port and connects to others when asked (Kubernetes' own agnhost)."""
+"""An agnhost pod on every node, which serves a port and connects to other pods on request."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ FOLDER = f"/api/v1/namespaces/{NAMESPACE}"
 
 @dataclass(frozen=True)
 class Pod:
-    """A pod of ours and where it runs."""
+    """A test pod and its node."""
 
     name: str
     node: str
@@ -61,7 +61,7 @@ class NetworkPods:
         self._api.delete(f"/api/v1/namespaces/{NAMESPACE}")
 
     def allow(self, name: str, **rule: Any) -> None:
-        """Make a NetworkPolicy for all of these pods that allows this to come in."""
+        """Create a NetworkPolicy that allows this ingress to all of these pods."""
         path = f"/apis/networking.k8s.io/v1/namespaces/{NAMESPACE}/networkpolicies/{name}"
         document = {
             "apiVersion": "networking.k8s.io/v1",
@@ -72,7 +72,7 @@ class NetworkPods:
         self._api.apply(path, document)
 
     def dial(self, source: Pod, host: str, port: int, tries: int = 3) -> str:
-        """Let a pod connect to host:port; "" if it was answered, otherwise why not."""
+        """Connect from a pod to host:port. Return the error, or "" on success."""
         query = urlencode({"host": host, "port": port, "protocol": "http", "request": "hostname", "tries": tries})
         path = f"{FOLDER}/pods/{source.name}:{self.port}/proxy/dial?{query}"
         try:

@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Gives the processors first to the clients and to the programs that answer them.
+"""Give CPU priority to the test's clients and to the servers that they use.
 
-Real machines have processors of their own. Those of the lab share them, and watching clients keep most of two cores
-busy. Without precedence a gap would mostly show that some other machine unpacked a package.
+Unlike real machines, lab nodes share their CPUs, and the clients use most of two cores. Without priority, a gap would
+mostly show that another node unpacked a package.
 """
 
 from __future__ import annotations
@@ -17,14 +17,14 @@ from pathlib import Path
 
 PROCESSES, CPU_GROUPS = Path("/proc"), Path("/sys/fs/cgroup/cpu")
 GROUP = "quorum-serving"
-SHARES = 262144  # the most that the kernel takes; all machines of the lab together have 1,024
+SHARES = 262144  # the kernel's maximum; all lab nodes together have 1,024
 INTERVAL = 0.5  # seconds
 API_SERVER = "kube-apiserver"
 SERVERS = ("haproxy", "etcd", API_SERVER)
 
 
 class Precedence:
-    """Sorts the processes of these containers. `is_ready` asks the API server at an address."""
+    """Assigns the processes of these containers to cgroups. `is_ready` probes the API server at an address."""
 
     def __init__(self, containers: Collection[str], is_ready: Callable[[str], bool]) -> None:
         self._containers, self._is_ready = containers, is_ready
@@ -32,9 +32,9 @@ class Precedence:
         self._before = {self._own: _group_of(self._own)}
 
     def sort(self) -> None:
-        """Let in this process and new servers. What this process has started, such as Ansible, goes out again."""
+        """Prioritize this process and new servers, but not this process's children, such as Ansible."""
         for pid in (int(path.name) for path in PROCESSES.glob("[0-9]*")):
-            with contextlib.suppress(OSError):  # it has ended
+            with contextlib.suppress(OSError):  # it has exited
                 if pid not in self._before and self._serves(pid):
                     self._before[pid] = _group_of(pid)
         inside = _inside()
@@ -43,12 +43,12 @@ class Precedence:
         self._before = {pid: group for pid, group in self._before.items() if pid in inside or _move(pid, GROUP)}
 
     def end(self) -> None:
-        """Put every process back."""
+        """Move every process back to its original cgroup."""
         for pid in _inside():
             _move(pid, self._before.get(pid, self._before[self._own]))
 
     def _serves(self, pid: int) -> bool:
-        """An API server that starts is part of the work, and not of the answers."""
+        """An API server gets priority only once it is ready."""
         name = _read(pid, "comm").strip()
         if name not in SERVERS or not any(container in _group_of(pid) for container in self._containers):
             return False
@@ -58,9 +58,9 @@ class Precedence:
 
 @contextlib.contextmanager
 def servers_first(containers: Collection[str], is_ready: Callable[[str], bool] = lambda _: False) -> Iterator[bool]:
-    """Keep up the precedence while the block runs. Yields False where that is not possible, with cgroup v2.
+    """Maintain CPU priority during the block. Yields False on cgroup v2, which is not supported.
 
-    Without `is_ready` no API server comes first. Answers are slower then, but a playbook takes half the time.
+    Without `is_ready`, API servers get no priority. Responses are slower then, but a playbook takes half the time.
     """
     if not (CPU_GROUPS / "cpu.shares").exists():
         yield False
@@ -82,7 +82,7 @@ def servers_first(containers: Collection[str], is_ready: Callable[[str], bool] =
         ended.set()
         thread.join()
         precedence.end()
-        with contextlib.suppress(OSError):  # a process may still be ending there
+        with contextlib.suppress(OSError):  # a process may still be exiting
             (CPU_GROUPS / GROUP).rmdir()
 
 
@@ -100,7 +100,7 @@ def _inside() -> set[int]:
 
 
 def _move(pid: int, group: str) -> bool:
-    """Move a process with all its threads. False if it has ended."""
+    """Move a process with all its threads. Return False if it has exited."""
     try:
         (CPU_GROUPS / group / "cgroup.procs").write_text(str(pid))
     except OSError:

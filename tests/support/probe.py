@@ -1,8 +1,8 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Ask the API every 100 ms and say how many requests failed and how long the longest gap was.
+"""Send an API request every 100 ms, and report the failures and the longest gap between responses.
 
-python -m tests.support.probe --kubeconfig FILE --seconds 30
+python -m tests.support.probe --endpoint HOST:PORT --ca FILE --seconds 30
 """
 
 from __future__ import annotations
@@ -25,14 +25,14 @@ from types import TracebackType
 from typing import Self
 
 INTERVAL = 0.1  # seconds between the starts of two requests
-MOMENTS = 12  # that are told
+MOMENTS = 12  # failure times shown in a report
 TIMEOUT = 5.0  # seconds after which a request counts as failed
-FAILED_CHECK = re.compile(r"^\[-\](\S+) failed", re.MULTILINE)  # as /readyz tells it
+FAILED_CHECK = re.compile(r"^\[-\](\S+) failed", re.MULTILINE)  # in the response of /readyz
 
 
 @dataclass(frozen=True)
 class Attempt:
-    """One request: begin and end in seconds of the monotonic clock; `error` is "" if it was answered."""
+    """One request. Times are from the monotonic clock, and `error` is "" on success."""
 
     begin: float
     end: float
@@ -41,10 +41,10 @@ class Attempt:
 
 @dataclass(frozen=True)
 class Report:
-    """The figures of a stretch of time. Gaps are seconds without a request that was answered.
+    """The results of a period. A gap is the time without a successful request.
 
-    `moments` are the seconds (UTC) in which requests failed, to look for in the logs of the nodes. `gap_began` is
-    the second in which the longest gap began.
+    `moments` are the times (UTC) of the failures, for searching the nodes' logs. `gap_began` is the start of the
+    longest gap.
     """
 
     sent: int
@@ -61,10 +61,9 @@ class Report:
 
 
 def summarise(attempts: list[Attempt], begin: float, end: float) -> Report:
-    """Figures of the requests that began in [begin, end].
+    """Summarize the requests that started in [begin, end].
 
-    A gap runs from the beginning of the stretch or the end of an answered request to the end of the next answered
-    one; a stretch that ends unanswered counts up to its own end.
+    A gap is the time between two successful responses. The start and the end of the period delimit gaps too.
     """
     ours = [attempt for attempt in attempts if begin <= attempt.begin <= end]
     answered = sorted(attempt.end for attempt in ours if not attempt.error)
@@ -79,17 +78,17 @@ def summarise(attempts: list[Attempt], begin: float, end: float) -> Report:
 
 
 def _clock(begin: float) -> str:
-    """A moment of the monotonic clock as logs tell it (UTC)."""
+    """Format a monotonic time as in logs (UTC)."""
     return time.strftime("%H:%M:%S", time.gmtime(time.time() - time.monotonic() + begin))
 
 
 def refusal(status: int, body: str) -> str:
-    """An answer that is none, in short: its status, and the API server's checks that failed, where it names them."""
+    """Summarize an error response: its status, and any failed health checks that it lists."""
     return " ".join((f"HTTP {status}", *FAILED_CHECK.findall(body)))
 
 
 class Probe(ABC):
-    """Sends requests from a thread of its own while the `with` block runs."""
+    """Sends requests from a background thread during the `with` block."""
 
     def __init__(self, interval: float) -> None:
         self._interval = interval
@@ -109,21 +108,21 @@ class Probe(ABC):
 
     @abstractmethod
     def _work(self) -> None:
-        """Note an attempt in each interval until `_stop` is set."""
+        """Record one attempt per interval until `_stop` is set."""
 
     def report(self, begin: float, end: float | None = None) -> Report:
-        """Figures of the requests that began at `begin` (time.monotonic()) or later, up to `end`.
+        """Summarize the requests that started between `begin` and `end` (monotonic times).
 
-        Waits until the requests in flight are over, so that none is missing in the figures.
+        Waits for the requests in flight, so that all are counted.
         """
         until = time.monotonic() if end is None else end
         time.sleep(max(0.0, until + TIMEOUT + 2 * INTERVAL - time.monotonic()))
         return summarise(list(self._attempts), begin, until)
 
     def wait_answers(self, count: int, *, timeout: float, since: float | None = None) -> float:
-        """Wait until the last `count` requests begun after `since` (now) were answered; the seconds that took.
+        """Wait for `count` consecutive successful requests after `since` (default: now), and return the seconds.
 
-        TimeoutError after `timeout` seconds.
+        Raises TimeoutError after `timeout` seconds.
         """
         asked = time.monotonic() if since is None else since
         while (now := time.monotonic()) - asked <= timeout:
@@ -136,14 +135,14 @@ class Probe(ABC):
 
 @dataclass(frozen=True)
 class Request:
-    """What is asked of the API."""
+    """An API request."""
 
     path: str = "/readyz"
     method: str = "GET"
     body: str = ""
 
     def text(self, host: str) -> str:
-        """The request as it is sent, for one that ends its connection."""
+        """The raw HTTP request, with `Connection: close`."""
         head = (
             f"{self.method} {self.path} HTTP/1.1",
             f"Host: {host}",
@@ -155,7 +154,7 @@ class Request:
 
 
 class ApiProbe(Probe):
-    """Requests over new connections, whether the one before was answered or not. Without `context` there is no TLS."""
+    """Sends each request on a new connection, without waiting for the previous one. `context` enables TLS."""
 
     def __init__(
         self,
@@ -206,14 +205,14 @@ class ApiProbe(Probe):
             writer.close()
 
     async def _judge(self, status: int, reader: asyncio.StreamReader) -> str:
-        """What is wrong with an answer, "" if it is good."""
+        """Describe a bad response; "" for a good one."""
         return "" if status == http.client.OK else refusal(status, (await reader.read()).decode(errors="replace"))
 
 
 class KeptAliveProbe(Probe):
-    """Reads over one connection, which is opened again when it was closed between two requests.
+    """Reads over a persistent connection, and reconnects if it was closed between requests.
 
-    Go's and other HTTP clients do so too; a connection that ends while an answer is awaited is a failure.
+    Go's HTTP client does the same. A connection that closes during a request is a failure.
     """
 
     def __init__(
@@ -239,7 +238,7 @@ class KeptAliveProbe(Probe):
 
     def _status(self) -> str:
         socket = self._connection.sock
-        if socket is not None and select.select([socket], [], [], 0)[0]:  # nothing was asked: it can only be the end
+        if socket is not None and select.select([socket], [], [], 0)[0]:  # readable while idle means closed
             self._connection.close()
         self._connection.request("GET", self._path)
         answer = self._connection.getresponse()
@@ -248,7 +247,7 @@ class KeptAliveProbe(Probe):
 
 
 def main() -> int:
-    """Probe for some seconds and print the figures as JSON; exit status 1 if nothing was answered."""
+    """Probe, and print the report as JSON. The exit status is 1 if no request succeeded."""
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--endpoint", required=True)
     parser.add_argument("--ca", required=True)

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Run cluster.yml, in check mode or for real, and say what it reported and what it really did to the hosts."""
+"""Run cluster.yml, in check mode or for real, and record both its reported and its actual changes."""
 
 from __future__ import annotations
 
@@ -19,10 +19,10 @@ RUN_TIMEOUT = 600.0  # seconds for one whole run
 
 @dataclass(frozen=True)
 class Ran:
-    """One run: how it ended, the (host, task) pairs that reported a change, the hosts' differences, the findings.
+    """One run: its outcome, reported changes, actual changes and findings.
 
-    `printed` is what a person wants to see of a failed run. `touched` has one line a file or process of a host, as
-    tests.support.snapshot writes them; `written` one line an object of Kubernetes, as tests.support.objects does.
+    `printed` has a failed run's errors. `touched` lists changed files and processes (tests.support.snapshot), and
+    `written` lists changed API objects (tests.support.objects).
     """
 
     outcome: Outcome
@@ -43,7 +43,7 @@ class Rehearsal:
 
     @property
     def logs(self) -> dict[str, str]:
-        """What the runs printed, by the name of the log."""
+        """The output of each run, by log name."""
         return {
             f"rehearsal-{number:02d}.log": self._log(number).read_text(encoding="utf-8", errors="replace")
             for number in range(1, self._number + 1)
@@ -71,7 +71,7 @@ class Rehearsal:
         return Ran(outcome, parse_changes(text), tuple(touched), tuple(written), parse_codes(text), printed)
 
     def _objects(self) -> objects.Objects:
-        """What the cluster keeps; nothing while there is none, and none has a kubeconfig before it is built."""
+        """Fingerprint the API objects. Empty before the installation, when there is no kubeconfig."""
         path = kubeconfig_path(self._inventory)
         return objects.take(KubeApi(read_kubeconfig(path))) if path.exists() else {}
 

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The collection as it was released first: what it builds and saves has to work with every later one."""
+"""The collection's first release. Its clusters and backups must work with every later one."""
 
 from __future__ import annotations
 

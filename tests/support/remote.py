@@ -20,12 +20,12 @@ SSH_FAILED = 255  # ssh's own exit status: the script may not have run
 
 
 class RemoteError(OSError):
-    """A host did not answer, or a script that had to succeed did not."""
+    """A host was unreachable, or a required script failed."""
 
 
 @dataclass(frozen=True)
 class Result:
-    """What a script left: exit status and both streams."""
+    """A script's exit status, stdout and stderr."""
 
     rc: int
     stdout: str
@@ -72,13 +72,13 @@ def output(host: Host, script: str, *, timeout: float = 120) -> str:
 
 
 def forget(host: Host) -> None:
-    """Close the shared connection, so that the next script opens a new one: for hosts that are about to go away."""
+    """Close the shared connection to a host that is about to go down."""
     command = [*ssh_command(host)[:-1], "-O", "exit", host.address]
     subprocess.run(command, capture_output=True, timeout=30, check=False)
 
 
 def on_all(hosts: list[Host], script: str, *, timeout: float = 120) -> dict[str, str]:
-    """Standard output of a script on all hosts at once, by host name. The first failure is raised."""
+    """Run a script on all hosts in parallel, and return its output by host name. Raises the first failure."""
     if not hosts:
         return {}
     with ThreadPoolExecutor(max_workers=len(hosts)) as pool:
@@ -104,7 +104,7 @@ def unreachable(hosts: list[Host]) -> dict[str, str]:
 
 
 def _control_path() -> str:
-    """A short path of our own (sockets may have 108 characters), apart from Ansible's connections."""
+    """A control socket path, separate from Ansible's and within the limit of 108 characters."""
     folder = Path(tempfile.gettempdir()) / "quorum-checks-ssh"
     folder.mkdir(mode=0o700, exist_ok=True)
     return f"{folder}/%C"

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Helpers for checks that back a cluster up and restore it: what was written before comes back, nothing else."""
+"""Helpers for backup and restore tests: exactly the data from before the backup must come back."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ _VARIABLE = "KUBE_BACKUP_PASSPHRASE"
 
 @contextmanager
 def passphrase(text: str = PASSPHRASE) -> Iterator[None]:
-    """The playbooks that are run meanwhile find this passphrase in their environment."""
+    """Export the backup passphrase to the playbooks that run during the block."""
     old = os.environ.get(_VARIABLE)
     os.environ[_VARIABLE] = text
     yield
@@ -51,7 +51,7 @@ class RestoreSite(Site):
         return str(self.inventory.variable("kube_cluster_name", "kubernetes"))
 
     def back_up(self) -> Path:
-        """Write something that is acknowledged, run backup.yml, and return the file that it fetched."""
+        """Write some objects, run backup.yml, and return the fetched file."""
         self.saved |= self._write(BEFORE)
         outcome, errors = self.run("backup.yml")
         assert errors == ""
@@ -61,11 +61,11 @@ class RestoreSite(Site):
         return found[-1]
 
     def write_more(self) -> None:
-        """Write something more that is acknowledged and has to stay."""
+        """Write more objects that a restore must keep."""
         self.saved |= self._write(BEFORE)
 
     def save_member(self) -> Path:
-        """Let a host of etcd save its member, and fetch what it saved."""
+        """Take a snapshot on an etcd host, and fetch it."""
         host = self.inventory.etcd_hosts[-1]
         name = remote.output(host, SAVE, timeout=MINUTE).strip()
         path = self.folder / name
@@ -73,28 +73,28 @@ class RestoreSite(Site):
         return path
 
     def write_since(self) -> int:
-        """Write something that a restore has to undo; how many writes were acknowledged."""
+        """Write objects that a restore must remove, and return the number of acknowledged writes."""
         return len(self._write(SINCE))
 
     def restore(self, backup: Path, *arguments: str) -> Outcome:
-        """Run restore.yml, wait until the whole cluster is there, and see that it is the one of the backup."""
+        """Run restore.yml, wait for a healthy cluster, and assert that it matches the backup."""
         outcome = self.succeed("restore.yml", f"--extra-vars=kube_restore_backup={backup}", CONFIRMED, *arguments)
         self.assert_as_saved()
         return outcome
 
     def assert_as_saved(self) -> None:
-        """See that the cluster has what was saved and nothing that was written since."""
+        """Assert that the cluster has the saved objects and no later ones."""
         assert self.saved
         assert self.saved - self.written(BEFORE) == set()
         assert self.written(SINCE) == set()
 
     def break_restore_off(self, backup: Path, *arguments: str) -> None:
-        """Run restore.yml, and kill it when it puts the data of a member back."""
+        """Run restore.yml, and kill it while it restores a member's data."""
         moment = Moment(self.inventory.etcd_hosts[0], DATA_COMES_BACK)
         kill_at(moment, self, "restore.yml", f"--extra-vars=kube_restore_backup={backup}", CONFIRMED, *arguments)
 
     def leaks(self) -> dict[str, list[str]]:
-        """Secrets in the logs of all runs until now, the passphrase among them, by log."""
+        """The secrets, including the passphrase, in each log so far."""
         texts = self.log_texts()
         found = {name: sorted({*leaks.in_text(text)}) for name, text in texts.items()}
         for name, text in texts.items():

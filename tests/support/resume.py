@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Kill a run of cluster.yml at a moment that is defined by what happens on a node, and finish it with the next run."""
+"""Interrupt cluster.yml when a condition becomes true on a node, and resume it with the next run."""
 
 from __future__ import annotations
 
@@ -18,9 +18,9 @@ from tests.support.nodes import Lab
 from tests.support.playbook import Outcome, PlaybookRun, changed_tasks
 from tests.support.waiting import NotInTime
 
-MOMENT_TIMEOUT = 420.0  # seconds until a moment must have come
+MOMENT_TIMEOUT = 420.0  # seconds for a condition to become true
 RUN_TIMEOUT = 600.0  # seconds for one whole run
-AFTER_RESTART = 90.0  # seconds in which a run whose node was restarted ends by itself, or is ended
+AFTER_RESTART = 90.0  # seconds before a run is terminated after its node has restarted
 
 FIRST = ("lb1", "lb2", "cp1")
 SECOND = (*FIRST, "cp2")
@@ -37,12 +37,11 @@ PULLING = 'for p in $(pgrep -x crictl); do grep -qz pull "/proc/$p/cmdline" && e
 
 @dataclass(frozen=True)
 class Point:
-    """Where a run is struck.
+    """An interruption point.
 
-    `hosts` take part in the run. The moment has come when the shell condition `when` holds on `node`. `strike` is
-    TERM or KILL of the playbook with all its workers, or RESTART: the node loses its power and starts again.
-    `usual` points are part of `make test-long`, the others of `make test-resume-all`. With `together` the run
-    builds all hosts, which then join at the same time.
+    The run covers `hosts`, and is interrupted when the shell condition `when` holds on `node`. `strike` is TERM or KILL
+    for the playbook and its workers, or RESTART to power-cycle the node. `make test-long` runs the `usual` points, and
+    `make test-resume-all` all of them. With `together`, the run installs all hosts, so they join concurrently.
     """
 
     name: str
@@ -55,7 +54,7 @@ class Point:
 
     @property
     def before(self) -> tuple[str, ...]:
-        """The hosts that must be a cluster before the run; none where the run makes the first control plane."""
+        """The hosts that must form a cluster before the run; none if the run initializes it."""
         return () if self.node == "cp1" or self.together else self.hosts[:-1]
 
 
@@ -75,7 +74,7 @@ POINTS = (
 
 
 def chosen(names: str) -> list[Point]:
-    """The points that `names` asks for: "" the usual ones, "all", or names separated by commas. Unknown ones raise."""
+    """Select points: "" for the usual ones, "all", or comma-separated names. Unknown names raise an error."""
     if names == "all":
         return list(POINTS)
     if not names:
@@ -85,9 +84,9 @@ def chosen(names: str) -> list[Point]:
 
 
 class Moment:
-    """Watches a condition on a node, over a connection that was opened beforehand.
+    """Polls a condition on a node, over a connection that is opened in advance.
 
-    It looks `every` so many seconds: what lasts can be watched with less effort. `timeout` is in seconds.
+    `every` is the polling interval. It and `timeout` are in seconds.
     """
 
     def __init__(self, host: Host, condition: str, *, every: float = 0.05, timeout: float = MOMENT_TIMEOUT) -> None:
@@ -97,7 +96,7 @@ class Moment:
         self._process = subprocess.Popen([*remote.ssh_command(host, shared=False), sudo], stdin=subprocess.DEVNULL)
 
     def wait(self, run: PlaybookRun) -> float:
-        """Seconds until the moment came. NotInTime if the run ended before it, or the watch did without seeing it."""
+        """Return the seconds until the condition held. Raises NotInTime if the run or the polling ends first."""
         begin = time.monotonic()
         while self._process.poll() is None:
             if not run.running:
@@ -125,7 +124,7 @@ class Harness:
         self._number = 0
         self._last = logs  # the log of the last run
         self._whole: tuple[str, ...] = ()  # the hosts that are known to be a converged cluster
-        self._state = "fresh"  # what the nodes are: fresh, whole, or unknown while a point is tried
+        self._state = "fresh"  # fresh, whole, or unknown during a test
 
     def start(self, playbook: str, hosts: tuple[str, ...], *arguments: str) -> PlaybookRun:
         """Start a playbook on some hosts."""
@@ -135,7 +134,7 @@ class Harness:
         return PlaybookRun(part(self.inventory, hosts).path, playbook, log, *arguments)
 
     def complete(self, playbook: str, hosts: tuple[str, ...], *arguments: str) -> Outcome:
-        """Run a playbook to its end, which must be a success. AssertionError shows what it printed."""
+        """Run a playbook, which must succeed."""
         with self.start(playbook, hosts, *arguments) as run:
             outcome = run.wait(RUN_TIMEOUT)
             if outcome.rc:
@@ -143,9 +142,9 @@ class Harness:
         return outcome
 
     def prepare(self, point: Point) -> None:
-        """Make the state the point begins with: clean hosts, or a cluster of the hosts before.
+        """Set up the point's initial state: clean hosts, or a cluster of its `before` hosts.
 
-        After a point that failed there are new nodes, so that the next one is judged on its own.
+        After a failed point the nodes are recreated, so that the next one is independent.
         """
         if self._state == "unknown" or (self._state == "whole" and self._whole != (point.before or point.hosts)):
             self._renew()
@@ -156,11 +155,11 @@ class Harness:
         self._state, self._whole = "unknown", ()
 
     def finish(self, point: Point) -> None:
-        """Remember that a point's hosts are a whole cluster now."""
+        """Record that a point's hosts form a healthy cluster."""
         self._state, self._whole = "whole", point.hosts
 
     def strike(self, point: Point) -> float:
-        """Start the run, wait for the moment, strike; the seconds until the moment."""
+        """Start the run, interrupt it at the point, and return the elapsed seconds."""
         host = self.inventory.hosts[point.node]
         moment = Moment(host, point.when)
         try:
@@ -175,11 +174,11 @@ class Harness:
         return seconds
 
     def changes(self) -> str:
-        """What the last run that was completed says of its changes."""
+        """The changes that the last completed run reported."""
         return "\n".join(changed_tasks(self._last.read_text(encoding="utf-8", errors="replace")))
 
     def _renew(self) -> None:
-        """New nodes in place of those that nobody knows the state of."""
+        """Recreate nodes whose state is unknown."""
         for host in self.inventory.hosts.values():
             remote.forget(host)
         self._lab.renew()
@@ -187,7 +186,7 @@ class Harness:
         self._state, self._whole = "fresh", ()
 
     def _restart(self, node: str, run: PlaybookRun) -> None:
-        """Take the node's power away and give it back. The run ends by itself when it notices, or is ended."""
+        """Power-cycle the node. The run is terminated unless it fails by itself."""
         remote.forget(self.inventory.hosts[node])
         self._lab.node("kill", node)
         self._lab.node("start", node)
@@ -198,5 +197,5 @@ class Harness:
 
 
 def points_from_environment() -> list[Point]:
-    """The points that QUORUM_RESUME_POINTS asks for."""
+    """The points that QUORUM_RESUME_POINTS selects."""
     return chosen(os.environ.get("QUORUM_RESUME_POINTS", ""))

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""A cluster under check: run playbooks on it, write to it, lose parts of it, and wait until it is whole."""
+"""A cluster under test: run playbooks, write objects, wipe hosts, and wait until it is healthy."""
 
 from __future__ import annotations
 
@@ -18,10 +18,10 @@ from tests.support.waiting import wait_until
 from tests.support.writer import Writer
 
 MINUTE = 60.0
-WHOLE = 300.0  # seconds until a cluster must be whole again after a playbook or the return of a host
+WHOLE = 300.0  # seconds for the cluster to become healthy after a playbook or a host's restart
 WRITING = 180.0  # seconds for some writes; the API may be busy with what has just changed
 
-# What a machine that is set up anew does not have any more.
+# Removes what a reinstalled machine would not have.
 LOSE_ETCD = """
 systemctl stop etcd
 systemctl disable --now --quiet quorum-etcd-snapshot.timer
@@ -38,7 +38,7 @@ rm -rf /etc/kubernetes /etc/etcd /var/lib/etcd/* /var/lib/kubelet/* /etc/cni/net
 
 
 class Site:
-    """`name` begins the names of the logs, which lie in `folder`."""
+    """`name` is the prefix of the log files in `folder`."""
 
     def __init__(self, name: str, inventory: Inventory, folder: Path) -> None:
         self.name, self.inventory, self.folder = name, inventory, folder
@@ -51,38 +51,38 @@ class Site:
 
     @cached_property
     def api(self) -> KubeApi:
-        """The API as the administrator reaches it."""
+        """An API client with the administrator's credentials."""
         return KubeApi(self.config)
 
     def start(self, playbook: str, *arguments: str, more: Mapping[str, str] = MappingProxyType({})) -> PlaybookRun:
-        """Start a playbook, one of the collection's or one at a path of its own; `more` is for its environment."""
+        """Start one of the collection's playbooks, or one at a path. `more` is added to its environment."""
         log = self.folder / f"{self.name}-{len(self.logs):02d}-{Path(playbook).name}.log"
         self.logs.append(log)
         return PlaybookRun(self.inventory.path, playbook, log, *arguments, more=more)
 
     def run(self, playbook: str, *arguments: str, minutes: float = 12) -> tuple[Outcome, str]:
-        """Run a playbook to its end; how it ended, and its errors if it failed."""
+        """Run a playbook, and return its outcome and any errors."""
         with self.start(playbook, *arguments) as run:
             outcome = run.wait(minutes * MINUTE)
             return outcome, "" if outcome.rc == 0 else run.tail()
 
     def succeed(self, playbook: str, *arguments: str) -> Outcome:
-        """Run a playbook, which must succeed, and wait until the whole cluster is there."""
+        """Run a playbook, which must succeed, and wait for a healthy cluster."""
         outcome, errors = self.run(playbook, *arguments)
         assert errors == ""
         self.wait_whole()
         return outcome
 
     def last_log(self) -> str:
-        """What the last run printed."""
+        """The output of the last run."""
         return self.logs[-1].read_text(encoding="utf-8", errors="replace")
 
     def log_texts(self) -> dict[str, str]:
-        """What all runs printed, by the names of their logs."""
+        """The output of each run, by log name."""
         return {log.name: log.read_text(encoding="utf-8", errors="replace") for log in self.logs}
 
     def wait_whole(self) -> float:
-        """Wait until all nodes are Ready and all members of etcd agree; the seconds that took."""
+        """Wait until all nodes are Ready and all etcd members agree, and return the elapsed seconds."""
         return wait_until(self._missing, timeout=WHOLE, what="the whole cluster", interval=2)
 
     def _missing(self) -> str:
@@ -90,7 +90,7 @@ class Site:
         return nodes_missing(self.api.items("/api/v1/nodes"), wanted) or disagreement(self.inventory)
 
     def make_namespace(self, name: str) -> str:
-        """Make a namespace for writes, or leave it; its name. Two writers need two."""
+        """Ensure that a namespace for writes exists, and return its name. Each writer needs its own."""
         document = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}}
         self.api.apply(f"/api/v1/namespaces/{name}", document)
         return name
@@ -100,7 +100,7 @@ class Site:
         return Writer(self.config, self.make_namespace(namespace))
 
     def written(self, namespace: str) -> set[str]:
-        """The objects in a namespace that a Writer made."""
+        """The objects that a Writer created in a namespace."""
         found = {str(item["metadata"]["name"]) for item in self.api.items(f"/api/v1/namespaces/{namespace}/configmaps")}
         return {name for name in found if name.startswith("write-")}
 
@@ -117,11 +117,11 @@ def wait_acknowledged(writer: Writer, count: int) -> None:
 
 
 def lose(inventory: Inventory, hosts: list[Host]) -> None:
-    """Make of hosts with a member of etcd what new machines would be."""
+    """Wipe these etcd hosts, as if they were reinstalled."""
     external = bool(inventory.group("etcd"))
     remote.on_all(hosts, LOSE_ETCD if external else LOSE_CONTROL_PLANE, timeout=6 * MINUTE)
 
 
 def lose_control_planes(inventory: Inventory) -> None:
-    """Make of all control planes what new machines would be; external etcd lives on."""
+    """Wipe all control planes, as if they were reinstalled. External etcd keeps running."""
     remote.on_all(inventory.control_planes, LOSE_CONTROL_PLANE, timeout=6 * MINUTE)

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Remember what a run that changes nothing must not touch: managed files and the start times of processes.
+"""Record the managed files and the start times of processes, to prove that a run changed none.
 
 python -m tests.support.snapshot --inventory FILE --output FILE
 """
@@ -26,7 +26,7 @@ FOLDERS = (
     "/usr/bin/kubeadm /usr/bin/kubelet /usr/bin/kubectl /usr/bin/containerd /usr/bin/crictl /usr/local/lib"
 )
 
-# One line a file: modification time, change time, mode, owner, path. One line a process: name and start in ticks.
+# One line per file: mtime, ctime, mode, owner, path. One line per process: name and start time in ticks.
 SCRIPT = f"""
 find {FOLDERS} ! -type d -printf 'F %T@ %C@ %m %u:%g %p\\n' 2>/dev/null
 for stat in /proc/[0-9]*/stat; do
@@ -39,7 +39,7 @@ done
 
 
 def parse(text: str) -> dict[str, Any]:
-    """Make one host's snapshot of the script's lines."""
+    """Parse the script's output for one host."""
     files: dict[str, str] = {}
     processes: dict[str, list[int]] = {}
     for line in text.splitlines():
@@ -55,17 +55,17 @@ def parse(text: str) -> dict[str, Any]:
 
 
 def take(path: Path) -> Snapshot:
-    """The snapshot of all hosts of the inventory at `path`, taken at once."""
+    """Snapshot all hosts of the inventory at `path`, in parallel."""
     return take_of(list(read_inventory(path).hosts.values()))
 
 
 def take_of(hosts: list[Host]) -> Snapshot:
-    """The snapshot of some hosts, taken at once."""
+    """Snapshot these hosts, in parallel."""
     return {name: parse(text) for name, text in on_all(hosts, SCRIPT).items()}
 
 
 def differences(before: Snapshot, after: Snapshot) -> list[str]:
-    """What changed, one line each: files written, made or removed, processes started or stopped."""
+    """One line per file that was modified, created or removed, and per process that started or stopped."""
     lines = [f"{host}: no longer there" for host in before.keys() - after.keys()]
     for host in sorted(before.keys() & after.keys()):
         for kind, word in (("files", ""), ("processes", "process ")):

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""What Kubernetes could leave on a host, to compare the host before a cluster with the same host after it."""
+"""Find leftovers of Kubernetes, by comparing a host before the installation and after the reset."""
 
 from __future__ import annotations
 
@@ -12,21 +12,21 @@ from pathlib import Path
 from tests.support.inventory import Host, read_inventory
 from tests.support.remote import on_all
 
-# What prepared the host stays: packages and what they made, repositories, the container runtime, settings, backups.
-# So does what the system itself writes all the time.
+# A reset keeps packages and their files, repositories, the container runtime, settings and backups.
+# Files that the system writes constantly are ignored too.
 KEPT = (
     "/etc/(alternatives|apt|containerd|crictl.yaml|modules-load.d|rc[0-9S].d|sysctl.d|ssl|systemd/system)|/run/(adduser|"
     "containerd|haproxy|nri|quorum|systemd|xtables.lock)|/usr/local/bin/etcdutl|/var/(backups|cache|tmp)|/var/lib/(apt|dpkg|"
     "haproxy|systemd|ucf)|/var/log/(alternatives.log|apt|dpkg.log|journal)"
 )
 
-# Where packages go too, only settings of the kernel stay, and what the system itself writes.
+# With package removal, only kernel settings and the system's own files remain.
 KEPT_WITHOUT_PACKAGES = (
     "/etc/(modules-load.d|sysctl.d)/90-kubernetes.*conf|/run/(adduser|quorum|systemd|xtables.lock)|/var/(backups|cache|tmp)|"
     "/var/lib/(apt|dpkg|systemd|ucf)|/var/log/(alternatives.log|apt|dpkg.log|journal)"
 )
 
-# Of the packet filter the rules and chains of users: chains of the kernel have a policy, and counters move.
+# Firewall rules and user-defined chains, without built-in chains and counters.
 # systemd mounts /sys/fs/bpf on every machine, but not in a container.
 SCRIPT = r"""
 ip -o link show | awk -F': ' '{sub(/@.*/, "", $2); print "interface " $2}'
@@ -49,8 +49,8 @@ cat /var/lib/dpkg/info/*.list | sort -u | comm -23 /tmp/quorum-files - | sed 's/
 rm /tmp/quorum-files
 """
 
-# A package of which only the configuration is left is there too. libip4tc2 comes with iptables, and Debian 13's
-# libsystemd-shared suggests it: for apt it is then not there for iptables alone.
+# Packages that were removed but not purged count too. libip4tc2 comes with iptables, but Debian 13's
+# libsystemd-shared suggests it, so apt does not autoremove it.
 PACKAGES = r"""
 dpkg-query --show --showformat='package ${Package} ${db:Status-Status}\n' | grep -v '^package libip4tc2 '
 find /var/lib/containerd -xdev ! -type d -printf 'file %p\n' 2>/dev/null || true
@@ -60,12 +60,12 @@ Traces = dict[str, frozenset[str]]
 
 
 def take(hosts: list[Host]) -> Traces:
-    """What is there now, by host name, without what reset.yml leaves."""
+    """The current state by host name, without what reset.yml keeps."""
     return _take(hosts, SCRIPT.replace("KEPT", KEPT))
 
 
 def take_with_packages(hosts: list[Host]) -> Traces:
-    """What is there now, by host name, packages and images too."""
+    """The current state by host name, including packages and images."""
     return _take(hosts, SCRIPT.replace("KEPT", KEPT_WITHOUT_PACKAGES) + PACKAGES)
 
 
@@ -83,7 +83,7 @@ def differences(before: Traces, after: Traces) -> dict[str, list[str]]:
 
 
 def main() -> int:
-    """Write what all hosts of an inventory have, packages too, as JSON."""
+    """Write the state of all hosts, including packages, as JSON."""
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--inventory", type=Path, required=True)
     parser.add_argument("--output", type=Path, required=True)

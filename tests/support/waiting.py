@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Wait for something by looking at it again and again, never by sleeping and hoping."""
+"""Poll for a condition, instead of sleeping for a fixed time."""
 
 from __future__ import annotations
 
@@ -8,19 +8,19 @@ import os
 import time
 from collections.abc import Callable
 
-#: How many times slower than a lab node the machines are; every limit of time in the checks is multiplied by it.
+#: How many times slower than a lab node the hosts are. All test timeouts are multiplied by it.
 PATIENCE = float(os.environ.get("QUORUM_PATIENCE", "1"))
 
 
 class NotInTime(Exception):
-    """What was waited for did not happen; the text says what was missing at the end."""
+    """A wait timed out. The message says what was still missing."""
 
 
 def wait_until(missing: Callable[[], str], *, timeout: float, what: str, interval: float = 0.5) -> float:
-    """Call `missing` until it returns "" and return the seconds that took.
+    """Call `missing` until it returns "", and return the elapsed seconds.
 
-    `missing` says in words what is not there yet. Exceptions of the network count as "not yet". After `timeout`
-    seconds, of a lab node, NotInTime carries the last answer.
+    `missing` describes the unmet condition. Network errors are retried. After `timeout` seconds, scaled for slow hosts,
+    NotInTime is raised with the last description.
     """
     begin, limit = time.monotonic(), timeout * PATIENCE
     while True:

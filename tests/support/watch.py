@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Everything that clients of a cluster notice while something is done to it."""
+"""Measure API availability and lost writes during an operation."""
 
 from __future__ import annotations
 
@@ -19,14 +19,14 @@ from tests.support.writer import Writer
 
 NAMESPACE = "quorum-watch"
 FOLDER = f"/api/v1/namespaces/{NAMESPACE}/configmaps"
-OBJECTS = [f"probe-{number}" for number in range(50)]  # so many that no update meets another of the same object
-MAY_FAIL = 40.0  # of 4,000 on any machine, also one that nine nodes keep busy; the figures say what was seen
-STEADY = 30  # answers in a row, at 100 ms, after which the API counts as working
+OBJECTS = [f"probe-{number}" for number in range(50)]  # enough to avoid concurrent updates of one object
+MAY_FAIL = 40.0  # failed requests per 4,000; loose enough for a machine that runs nine nodes
+STEADY = 30  # consecutive successful requests, at 100 ms, after which the API counts as available
 
 
 @dataclass(frozen=True)
 class Seen:
-    """What clients saw: figures by kind of request, and what became of objects that were written."""
+    """The clients' results: a report per request type, and the outcome of the writes."""
 
     reports: dict[str, Report]
     acknowledged: int
@@ -40,25 +40,25 @@ class Seen:
 
     @property
     def failed_of_4000(self) -> float:
-        """How many of 4,000 requests failed, of the kind that fared worst; fewer requests count as 4,000.
+        """Failures per 4,000 requests, for the worst request type. Fewer requests count as 4,000.
 
-        A request of slower clients counts for all that those at 100 ms would have sent in its interval.
+        A slower client's request is weighted by the number that a client at 100 ms would send in its interval.
         """
         fewest = 4000 * INTERVAL / self.interval
         return max(4000 * report.failed / max(report.sent, fewest) for report in self.reports.values())
 
     @property
     def longest_gap(self) -> float:
-        """The longest time without an answer, of the kind that fared worst."""
+        """The longest time without a response, for the worst request type."""
         return max(report.longest_gap for report in self.reports.values())
 
     def gaps_above(self, rest: Seen) -> dict[str, float]:
-        """By how many seconds the longest gap of each kind is longer than the same clients saw at rest."""
+        """The longest gap of each request type, minus its longest gap on the idle cluster."""
         return {kind: report.longest_gap - rest.reports[kind].longest_gap for kind, report in self.reports.items()}
 
 
 class Watch:
-    """Asks, reads, updates and writes objects through the cluster's endpoint while the `with` block runs."""
+    """Probes /readyz, and reads, updates and creates objects through the endpoint during the `with` block."""
 
     def __init__(self, config: KubeConfig, interval: float = INTERVAL) -> None:
         self._interval = interval
@@ -69,7 +69,7 @@ class Watch:
             "GET /readyz": ApiProbe(config.endpoint, config.trust(), interval=interval),
             "GET": ApiProbe(config.endpoint, login, itertools.cycle(reads), interval),
             "PUT": ApiProbe(config.endpoint, login, updates(), interval),
-            # Not /readyz, where an API server that ends says so while it still answers everything else.
+            # Not /readyz, which fails during a graceful shutdown while other requests still succeed.
             "kept alive": KeptAliveProbe(config.endpoint, login, reads[0].path, interval),
         }
         self._writer = Writer(config, NAMESPACE)
@@ -94,13 +94,13 @@ class Watch:
         self._running.close()
 
     def wait_answers(self, *, timeout: float) -> None:
-        """Wait until every kind of request is answered again and again."""
+        """Wait until every request type succeeds consistently."""
         now = time.monotonic()
         for probe in self._probes.values():
             probe.wait_answers(round(STEADY * INTERVAL / self._interval), timeout=timeout, since=now)
 
     def seen(self) -> Seen:
-        """What clients saw since the block began, once the API answers."""
+        """The clients' results since the start of the block."""
         end = time.monotonic()
         reports = {kind: probe.report(self._begin, end) for kind, probe in self._probes.items()}
         lost = tuple(self._writer.lost())
@@ -108,12 +108,12 @@ class Watch:
 
 
 def updates() -> Iterator[Request]:
-    """A request to update each of the objects in turn, again and again."""
+    """Yield an update request for each object in turn, endlessly."""
     for name in itertools.cycle(OBJECTS):
         yield Request(f"{FOLDER}/{name}", "PUT", json.dumps(counter(name)))
 
 
 def counter(name: str) -> dict[str, Any]:
-    """An object with another content each time, so that every update is one."""
+    """An object with new content on each call, so that no update is a no-op."""
     metadata = {"name": name, "namespace": NAMESPACE}
     return {"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata, "data": {"at": str(time.monotonic_ns())}}

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""A Deployment with a disruption budget, as users run it: drains have to move its pods and may not take too many."""
+"""A Deployment with a PodDisruptionBudget, which drains must respect."""
 
 from __future__ import annotations
 
@@ -15,19 +15,19 @@ NAMESPACE = "quorum-workload"
 LABELS = {"app": NAME}
 REPLICAS = 2
 PORT = 8080
-GOODBYE = 10  # seconds in which every node hears that a pod ends
+GOODBYE = 10  # seconds for all nodes to remove a terminating pod's endpoint
 READY_TIMEOUT = 120.0  # seconds for the image to be pulled and the pods to run
 DEPLOYMENT = f"/apis/apps/v1/namespaces/{NAMESPACE}/deployments/{NAME}"
 
 
 class Workload:
-    """The Deployment exists, and is whole, after `start`."""
+    """The Deployment is fully available after `start`."""
 
     def __init__(self, api: KubeApi) -> None:
         self._api = api
 
     def start(self, *, may_miss: int, served: bool = False) -> None:
-        """Make it, with a budget that lets so many of its pods be missing; `served` as for `deployment`."""
+        """Create it, with `may_miss` as the budget's maxUnavailable. For `served`, see `deployment`."""
         document = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NAMESPACE}}
         self._api.apply(f"/api/v1/namespaces/{NAMESPACE}", document)
         self._api.apply(DEPLOYMENT, deployment(served=served))
@@ -54,7 +54,7 @@ class Workload:
         wait_until(lambda: "pods are left" if self._api.items(pods) else "", timeout=READY_TIMEOUT, what="its removal")
 
     def allow(self, may_miss: int) -> None:
-        """Let so many of its pods be missing from now on."""
+        """Set the budget's maxUnavailable."""
         document = {
             "apiVersion": "policy/v1",
             "kind": "PodDisruptionBudget",
@@ -73,9 +73,9 @@ class Workload:
 
 
 def deployment(*, served: bool) -> dict[str, Any]:
-    """The Deployment: pods that end quickly and rather sit on different nodes.
+    """A Deployment whose pods terminate quickly and prefer different nodes.
 
-    With `served` they are behind a service: they run on control planes too, and answer until nobody asks them any more.
+    With `served`, they also tolerate control planes, and delay their shutdown until the Service has stopped using them.
     """
     apart = {"topologyKey": "kubernetes.io/hostname", "labelSelector": {"matchLabels": LABELS}}
     spread = {"preferredDuringSchedulingIgnoredDuringExecution": [{"weight": 100, "podAffinityTerm": apart}]}

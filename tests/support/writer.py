@@ -1,8 +1,8 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Write small objects to the API one after another and remember which writes were acknowledged.
+"""Create small API objects sequentially, and record which writes were acknowledged.
 
-Whatever the API said yes to must be there afterwards, no matter what was stopped meanwhile.
+Every acknowledged object must exist afterwards, whatever failed in between.
 """
 
 from __future__ import annotations
@@ -17,14 +17,14 @@ PAUSE = 0.2  # seconds between two writes
 
 
 class Writer:
-    """Writes ConfigMaps into a namespace from a thread of its own while the `with` block runs."""
+    """Creates ConfigMaps in a namespace from a background thread during the `with` block."""
 
     def __init__(self, config: KubeConfig, namespace: str) -> None:
         self._api = KubeApi(config)
         self._folder = f"/api/v1/namespaces/{namespace}/configmaps"
         self._stop = threading.Event()
         self._thread = threading.Thread(target=self._work, daemon=True)
-        self._begin = time.time_ns()  # in the names, so that no earlier writer's are met
+        self._begin = time.time_ns()  # keeps names distinct from those of earlier writers
         self.acknowledged: list[str] = []
         self.failed = 0
 
@@ -39,7 +39,7 @@ class Writer:
         self._thread.join(timeout=60)
 
     def lost(self) -> list[str]:
-        """Names that were acknowledged and are not there."""
+        """The acknowledged names that are missing."""
         acknowledged = list(self.acknowledged)  # first, so that none is added after the list was read
         present = {item["metadata"]["name"] for item in self._api.items(self._folder)}
         return [name for name in acknowledged if name not in present]

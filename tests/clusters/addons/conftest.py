@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The namespace of the tests of add-ons."""
+"""The namespace for the add-on tests."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from tests.support.pods import baseline_namespace
 
 @pytest.fixture(scope="package")
 def folder(api: KubeApi) -> Iterator[str]:
-    """Path of a namespace of our own."""
+    """The API path of the test namespace."""
     api.apply(FOLDER, baseline_namespace(NAMESPACE))
     yield FOLDER
     api.delete(FOLDER)

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""A CA of one's own signs certificates for the names that somebody asks for."""
+"""cert-manager issues certificates from a private CA."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ READY = 60.0  # seconds for a certificate
 
 
 def openssl(*arguments: str | Path) -> str:
-    """Run openssl, fail with what it says, and return what it prints."""
+    """Run openssl, which must succeed, and return its output."""
     done = subprocess.run(["openssl", *map(str, arguments)], capture_output=True, text=True, check=False)
     assert done.returncode == 0, done.stderr
     return done.stdout

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""How much memory each add-on needs, and how soon it runs. It is read before other tests take nodes away."""
+"""The memory use and startup time of each add-on. This runs before the tests that stop nodes."""
 
 from __future__ import annotations
 
@@ -13,11 +13,11 @@ from tests.support.figures import Figure
 from tests.support.kube_api import KubeApi
 from tests.support.waiting import wait_until
 
-MEASURED = 60.0  # seconds; metrics-server asks every 15
+MEASURED = 60.0  # seconds; metrics-server scrapes every 15
 
 
 def start_seconds(pod: dict[str, Any]) -> float:
-    """Seconds from when the pod was made until it was ready."""
+    """Seconds from the pod's creation until it was ready."""
     ready = next(one["lastTransitionTime"] for one in pod["status"]["conditions"] if one["type"] == "Ready")
     begin, end = (datetime.fromisoformat(text) for text in (pod["metadata"]["creationTimestamp"], ready))
     return (end - begin).total_seconds()

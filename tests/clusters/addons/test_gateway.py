@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""gateway serves pages by name over TLS: for Ingresses as ingress-nginx reads them, and for routes of Gateway API."""
+"""The gateway add-on serves TLS by hostname, for Ingresses written for ingress-nginx and for Gateway API routes."""
 
 from __future__ import annotations
 
@@ -19,20 +19,20 @@ from tests.support.inventory import Inventory, node_ip
 from tests.support.kube_api import KubeApi
 from tests.support.waiting import wait_until
 
-NAME = "pages"  # cert-manager looks after the secret `shop` of another test
+NAME = "pages"  # cert-manager manages the Secret `shop` for another test
 OLD, NEW = "ingress.example.com", "gateway.example.com"
 
 
 @pytest.fixture(scope="module")
 def address(inventory: Inventory, api: KubeApi) -> str:
-    """Where clients find the pages: the address of the service, or a node if nothing gives it one."""
+    """The Service's external IP, or a node's address if it has none."""
     given = api.get("/api/v1/namespaces/kube-system/services/traefik")["status"]["loadBalancer"].get("ingress")
     return str(given[0]["ip"]) if given else node_ip(inventory.kubernetes_hosts[-1])
 
 
 @pytest.fixture(scope="module")
 def trust(api: KubeApi, folder: str, tmp_path_factory: pytest.TempPathFactory) -> ssl.SSLContext:
-    """What trusts only the certificate for both names, which the cluster has as a Secret."""
+    """A TLS context that trusts only the certificate for both hostnames, which is stored in a Secret."""
     serve(api, NAME)
     files = [tmp_path_factory.mktemp("tls") / name for name in ("tls.crt", "tls.key")]
     argv = ["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-days", "2"]
@@ -50,7 +50,7 @@ def put(api: KubeApi, path: str, version: str, kind: str, notes: dict[str, str] 
 
 
 def ask(address: str, name: str, path: str, trust: ssl.SSLContext | None = None) -> str:
-    """Status, address of a redirect and text of the answer to a browser that asks for this name."""
+    """Request this hostname, and return the response's status, redirect location and body."""
     with socket.create_connection((address, 443 if trust else 80), timeout=5) as plain:
         connection = HTTPConnection(name)
         connection.sock = trust.wrap_socket(plain, server_hostname=name) if trust else plain
@@ -62,7 +62,7 @@ def ask(address: str, name: str, path: str, trust: ssl.SSLContext | None = None)
 def test_an_ingress_of_ingress_nginx_works_as_it_is(
     api: KubeApi, folder: str, address: str, trust: ssl.SSLContext, figure: Figure
 ) -> None:
-    """The page is below another path only because of the annotation, and who comes without TLS is sent to it."""
+    """The annotation rewrites the path, and plain HTTP is redirected to HTTPS."""
     backend = {"service": {"name": NAME, "port": {"number": 80}}}
     path = {"path": "/old(/|$)(.*)", "pathType": "ImplementationSpecific", "backend": backend}
     rules = [{"host": OLD, "http": {"paths": [path]}}]

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""load-balancer gives a service an address of its range, which moves when its node dies."""
+"""The load-balancer add-on assigns a Service an IP from its pool, which fails over when its node goes down."""
 
 from __future__ import annotations
 
@@ -17,11 +17,11 @@ from tests.support.nodes import Lab
 from tests.support.waiting import wait_until
 
 NAME = "balanced"
-MOVED = 30.0  # seconds until another node answers for the address
+MOVED = 30.0  # seconds until another node announces the address
 
 
 def no_page(address: str) -> str:
-    """Why there is no page at the address, "" if there is."""
+    """Why a request to the address fails; "" if it succeeds."""
     with urlopen(f"http://{address}/", timeout=1) as answer:
         text = answer.read().decode().strip()
     return "" if text == PAGE else f"{text!r} is something else"
@@ -29,7 +29,7 @@ def no_page(address: str) -> str:
 
 @pytest.fixture(scope="module")
 def address(inventory: Inventory, api: KubeApi, folder: str) -> str:
-    """The address that a service got. Only a node with one of its pods answers there."""
+    """The Service's external IP. Only a node that runs one of its pods announces it."""
     serve(api, NAME, pods=2, type="LoadBalancer", externalTrafficPolicy="Local")
     found: list[str] = []
 
@@ -43,7 +43,7 @@ def address(inventory: Inventory, api: KubeApi, folder: str) -> str:
 
 
 def test_a_service_answers_at_an_address_of_the_range(inventory: Inventory, address: str, figure: Figure) -> None:
-    """Also where all nodes are control planes, which have a label that keeps such traffic away."""
+    """Also if all nodes are control planes, whose label excludes them from external load balancers."""
     first, last = map(ip_address, inventory.variable("kube_load_balancer_addresses")[0].split("-"))
     assert int(first) <= int(ip_address(address)) <= int(last)
     seconds = wait_until(lambda: no_page(address), timeout=READY, what=f"a page at {address}")

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""local-storage keeps files longer than pods."""
+"""The data in a local-storage volume outlives its pod."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ def test_a_file_outlives_its_pod(api: KubeApi, folder: str, figure: Figure) -> N
         "metadata": {"name": "data"},
         "spec": {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "10Mi"}}},
     }
-    api.apply(f"{folder}/persistentvolumeclaims/data", claim)  # without a class: the default one
+    api.apply(f"{folder}/persistentvolumeclaims/data", claim)  # uses the default StorageClass
     seconds = run_pod(api, "writer", "echo kept > /data/file", volumes=VOLUMES)
     run_pod(api, "reader", 'test "$(cat /data/file)" = kept', volumes=VOLUMES)
     figure(f"a pod with a new claim ran {seconds:.1f} s after it was asked for")

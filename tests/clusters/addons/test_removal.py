@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Add-ons go without the data of users. It is the last file, by its name."""
+"""Removing the add-ons keeps users' data. The file's name makes it run last."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ def test_add_ons_go_without_the_data_of_users(
     assert "kept" in contents
     path, _content = certificates_object("Certificate", "shop")  # of test_certificates.py
     assert api.get(path)["spec"]["secretName"] == "shop"
-    api.apply(*certificates_object("Issuer", "nothing"))  # no webhook refuses it any more, and none is missed
+    api.apply(*certificates_object("Issuer", "nothing"))  # no leftover webhook blocks it
     if inventory.variable("kube_hardening"):
         assert certificate_of(inventory.kubernetes_hosts[-1], kubeconfig)
     else:

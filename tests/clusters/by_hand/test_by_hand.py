@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""A worker leaves the cluster and joins again by hand, as docs/operations.md tells."""
+"""A worker is removed, and rejoins by the manual procedure in docs/operations.md."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ def site(inventory: Inventory, scenario_folder: Path) -> Site:
 
 @pytest.fixture(scope="module")
 def worker(site: Site) -> Host:
-    """A host that has everything that prepares it, and is no node any more."""
+    """A prepared host that is no longer a node."""
     host = site.inventory.group("kube_node")[-1]
     _outcome, errors = site.run("remove_node.yml", f"--extra-vars=kube_remove_hosts={host.name}")
     assert errors == ""
@@ -59,7 +59,7 @@ def test_a_worker_joins_with_the_documented_play_and_command(site: Site, worker:
 
 
 def test_the_next_run_deletes_the_token_and_changes_nothing_of_the_host(site: Site, worker: Host) -> None:
-    """The host is what cluster.yml would have made of it. A replica of CoreDNS may move to it."""
+    """The host is configured as cluster.yml would configure it. A CoreDNS replica may move to it."""
     assert worker in site.inventory.kubernetes_hosts
     first = site.inventory.control_planes[0].name
     site.succeed("cluster.yml")

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Certificates are reported, and renewed even after all of them have expired and the API is down.
 
-The checks run one after the other on one cluster.
+The tests run in order on one cluster.
 """
 
 from __future__ import annotations
@@ -27,9 +27,9 @@ from tests.support.waiting import wait_until
 
 KUBELET_CERTIFICATE = "/var/lib/kubelet/pki/kubelet-client-current.pem"
 MINUTES = 60.0
-YEAR = 360  # days that a renewed certificate lasts at least
+YEAR = 360  # minimum validity of a renewed certificate, in days
 
-# kubeadm makes certificates that end within seconds, and everything has to start with them.
+# kubeadm issues certificates that expire within seconds, and all components restart with them.
 EXPIRE_ALL = """
 set -e
 cat > /run/short.yaml <<'YAML'
@@ -57,7 +57,7 @@ def expire(host: Host, path: str, signer: Host, pki: str) -> None:
 
 
 class Site:
-    """The cluster under check and the runs of renew_certs.yml."""
+    """The cluster under test, and its runs of renew_certs.yml."""
 
     def __init__(self, inventory: Inventory, inventory_file: Path, folder: Path) -> None:
         self.inventory = inventory
@@ -65,7 +65,7 @@ class Site:
         self._runs = 0
 
     def renew(self, *arguments: str) -> tuple[Outcome, str]:
-        """Run the playbook to its end, which must be a good one; its outcome and everything that it printed."""
+        """Run the playbook, which must succeed, and return its outcome and output."""
         log = self._folder / f"certificates-{self._runs}.log"
         self._runs += 1
         with PlaybookRun(self._inventory_file, "renew_certs.yml", log, *arguments) as run:
@@ -74,7 +74,7 @@ class Site:
             return outcome, run.text()
 
     def days_served(self) -> int:
-        """Days until the certificate ends that the API server shows."""
+        """Days until the API server's serving certificate expires."""
         config = read_kubeconfig(kubeconfig_path(self.inventory))
         pem = ssl.get_server_certificate(config.endpoint, timeout=10)
         found = remote.output(
@@ -85,7 +85,7 @@ class Site:
         return (int(end) - int(now)) // 86400
 
     def missing(self) -> str:
-        """Which nodes are not Ready, asked with the kubeconfig that was fetched last."""
+        """The nodes that are not Ready, queried with the latest kubeconfig."""
         api = KubeApi(read_kubeconfig(kubeconfig_path(self.inventory)))
         wanted = [node_name(host) for host in self.inventory.kubernetes_hosts]
         return nodes_missing(api.items("/api/v1/nodes", retry_for=0), wanted)

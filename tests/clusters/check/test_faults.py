@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""One fault after the other is caused and healed. check.yml names each first, and is silent between them."""
+"""Inject and repair one fault at a time. check.yml must report each one first, and nothing after its repair."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ Check = Callable[..., tuple[str, float]]
 
 @pytest.fixture(scope="module")
 def check(inventory: Inventory) -> Check:
-    """Runs check.yml; what it printed and the seconds it took."""
+    """Runs check.yml, and returns its output and duration."""
 
     def run(*options: str) -> tuple[str, float]:
         argv = [tool("ansible-playbook"), "-i", str(inventory.path), *options, str(ROOT / "playbooks/check.yml")]

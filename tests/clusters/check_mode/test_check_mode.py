@@ -1,8 +1,8 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""`cluster.yml --check --diff` tells what the real run then does, and what cannot change is refused before any change.
+"""`cluster.yml --check --diff` predicts the real run, and changes to immutable settings are refused up front.
 
-The fixtures are the story: bare hosts are rehearsed, built, rehearsed again, changed. The tests judge what they saw.
+The fixtures run check mode on bare hosts, install the cluster, run check mode again, and apply a change.
 """
 
 from __future__ import annotations
@@ -28,7 +28,7 @@ SYSCTL = {"net.ipv4.tcp_keepalive_time": 7100}  # a setting of the node's own ne
 REGISTRY = "registry.example.com"  # the lab has no mirror of it
 CHANGED_FILES = (f"/etc/containerd/certs.d/{REGISTRY}/hosts.toml", "/etc/sysctl.d/90-kubernetes.conf")
 
-# Of kubeadm's own settings: an argument of the API server, a name in its certificate, a setting and a flag of kubelets.
+# kubeadm settings: an API server flag, a SAN, a kubelet setting and a kubelet flag.
 ARGUMENT = {"name": "event-ttl", "value": "2h0m0s"}
 NAME = "new.example.com"
 PODS_OF_A_NODE, DEFAULT_PODS = 60, 110
@@ -42,15 +42,15 @@ CONFIGURED_FILES = (
     FLAGS_FILE,
 )
 CONFIGURED_PROCESSES = ("process kube-apiserver", "process kubelet")
-KUBEADM_COPIES = "/etc/kubernetes/tmp/"  # kubeadm keeps the old file of a kubelet there
+KUBEADM_COPIES = "/etc/kubernetes/tmp/"  # kubeadm backs up the kubelet's configuration there
 KEPT = ("configmaps kube-system/kubeadm-config", "configmaps kube-system/kubelet-config")
-# Kinds that the control plane itself writes again when it starts anew, or when pods were not ready for a while.
+# Kinds that the control plane updates itself after a restart, or after pods were briefly unready.
 FOLLOWING = ("endpoints", "endpointslices", "leases")
-TASKS = 4  # one for files and one for labels, two of kubeadm's: on the host, and what the cluster keeps
+TASKS = 4  # files, labels, and kubeadm's configuration on the host and in the cluster
 
-NOBODY = "192.0.2.41"  # an address of documentation (RFC 5737), which no machine has
+NOBODY = "192.0.2.41"  # an unused documentation address (RFC 5737)
 
-# Variable, a good value that is not the running cluster's, and the code of docs/errors.md.
+# The variable, a valid value that differs from the cluster's, and the expected error code.
 UNCHANGEABLE = (
     ("kube_pod_subnet", "10.200.0.0/16", "E1020"),
     ("kube_service_subnet", "10.112.0.0/12", "E1021"),
@@ -64,7 +64,7 @@ RUNTIME_FILE = "/var/lib/kubelet/instance-config.yaml"
 
 @contextlib.contextmanager
 def other_runtime(host: Host) -> Iterator[None]:
-    """Let the host's kubelet be set up for CRI-O, on paper: its file says so, and nothing is started again."""
+    """Point the kubelet's configuration file at CRI-O, without restarting anything."""
     remote.output(
         host, f"cp -p {RUNTIME_FILE} /run/kept && echo 'containerRuntimeEndpoint: unix:///x' > {RUNTIME_FILE}"
     )
@@ -76,13 +76,13 @@ def other_runtime(host: Host) -> Iterator[None]:
 
 @pytest.fixture(scope="module")
 def rehearsal(inventory: Inventory, lab: Lab, request: pytest.FixtureRequest) -> Rehearsal:
-    """The runs on one lab cluster, which nobody needs afterwards."""
+    """Runs cluster.yml on a disposable lab cluster."""
     return Rehearsal(inventory, request.getfixturevalue("scenario_folder"))
 
 
 @pytest.fixture(scope="module")
 def bare_check(rehearsal: Rehearsal, inventory: Inventory) -> Ran:
-    """The check run on hosts that have nothing."""
+    """The check-mode run on bare hosts."""
     kubeconfig_path(inventory).unlink(missing_ok=True)
     return rehearsal.check()
 
@@ -98,7 +98,7 @@ def build(rehearsal: Rehearsal, bare_check: Ran) -> Ran:
 
 @pytest.fixture(scope="module")
 def wish(inventory: Inventory) -> dict[str, Any]:
-    """Variables of a cluster that is to be changed: a mirror, a kernel setting, a label, kubeadm's own settings."""
+    """The changed variables: a mirror, a sysctl, a label and kubeadm settings."""
     mirrors = dict(inventory.variable("kube_registry_mirrors", {}))
     mirrors[REGISTRY] = next(iter(mirrors.values()))
     return {
@@ -142,7 +142,7 @@ def test_check_run_on_the_finished_cluster_predicts_and_changes_nothing(
 
 
 def asked_for(ran: Ran) -> set[str]:
-    """Names of the objects that changed because somebody wanted it."""
+    """The names of the changed objects, except those that the control plane updates itself."""
     names = {line.split(": ")[0] for line in ran.written}
     return {name for name in names if name.split(" ")[0] not in FOLLOWING}
 
@@ -165,13 +165,13 @@ def test_change_of_the_inventory_is_predicted_and_then_made_exactly(
     touched = {path for path in touched if not path.startswith(KUBEADM_COPIES)}
     assert touched == {*CHANGED_FILES, *CONFIGURED_FILES, *CONFIGURED_PROCESSES}
     names = [node_name(host) for host in inventory.kubernetes_hosts]
-    pods = {f"pods kube-system/kube-apiserver-{name}" for name in names}  # what the API shows of a static pod
+    pods = {f"pods kube-system/kube-apiserver-{name}" for name in names}  # a mirror pod
     assert asked_for(real) == {*KEPT, *pods, *(f"nodes {name}" for name in names)}
     assert (sorted(again.changes), again.touched, asked_for(again)) == ([], (), set())
 
 
 def kubelets(inventory: Inventory) -> dict[str, tuple[str, bool]]:
-    """Of each node how many pods it takes, and whether its kubelet runs with the flag."""
+    """Each node's pod capacity, and whether its kubelet runs with the flag."""
     api = KubeApi(read_kubeconfig(kubeconfig_path(inventory)))
     pods = {item["metadata"]["name"]: item["status"]["capacity"]["pods"] for item in api.items("/api/v1/nodes")}
     running = "tr '\\0' '\\n' </proc/$(systemctl show kubelet --property=MainPID --value)/cmdline"
@@ -187,7 +187,7 @@ def test_the_kubelet_works_with_its_new_settings(build: Ran, inventory: Inventor
 
 
 def refused(ran: Ran, build: Ran, code: str) -> None:
-    """Judge that a run ended with the code, and with no other error, before it changed anything."""
+    """Assert that a run failed with only this error code, before it changed anything."""
     assert ran.outcome.rc == REFUSED, ran.printed
     assert {found for found in ran.codes - build.codes if found.startswith("E")} == {code}
     assert sorted(ran.changes) == []
@@ -208,7 +208,7 @@ def test_etcd_of_its_own_cannot_be_given_to_a_running_cluster(
 ) -> None:
     group = tmp_path / "etcd.ini"
     group.write_text(f"[etcd]\netcd9 ansible_host={NOBODY}\n", encoding="utf-8")
-    # The new host is not there, so it is left out; what was wished of the cluster is refused all the same.
+    # The new host does not exist, so it is excluded. The change is still refused.
     ran = rehearsal.real("-i", str(group), "--limit", ",".join(inventory.hosts), kube_etcd_version="3.7.0")
     refused(ran, build, "E0605")
 

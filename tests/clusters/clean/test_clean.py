@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""What reset.yml must leave: hosts on which nothing of Kubernetes runs, listens or lies about."""
+"""After reset.yml, the hosts have no Kubernetes processes, listening ports or files."""
 
 from __future__ import annotations
 
@@ -45,7 +45,7 @@ def test_nothing_of_kubernetes_runs(machine: Host, system: testinfra.host.Host) 
 
 
 def test_no_rule_of_kubernetes_is_left(kubernetes_host: Host, system: testinfra.host.Host) -> None:
-    # The kubelet's package brings iptables, and may have gone with it.
+    # iptables is a dependency of the kubelet, and may have been removed with it.
     if not system.package("kubelet").is_installed:
         pytest.skip("what shows rules went with the packages")
     rules = system.check_output("iptables-save") + system.check_output("ip6tables-save")

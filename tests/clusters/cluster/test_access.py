@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""What the administrator gets: a private kubeconfig for the right address, and no way in for others."""
+"""The administrator gets a private kubeconfig for the right endpoint, and nobody else has access."""
 
 from __future__ import annotations
 

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""etcd as each member sees it: a cluster in which the members disagree is not one."""
+"""All etcd members agree on the state of their cluster."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ def test_every_member_follows_the_same_leader_without_alarms(inventory: Inventor
 
 
 def test_no_member_was_refused_while_the_cluster_was_built(inventory: Inventory) -> None:
-    """After a restart, etcd 3.7 would call each of them without end."""
+    """After a restart, etcd 3.7 would keep trying to connect to each of them."""
     script = (
         "journalctl --unit etcd --output cat" if inventory.group("etcd") else "cat /var/log/pods/*_etcd-*/etcd/*.log"
     )

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""check.yml finds nothing wrong with a cluster that the other checks find good."""
+"""check.yml reports no problem on a cluster that passes the other tests."""
 
 from __future__ import annotations
 

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Each host on its own: what kubelet and containerd need, and packages that nothing else moves."""
+"""Each host meets the requirements of the kubelet and containerd, and its packages are held."""
 
 from __future__ import annotations
 

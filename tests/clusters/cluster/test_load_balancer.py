@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The way to the API: haproxy on load balancer hosts or on every node, and one holder of the shared address."""
+"""haproxy runs on the load balancer hosts or on every node, and exactly one host holds the VIP."""
 
 from __future__ import annotations
 

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The pod network from a pod on every node: other pods, a service, and its name."""
+"""A pod on every node reaches other pods, a Service and its DNS name."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ SETTLED = 60.0  # seconds; kube-proxy needs some after the pods are ready, many 
 
 @pytest.fixture(scope="module")
 def pods(inventory: Inventory, api: KubeApi) -> Iterator[NetworkPods]:
-    """One pod on each node, answering on a port, behind a service."""
+    """One server pod on each node, behind a Service."""
     with NetworkPods(api, len(inventory.kubernetes_hosts)) as found:
         yield found
 

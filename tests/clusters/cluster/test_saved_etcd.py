@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Hosts of etcd save their own member when they are asked to, with what the timer starts."""
+"""The snapshot timer's service saves the local etcd member."""
 
 from __future__ import annotations
 

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The second run, which molecule has just made, left files and processes alone."""
+"""Molecule's idempotence run has changed no file and restarted no process."""
 
 from __future__ import annotations
 

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""No token, certificate key or private key in the arguments of any process of the build, nor in what it left."""
+"""The installation exposes no token, certificate key or private key in process arguments, files or logs."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from tests.support.figures import Figure
 from tests.support.inventory import Inventory
 from tests.support.remote import on_all
 
-# Text files that a run could have left, and the journal. Keys that Kubernetes itself keeps have their own place.
+# Text files that a run could leave behind, and the journal. Kubernetes stores its keys elsewhere.
 LEFT = (
     "find /tmp /var/tmp /root /home /run /etc /var/log /var/lib/cloud -xdev -type f -size -2M"
     " ! -path '/etc/kubernetes/*' ! -path '/etc/etcd/pki/*.key' ! -path '/etc/ssl/*' ! -path '/etc/ssh/*'"
@@ -25,7 +25,7 @@ LEFT = (
 )
 
 
-@pytest.mark.usefixtures("lab")  # whose nodes' processes this machine sees; those of a virtual machine it does not
+@pytest.mark.usefixtures("lab")  # container processes are visible on this machine, unlike those of a VM
 def test_no_process_of_the_build_had_a_secret_in_its_arguments(
     inventory: Inventory, scenario_folder: Path, figure: Figure
 ) -> None:

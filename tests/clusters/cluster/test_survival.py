@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Hosts go away, and the API stays: every figure is of requests sent every 100 ms over new connections.
+"""The API stays available when hosts fail. Requests are sent every 100 ms, each on a new connection.
 
-Each check gives back what it took: the host runs again and the cluster is whole before the next one begins. What
-restarts here is why this file comes after test_second_run.py, which compares processes.
+Each test restarts its host and waits for a healthy cluster. This file must therefore run after test_second_run.py,
+which compares processes.
 """
 
 from __future__ import annotations
@@ -28,12 +28,12 @@ from tests.support.shared_address import holders
 from tests.support.waiting import wait_until
 from tests.support.writer import Writer
 
-FAILOVER = 5.0  # seconds, the promise for a load balancer
-CONTROL_PLANE_FAILOVER = 20.0  # seconds; bounds the loss of the leader on a busy machine, the figure is what counts
+FAILOVER = 5.0  # seconds; the limit for a load balancer failover
+CONTROL_PLANE_FAILOVER = 20.0  # seconds; a loose limit for the loss of the leader on a busy machine
 # etcd elects a leader within about two election timeouts of one second; the API server's own requests wait for it.
 ETCD_FAILOVER = 10.0
-STEADY = 30  # answers in a row after which the API counts as back
-RECOVERY = 300.0  # seconds for a stopped host to be whole again
+STEADY = 30  # consecutive successful requests after which the API counts as available
+RECOVERY = 300.0  # seconds for a stopped host to recover
 WATCHED = 45.0  # seconds that the probe on a node runs
 WRITES = "quorum-writes"  # the writer's namespace
 
@@ -90,7 +90,7 @@ def test_nodes_reach_the_api_through_their_own_haproxy_when_a_control_plane_is_s
     for thread in threads:
         thread.start()
     try:
-        time.sleep(3)  # the probes' own start: some answers before the loss belong to the figures
+        time.sleep(3)  # let the probes send some requests before the failure
         lab.node("stop", victim.name)
         for thread in threads:
             thread.join()
@@ -117,7 +117,7 @@ def test_the_loss_of_the_leaders_host_costs_no_write(
 
 @dataclass(frozen=True)
 class Loss:
-    """What requests and writes met while a host was gone, and until the cluster was whole again."""
+    """The results of requests and writes while a host was down, and until the cluster had recovered."""
 
     victim: str
     action: str
@@ -138,7 +138,7 @@ class Loss:
 
 
 def _lose_leader(inventory: Inventory, api: KubeApi, kubeconfig: KubeConfig, lab: Lab, action: str) -> Loss:
-    """Stop or kill the host of etcd's leader under requests and writes, and give it back."""
+    """Stop or kill the etcd leader's host under load, then start it again."""
     victim = _leader(inventory)
     remote.forget(victim)
     api.apply(f"/api/v1/namespaces/{WRITES}", {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": WRITES}})
@@ -160,7 +160,7 @@ def _lose_leader(inventory: Inventory, api: KubeApi, kubeconfig: KubeConfig, lab
 
 
 def _only_holder(inventory: Inventory, address: str) -> str:
-    """Wait until exactly one load balancer holds the address; its name."""
+    """Wait until exactly one load balancer holds the VIP, and return its name."""
 
     def wrong() -> str:
         found = holders(inventory.load_balancers, address)
@@ -171,7 +171,7 @@ def _only_holder(inventory: Inventory, address: str) -> str:
 
 
 def _leader(inventory: Inventory) -> Host:
-    """The host of etcd's leader: the hardest one to lose."""
+    """The etcd leader's host, whose failure is the worst case."""
     return next(inventory.hosts[name] for name, view in views(inventory).items() if view.leader == view.member)
 
 
@@ -186,7 +186,7 @@ def _wait_whole(inventory: Inventory, api: KubeApi) -> None:
 
 
 def _probe_on(host: Host, port: int, reports: dict[str, dict[str, float]]) -> None:
-    """Run the probe on a node against its own haproxy and keep what it printed."""
+    """Run the probe on a node against its local haproxy, and store the report."""
     source = Path(probe_file).read_text(encoding="utf-8")
     arguments = f"--endpoint 127.0.0.1:{port} --ca /etc/kubernetes/pki/ca.crt --seconds {WATCHED:g}"
     text = remote.output(host, f"python3 - {arguments} <<'PROBE'\n{source}\nPROBE\n", timeout=WATCHED + 60)

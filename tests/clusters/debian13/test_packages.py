@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""reset.yml keeps packages that others need, and purges those that it may."""
+"""reset.yml purges packages, except those that other packages depend on."""
 
 from __future__ import annotations
 

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The cluster stands on two releases of Debian, and each node's packages were made for its own."""
+"""The cluster mixes two Debian releases, and each node has the packages for its release."""
 
 from __future__ import annotations
 
@@ -30,6 +30,6 @@ def test_containerd_comes_from_the_suite_of_the_hosts_release(
 
 
 def test_apt_accepts_the_signature_of_every_repository(kubernetes_host: Host, system: testinfra.host.Host) -> None:
-    # Debian 13's apt verifies with Sequoia, whose policy refuses what GnuPG still takes; a warning announces a refusal.
+    # Debian 13's apt verifies with Sequoia, which is stricter than GnuPG. Its warnings announce future rejections.
     done = system.run("apt-get update --error-on=any 2>&1")
     assert (done.rc, [line for line in done.stdout.splitlines() if line.startswith(("W:", "E:"))]) == (0, [])

@@ -1,8 +1,8 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""downloads.yml lists all that a build fetched.
+"""downloads.yml lists everything that an installation downloaded.
 
-This comes before checks that fetch more, such as images of their own.
+This must run before tests that pull further images.
 """
 
 from __future__ import annotations
@@ -17,7 +17,7 @@ from tests.support.figures import Figure
 from tests.support.inventory import Inventory
 from tests.support.playbook import PlaybookRun
 
-HISTORY = "cat /var/log/apt/history.log || true"  # it is not there where nothing was missing
+HISTORY = "cat /var/log/apt/history.log || true"  # absent if apt installed nothing
 
 
 @pytest.fixture(scope="module")

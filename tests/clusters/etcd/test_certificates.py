@@ -17,12 +17,12 @@ from tests.support.site import Site, wait_acknowledged
 WRITES = 10
 TIMEOUT = 30.0  # seconds for a handshake
 PORTS = {"server": 2379, "peer": 2380}
-# Longer than certificates are valid, so that none is young enough.
+# Longer than their validity, so that all certificates are due.
 RENEW_ALL = "--extra-vars=etcd_renew_days=400"
 
 
 def served(inventory: Inventory) -> dict[tuple[str, str], str]:
-    """The certificate that every member shows on each of its ports."""
+    """The certificate that each member presents on each of its ports."""
     return {
         (host.name, name): ssl.get_server_certificate((node_ip(host), port), timeout=TIMEOUT).strip()
         for host in inventory.group("etcd")

@@ -1,8 +1,8 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""A member of etcd is lost for good, and cluster.yml alone replaces it while the API is written to.
+"""cluster.yml replaces a permanently lost etcd member while a client writes to the API.
 
-The last host is the one that is lost: the first one has etcd's CA, or the administrator's kubeconfig names it.
+The victim is the last host, because the first has etcd's CA, or is the endpoint in the administrator's kubeconfig.
 """
 
 from __future__ import annotations
@@ -28,12 +28,12 @@ from tests.support.writer import Writer
 
 WRITES = 10
 ELECTION = 90.0  # seconds
-STEADY = 30  # answers in a row after which the API counts as back
+STEADY = 30  # consecutive successful requests after which the API counts as available
 
 API_SERVER_MANIFEST = "/etc/kubernetes/manifests/kube-apiserver.yaml"
-ADDRESSES = 100  # the lab's nodes have their addresses below
+ADDRESSES = 100  # above the addresses of the lab's nodes
 
-# A machine's address: peers compare the one that a member speaks from with its certificate.
+# Change the source address too: peers check it against the member's certificate.
 MOVE = """
 set -e
 set -- $(ip -o -4 address show | grep ' OLD/')
@@ -41,7 +41,7 @@ ip address add NEW/${4#*/} dev $2
 ip route change $(ip -4 route show dev $2 proto kernel scope link | grep 'src OLD' | cut -d ' ' -f 1) dev $2 src NEW
 """
 
-# What a run leaves that was killed after it had added the member and before it started it.
+# The state after a run was killed between adding the member and starting it.
 ADD_WITHOUT_STARTING = """
 set -e
 ctl() { etcdctl --command-timeout 60s --cacert $pki/ca.crt --cert $pki/client.crt --key $pki/client.key "$@"; }
@@ -60,11 +60,11 @@ class ReplaceSite(Site):
         return self.inventory.etcd_hosts[-1]
 
     def member(self) -> str:
-        """The id of the victim's member, in hexadecimal as etcdctl wants it."""
+        """The victim's member ID, in hexadecimal for etcdctl."""
         return f"{int(views(self.inventory)[self.victim.name].member):x}"
 
     def replaced(self, writer: Writer, before: str) -> Outcome:
-        """Let cluster.yml replace the victim's member, see that it is another one, and that writes go on."""
+        """Replace the victim's member with cluster.yml, and assert that it has a new ID and that writes continue."""
         outcome = self.succeed("cluster.yml")
         assert self.member() != before
         wait_acknowledged(writer, WRITES)
@@ -96,7 +96,7 @@ def test_as_many_members_as_may_be_lost_are_and_no_other_is_removed(
             wait_acknowledged(writer, WRITES)
             report = probe.report(begin)
             refused = _remove(site.inventory, speaker, healthy)
-            # As soon as those that are left have elected their leader.
+            # Wait for the remaining members to elect a leader.
             wait_until(
                 lambda: _refusal(_remove(site.inventory, speaker, site.victim, "--check")),
                 timeout=ELECTION,
@@ -152,7 +152,7 @@ def test_a_member_is_replaced_under_another_address(site: ReplaceSite, figure: F
     with site.writer("another-address") as writer:
         wait_acknowledged(writer, WRITES)
         lose(site.inventory, [site.victim])
-        # The host is still reached under the old one, and speaks from the new one.
+        # The old address stays reachable, and the new one becomes the source address.
         remote.output(site.victim, MOVE.replace("OLD", str(old)).replace("NEW", str(new)))
         _set_host_variable(site.inventory, site.victim, "kube_node_ip", str(new))
         outcome = site.replaced(writer, before)
@@ -171,19 +171,19 @@ def test_a_member_is_replaced_under_another_address(site: ReplaceSite, figure: F
 
 
 def _set_host_variable(inventory: Inventory, host: Host, name: str, value: str) -> None:
-    """Write a variable of one host beside the inventory."""
+    """Set a host variable in the inventory directory."""
     path = inventory.path.parent / "host_vars" / f"{host.name}.yml"
     path.parent.mkdir(exist_ok=True)
     path.write_text(f"---\n{name}: {value}\n", encoding="utf-8")
 
 
 def _refusal(done: subprocess.CompletedProcess[str]) -> str:
-    """What the module said, if it refused; else ""."""
+    """The module's error message, or "" if it did not refuse."""
     return f"exit status {done.returncode}: {done.stdout}{done.stderr}" if done.returncode else ""
 
 
 def _remove(inventory: Inventory, speaker: Host, member: Host, *options: str) -> subprocess.CompletedProcess[str]:
-    """Ask the module on one host to remove the member of another."""
+    """Call the module on one host to remove another host's member."""
     arguments = {"name": node_name(member), "state": "absent", "timeout": 20}
     if inventory.group("etcd"):
         pki = "/etc/etcd/pki"

@@ -1,8 +1,8 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""cluster.yml takes external etcd to the next minor, a member at a time, and refuses the way back.
+"""cluster.yml does a rolling upgrade of external etcd to the next minor version, and refuses a downgrade.
 
-The checks run one after the other and build the cluster themselves, with etcd of the line before.
+The tests run in order, and install the cluster with the previous minor version of etcd.
 """
 
 from __future__ import annotations
@@ -32,7 +32,7 @@ def site(inventory: Inventory, scenario_folder: Path) -> Site:
 
 @pytest.fixture(scope="module")
 def older(site: Site) -> list[str]:
-    """What asks cluster.yml for etcd of the line before, which the mirror serves."""
+    """The arguments that select the previous minor version of etcd from the mirror."""
     assert site.inventory.group("etcd")
     digest = archives.publish_etcd(replace(release_of(DEFAULT_KUBERNETES), etcd=ETCD_BEFORE), architecture())
     asked = {"kube_etcd_version": ETCD_BEFORE, "kube_etcd_archive_checksum": f"sha256:{digest}"}
@@ -40,7 +40,7 @@ def older(site: Site) -> list[str]:
 
 
 def versions(site: Site) -> set[str]:
-    """What the members run."""
+    """The members' etcd versions."""
     return {view.version for view in views(site.inventory).values()}
 
 

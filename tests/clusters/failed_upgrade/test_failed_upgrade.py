@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The snapshot of upgrade.yml is the way back when kubeadm leaves the only member of etcd down.
+"""upgrade.yml's snapshot recovers a cluster after kubeadm has left its only etcd member down.
 
-kubeadm cannot ask the API server for the new etcd and goes back to the old one, which refuses data that the new one has
-written. The checks run one after the other.
+kubeadm cannot verify the new etcd through the API server, and rolls back to the old one, which rejects the new
+version's data. The tests run in order.
 """
 
 from __future__ import annotations
@@ -35,14 +35,14 @@ REFUSED = "grep --no-filename 'is not supported' /var/log/pods/kube-system_etcd-
 
 @pytest.fixture(scope="module")
 def old(restore_site: RestoreSite) -> Path:
-    """The cluster of the minor before, built and backed up; the backup."""
+    """Install the previous minor version, and return a backup of it."""
     restore_site.succeed("cluster.yml")
     return restore_site.back_up()
 
 
 @contextmanager
 def unreachable_api(host: Host) -> Iterator[None]:
-    """Nobody on the host reaches its API server, as kubeadm does to see the new etcd."""
+    """Block the local connections to the API server, which kubeadm needs to verify the new etcd."""
     rule = f"OUTPUT --destination {node_ip(host)} --protocol tcp --dport 6443 --jump REJECT"
     remote.output(host, f"iptables --insert {rule}")
     yield

@@ -1,8 +1,8 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The endpoint of a running cluster moves: from its only control plane to load balancers, then to another address.
+"""A running cluster's endpoint moves from its only control plane to load balancers, then to another VIP.
 
-The checks run one after the other on one cluster, while clients read and write.
+The tests run in order on one cluster, while clients read and write.
 """
 
 from __future__ import annotations
@@ -31,17 +31,17 @@ RESTARTS = ("process kube-apiserver", "process etcd")
 
 
 class Growing(Life, RestoreSite):
-    """A cluster whose inventory gets more hosts, and another virtual address."""
+    """A cluster whose inventory gets more hosts and a new VIP."""
 
     def ask(self, *hosts: str, **variables: str) -> None:
-        """Let the inventory name these hosts, or all, and have these variables besides those of the lab."""
+        """Limit the inventory to these hosts, if given, and add these variables to the lab's."""
         own = self._whole.path.parent / "group_vars" / "all" / "own.yml"
         own.write_text(yaml.safe_dump(variables), encoding="utf-8")
         self.inventory = part(self._whole, hosts) if hosts else read_inventory(self._whole.path)
 
     @property
     def clients(self) -> KubeConfig:
-        """The kubeconfig of clients that know the endpoint of the inventory."""
+        """A kubeconfig for the inventory's current endpoint."""
         return replace(self.config, server=f"https://{endpoint(self.inventory)}")
 
 
@@ -57,7 +57,7 @@ def site(lab: Lab, inventory: Inventory, scenario_folder: Path) -> Iterator[Grow
 
 @pytest.fixture(scope="module")
 def addresses(inventory: Inventory) -> tuple[str, str]:
-    """The virtual address of the lab, and another one."""
+    """The lab's VIP, and a second one."""
     first = str(inventory.variable("kube_api_vip"))
     return first, f"{first.rpartition('.')[0]}.9"
 
@@ -90,7 +90,7 @@ def test_a_run_after_it_changes_nothing(site: Growing) -> None:
 
 @pytest.fixture(scope="module")
 def old_backup(site: Growing) -> Path:
-    """A backup from before the virtual address moves."""
+    """A backup from before the VIP changes."""
     return site.back_up()
 
 
@@ -111,7 +111,7 @@ def test_both_addresses_work_while_one_follows_the_other_in_two_runs(
         first = watch.seen()
     assert [len(holders(site.inventory.load_balancers, address)) for address in addresses] == [1, 1]
     with Watch(site.clients) as watch:
-        outcome = site.succeed("cluster.yml")  # it needs no confirmation to finish what was begun
+        outcome = site.succeed("cluster.yml")  # resuming needs no confirmation
         second = watch.seen()
     figure(f"clients of the old address in a run that was killed: {first}")
     figure(f"clients of the new one in the next run, {outcome.seconds:.0f} s: {second}")

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""One cluster for all chapters: three of the lab's five control planes at first, of the minor before."""
+"""One cluster for all files. It starts with the previous minor version, on three of five control plane hosts."""
 
 from __future__ import annotations
 
@@ -13,12 +13,12 @@ from tests.support.inventory import Inventory
 from tests.support.life import Life
 from tests.support.nodes import Lab
 
-FIRST = 3  # control planes that the inventory names in the beginning
+FIRST = 3  # control planes in the initial inventory
 
 
 @pytest.fixture(scope="session")
 def bare(inventory: Inventory) -> dict[str, frozenset[str]]:
-    """What the hosts have before there is a cluster."""
+    """The state of the hosts before the installation."""
     return traces.take(list(inventory.hosts.values()))
 
 

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""First chapter: the next minor. What must not be done is refused, and what is done nobody outside notices."""
+"""Upgrade to the next minor version without downtime. Unsafe upgrades are refused."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ from tests.support.watch import MAY_FAIL
 from tests.support.workload import Workload
 
 TARGET = release_of(DEFAULT_KUBERNETES)
-# kubeadm has just written this: etcd is new, the API server about to stop, everything else old. It stays so.
+# True from the point at which kubeadm has upgraded etcd and written the API server's manifest.
 NEW_API_SERVER = f"grep -q kube-apiserver:v{TARGET.kubernetes} /etc/kubernetes/manifests/kube-apiserver.yaml"
 SAVED = "/var/backups/kubernetes/upgrades"
 CORDONED = (
@@ -31,7 +31,7 @@ CORDONED = (
 
 @pytest.fixture
 def silent_node(life: Life) -> Iterator[None]:
-    """The last worker's kubelet says nothing any more; the status says so at once, as it would after 50 seconds."""
+    """Stop the last worker's kubelet, and set its status without waiting for the 50 s grace period."""
     host = life.inventory.kubernetes_hosts[-1]
     remote.output(host, "systemctl stop kubelet")
     condition = {"type": "Ready", "status": "Unknown", "reason": "NodeStatusUnknown", "message": "stopped by the check"}
@@ -80,8 +80,11 @@ def test_the_plan_names_every_step_and_changes_nothing(life: Life) -> None:
 def test_nobody_notices_the_upgrade_though_its_runs_are_killed_and_a_budget_forbids_a_drain(
     life: Life, figure: Figure
 ) -> None:
-    """Each run does what is left: the first is killed in the middle of a control plane, the second stops at the first
-    worker, whose pods may not go, the third is killed while that worker is drained."""
+    """Each run resumes the previous one.
+
+    The first is killed during a control plane's upgrade. The second stops at the first worker, whose
+    PodDisruptionBudget blocks the drain. The third is killed while that worker is drained.
+    """
     first, *_others = life.inventory.control_planes
     first_worker, second_worker = life.inventory.group("kube_node")
     workload = Workload(life.api)
@@ -120,7 +123,7 @@ def test_everything_has_the_new_version(life: Life) -> None:
 
 
 def test_the_data_from_before_is_kept_though_a_later_run_saved_it_too(life: Life, figure: Figure) -> None:
-    """Two runs upgraded control planes; the second one saved what was half upgraded."""
+    """Two runs upgraded control planes, so the second snapshot is of a partly upgraded cluster."""
     hosts = life.inventory.control_planes
     found = {name: host for host in hosts for name in remote.output(host, f"ls {SAVED} || true").split()}
     assert len(found) == 2, found
@@ -136,5 +139,5 @@ def test_a_run_after_it_changes_nothing(life: Life, playbook: str) -> None:
 
 
 def moment(host: Host, condition: str) -> Moment:
-    """The moment at which this is so; it lasts, so that looking often would only disturb what clients see."""
+    """Wait for a condition that stays true. It is polled rarely, so as not to disturb the clients."""
     return Moment(host, condition, every=0.5, timeout=900)

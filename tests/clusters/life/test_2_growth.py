@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Second chapter: the inventory names two more control planes."""
+"""Scale from three control planes to five."""
 
 from __future__ import annotations
 

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Third chapter: the first control plane, which everything began with, is lost and replaced."""
+"""The control plane that initialized the cluster is lost and replaced."""
 
 from __future__ import annotations
 
@@ -12,8 +12,8 @@ from tests.support.inventory import Host
 from tests.support.life import Life
 from tests.support.watch import MAY_FAIL, Seen
 
-FAILOVER = 20.0  # seconds; bounds the loss of etcd's leader on a busy machine, the figure is what counts
-REPLACED = 300.0  # seconds, the promise
+FAILOVER = 20.0  # seconds; a loose limit for the loss of etcd's leader on a busy machine
+REPLACED = 300.0  # seconds
 
 
 @pytest.fixture(scope="module")
@@ -23,7 +23,7 @@ def victim(life: Life) -> Host:
 
 @pytest.fixture(scope="module")
 def loss(life: Life, victim: Host) -> Seen:
-    """What clients saw while the machine lost its power."""
+    """The clients' results during the power loss."""
     remote.forget(victim)
     with life.watch() as watch:
         life.lab.node("kill", victim.name)
@@ -40,7 +40,7 @@ def test_the_loss_of_a_control_plane_costs_no_write(loss: Seen, victim: Host, fi
 
 @pytest.mark.usefixtures("loss")
 def test_what_would_cost_etcd_its_majority_is_refused(life: Life, victim: Host, figure: Figure) -> None:
-    """Each of them may go, but not one after another until a single one is left beside the dead one."""
+    """Each removal alone is safe, but together they would leave one healthy and one dead member."""
     hosts = ",".join(life.every_control_plane[1:-1])
     seconds = life.refused("E1003", "remove_node.yml", f"--extra-vars=kube_remove_hosts={hosts}")
     figure(f"removing {hosts} while {victim.name} is dead is refused after {seconds:.0f} s")

@@ -1,8 +1,8 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Fourth chapter: a worker, a dead control plane and a healthy one leave by one command, whose first run is killed.
+"""One command removes a worker, a dead control plane and a healthy one. Its first run is killed.
 
-Of the first three control planes only a replaced one is left. The worker comes back.
+Of the first three control planes, only the replaced one remains. The worker rejoins.
 """
 
 from __future__ import annotations
@@ -20,12 +20,12 @@ from tests.support.life import Life
 from tests.support.waiting import wait_until
 from tests.support.watch import MAY_FAIL
 
-MISSED = 120.0  # seconds until the cluster must have missed a kubelet; it gives one 50
+MISSED = 120.0  # seconds until a node must be NotReady; the grace period is 50
 
 
 @pytest.fixture(scope="module")
 def powerless(life: Life) -> Host:
-    """A control plane that loses its power in this moment."""
+    """A control plane that has just lost power."""
     host = life.host(life.every_control_plane[2])
     remote.forget(host)
     life.lab.node("kill", host.name)
@@ -34,7 +34,7 @@ def powerless(life: Life) -> Host:
 
 @pytest.fixture(scope="module")
 def dead(life: Life, powerless: Host) -> Host:
-    """It, when the cluster has noticed: until then clients do."""
+    """The same host, once the cluster has detected its failure. Until then, requests can fail."""
     wait_until(
         lambda: f"{powerless.name} is Ready" if node_ready(life.node(powerless)) else "",
         timeout=MISSED,
@@ -51,7 +51,7 @@ def test_the_last_control_plane_may_not_leave(life: Life, figure: Figure) -> Non
 
 
 def test_a_control_plane_that_has_just_died_would_not_be_drained(life: Life, powerless: Host, figure: Figure) -> None:
-    """Its node may still count as Ready; its pods would never be gone."""
+    """Its node may still be Ready, but its pods would never terminate."""
     remove = f"--extra-vars=kube_remove_hosts={powerless.name}"
     outcome, errors = life.run("remove_node.yml", remove, "--check")
     assert errors == ""
@@ -62,7 +62,7 @@ def test_a_control_plane_that_has_just_died_would_not_be_drained(life: Life, pow
 def test_what_a_killed_removal_began_the_next_run_finishes_and_the_hosts_are_clean(
     life: Life, dead: Host, bare: dict[str, frozenset[str]], figure: Figure
 ) -> None:
-    """The run is killed when the healthy control plane, the last to go, has left etcd and still has everything else."""
+    """The run is killed right after the healthy control plane, which is removed last, has left etcd."""
     first, second, _dead, *others = life.every_control_plane
     leaving = [life.host(second), life.inventory.group("kube_node")[-1]]
     staying = [host for host in life.inventory.kubernetes_hosts if host not in (*leaving, dead)]
@@ -89,7 +89,7 @@ def test_what_a_killed_removal_began_the_next_run_finishes_and_the_hosts_are_cle
         f"a worker, a dead control plane and half of a healthy one left in {killed:.0f} s, "
         f"the next run took {outcome.seconds:.0f} s: {seen}"
     )
-    # Kubernetes collects the pods of nodes that are gone after some 40 seconds.
+    # Kubernetes garbage-collects the pods of deleted nodes after about 40 seconds.
     wait_until(life.unwanted_versions, timeout=120, what="the pods of those that left are gone")
     assert snapshot.differences(before, snapshot.take_of(staying)) == []
     assert balancers.drained(life.inventory) == {}
@@ -102,6 +102,6 @@ def test_a_run_after_it_changes_nothing(life: Life) -> None:
 
 
 def other_members(host: Host, wanted: set[str]) -> str:
-    """What members etcd has, as that of a host says, where they are not those that are wanted."""
+    """The member list that a host's etcd reports, if it differs from the expected one."""
     found = {member.name for member in etcd.parse(remote.output(host, etcd.ASK)).members}
     return "" if found == wanted else f"etcd has the members {sorted(found)}"

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Fifth chapter: all certificates that kubeadm made are renewed, one control plane after the other."""
+"""Renew all kubeadm certificates, one control plane at a time."""
 
 from __future__ import annotations
 

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Sixth chapter: somebody works on the hosts, one after the other."""
+"""Take hosts into maintenance, one at a time."""
 
 from __future__ import annotations
 

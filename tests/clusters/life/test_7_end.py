@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Last chapter: the cluster is taken apart, and its hosts are as they were before it."""
+"""Reset the cluster, and compare its hosts with their state before the installation."""
 
 from __future__ import annotations
 

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Members of external etcd lose their data, and never vote without what they have acknowledged."""
+"""External etcd members lose their data, and never vote without the writes that they have acknowledged."""
 
 from __future__ import annotations
 
@@ -19,12 +19,12 @@ from tests.support.site import Site, wait_acknowledged
 KILL = "systemctl kill --signal=KILL etcd; systemctl stop etcd\n"
 START = "systemctl start --no-block etcd\n"
 FREEZE, THAW = "systemctl kill --signal=STOP etcd", "systemctl kill --signal=CONT etcd"
-ALONE = 20.0  # seconds in which two members that must not have a quorum could find one
+ALONE = 20.0  # seconds to watch two members that must not form a quorum
 
 
 @pytest.fixture(scope="module")
 def site(inventory: Inventory, scenario_folder: Path) -> Site:
-    """The cluster; stacked etcd has checks of its own."""
+    """The cluster. Stacked etcd has separate tests."""
     if not inventory.group("etcd"):
         pytest.skip("etcd runs on the control planes")
     return Site("external", inventory, scenario_folder)

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Control planes lose etcd's data in every way that disks know, whatever wrote the manifest of their member."""
+"""Control planes lose etcd's data through various disk failures, whichever tool wrote the etcd manifest."""
 
 from __future__ import annotations
 
@@ -15,14 +15,14 @@ from tests.support.losing import END_CONTAINER, POWER_OFF, POWER_ON, STACKED, as
 from tests.support.site import Site
 from tests.support.waiting import wait_until
 
-# What kubeadm writes when an administrator upgrades by hand, without this collection's patches.
+# The manifest after a manual kubeadm upgrade, without this collection's patches.
 BY_HAND = """
 kubectl --kubeconfig /etc/kubernetes/admin.conf --namespace kube-system get configmap kubeadm-config \
   --output 'jsonpath={{.data.ClusterConfiguration}}' >/tmp/kubeadm.yaml
 {}
 kubeadm init phase etcd local --config /tmp/kubeadm.yaml
 """
-# Takes what keeps such a member from forming a cluster of its own away.
+# Removes the guard that stops such a member from bootstrapping a new cluster.
 UNPROTECTED = "sed -i '/initial-cluster-state/,+1d' /tmp/kubeadm.yaml"
 IS_READY = "curl --silent --insecure https://127.0.0.1:6443/readyz || true"
 CONFIRMED = "--extra-vars=kube_confirm_reset=kubernetes"
@@ -31,7 +31,7 @@ FSTAB = f"/dev/disk/by-label/etcd {STACKED} ext4 defaults 0 2"
 
 @pytest.fixture(scope="module")
 def site(inventory: Inventory, scenario_folder: Path) -> Site:
-    """The cluster; external etcd has checks of its own."""
+    """The cluster. External etcd has separate tests."""
     if inventory.group("etcd"):
         pytest.skip("etcd has hosts of its own")
     return Site("stacked", inventory, scenario_folder)
@@ -54,7 +54,7 @@ def test_a_new_disk_after_an_upgrade_by_hand(site: Site, figure: Figure) -> None
 
 def test_a_disk_that_is_not_mounted_is_asked_for_and_nothing_is_changed(site: Site, figure: Figure) -> None:
     host = site.inventory.control_planes[1]
-    # Its mount point is moved aside: a node of the lab could not mount it again by itself.
+    # Its mount point is moved aside, because a lab node could not remount it.
     unmount = f"mkdir -p /mnt/etcd; mount --bind {STACKED} /mnt/etcd; umount {STACKED}; echo '{FSTAB}' >>/etc/fstab\n"
     mount = f"mount --bind /mnt/etcd {STACKED}; sed -i '\\,{STACKED},d' /etc/fstab\n"
     remote.output(host, f"{POWER_OFF}{unmount}{POWER_ON}")

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Virtual machines after a restart: what was set is set again by the machine itself, under its own kernel."""
+"""The settings of a virtual machine, which has its own kernel, persist across a reboot."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ from tests.support.kube_api import KubeApi, nodes_missing
 from tests.support.remote import on_all
 from tests.support.waiting import wait_until
 
-READY = 60.0  # seconds of a lab node, for everything that the kubelet starts again
+READY = 60.0  # seconds on a lab node for the kubelet to restart all pods
 
 
 def test_machine_has_a_kernel_of_its_own(machine: Host, system: testinfra.host.Host) -> None:
@@ -81,7 +81,7 @@ def test_all_nodes_become_ready_again(inventory: Inventory, api: KubeApi, figure
 
     def missing() -> str:
         nodes = api.items("/api/v1/nodes")
-        # Until the controller manager has missed its kubelet for minutes, a node is Ready as it was before.
+        # A node's Ready status stays stale until the controller manager's grace period has passed.
         told = {node["metadata"]["name"]: node["status"]["nodeInfo"]["bootID"] for node in nodes}
         old = [name for name, host in wanted.items() if told.get(name) != booted[host].strip()]
         return nodes_missing(nodes, list(wanted)) or ", ".join(f"{name} is silent since its restart" for name in old)

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""What reset.yml leaves where packages go too: hosts as they were before, but for settings of the kernel."""
+"""With package removal, reset.yml returns the hosts to their original state, except for kernel settings."""
 
 from __future__ import annotations
 

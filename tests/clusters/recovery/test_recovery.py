@@ -1,8 +1,8 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""No bad backup touches a cluster, and a good one brings it back when every member of etcd is lost.
+"""A bad backup is refused without changes, and a good one restores a cluster that lost all etcd members.
 
-The checks run one after the other on one cluster.
+The tests run in order on one cluster.
 """
 
 from __future__ import annotations
@@ -17,7 +17,7 @@ from tests.support.playbook import Outcome
 from tests.support.restoring import CONFIRMED, PASSPHRASE, RestoreSite, passphrase
 from tests.support.site import lose, lose_control_planes
 
-# What the file is, or what the one who restores it says, and why it is refused.
+# The damage to the file or the wrong input, and the expected error.
 REFUSED = {
     "truncated": "E2355",
     "one bit flipped": "E2342",
@@ -29,7 +29,7 @@ REFUSED = {
 
 
 def untouched(restore_site: RestoreSite, backup: Path, *arguments: str) -> tuple[Outcome, str]:
-    """Run restore.yml, after which every file and process must be as before; how it ended, and its errors."""
+    """Run restore.yml, which must change no file or process, and return its outcome and errors."""
     before = snapshot.take(restore_site.inventory.path)
     result = restore_site.run("restore.yml", f"--extra-vars=kube_restore_backup={backup}", *arguments)
     assert snapshot.differences(before, snapshot.take(restore_site.inventory.path)) == []
@@ -80,7 +80,7 @@ def test_a_cluster_comes_back_after_the_loss_of_every_member_of_etcd(
     restore_site: RestoreSite, backup: Path, figure: Figure
 ) -> None:
     hosts, external = restore_site.inventory.etcd_hosts, bool(restore_site.inventory.group("etcd"))
-    # Beside external etcd with what a host saved by itself since the backup, else with the backup alone.
+    # With external etcd, also restore a scheduled snapshot that is newer than the backup.
     more = []
     if external:
         restore_site.write_more()

@@ -1,8 +1,8 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""A cluster and a backup of the first release work with today's playbooks, which protect the cluster's data as well.
+"""The current playbooks work with a cluster and a backup of the first release, and add the data loss guard.
 
-The checks run one after the other on one cluster.
+The tests run in order on one cluster.
 """
 
 from __future__ import annotations
@@ -44,7 +44,7 @@ def released(inventory: Inventory, scenario_folder: Path) -> Iterator[ReleasedSi
 
 @pytest.fixture(scope="module")
 def old_backup(released: ReleasedSite) -> Path:
-    """What that release backed up."""
+    """A backup that the first release wrote."""
     return released.back_up()
 
 

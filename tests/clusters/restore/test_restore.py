@@ -1,8 +1,8 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""A backup is proved and fetched, and rolls a running cluster back.
+"""A backup is verified and fetched, and rolls a running cluster back.
 
-The checks run one after the other on one cluster.
+The tests run in order on one cluster.
 """
 
 from __future__ import annotations

@@ -21,12 +21,12 @@ from tests.support.nodes import Lab
 from tests.support.resume import Harness, Point, points_from_environment
 from tests.support.waiting import wait_until
 
-READY = 120.0  # seconds; the run itself waits for Ready nodes, so this is for the look after it only
+READY = 120.0  # seconds; short, because the playbook has already waited for Ready nodes
 
 
 @pytest.fixture(scope="module")
 def harness(inventory: Inventory, lab: Lab, scenario_folder: Path) -> Iterator[Harness]:
-    """One set of nodes for all points; the arguments of all processes are watched meanwhile."""
+    """One set of nodes for all interruption points. Process arguments are sampled throughout."""
     argv_sampler.start(scenario_folder)
     yield Harness(inventory, lab, scenario_folder)
     argv_sampler.stop(scenario_folder)

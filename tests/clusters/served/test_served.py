@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""A client that uses a service through the pod network hardly notices that upgrade.yml goes from node to node."""
+"""A Service stays available during a rolling upgrade."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ from tests.support.workload import Workload
 
 @pytest.fixture
 def service(api: KubeApi, inventory: Inventory) -> tuple[str, int]:
-    """Where the first control plane leads to two pods, which drains move from node to node."""
+    """A NodePort on the first control plane, backed by two pods that the drains move between nodes."""
     return node_ip(inventory.control_planes[0]), Workload(api).serve()
 
 

@@ -1,8 +1,8 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""cluster.yml takes over a cluster that it did not build: --check says what changes, and clients hardly notice it.
+"""cluster.yml adopts a cluster under load, and --check predicts the changes.
 
-The checks run one after the other on one cluster.
+The tests run in order on one cluster.
 """
 
 from __future__ import annotations
@@ -23,7 +23,7 @@ from tests.support.restoring import RestoreSite, passphrase
 from tests.support.site import MINUTE
 from tests.support.watch import MAY_FAIL, Watch
 
-AWAY = MINUTE  # the longest time for which the API of a single control plane may not answer
+AWAY = MINUTE  # the longest acceptable API outage with a single control plane
 INTERVAL = 0.25  # seconds between requests; faster clients and three control planes can saturate two cores
 RUNNING = (
     "kubectl --kubeconfig /etc/kubernetes/admin.conf --namespace kube-system get pods --selector tier=control-plane"
@@ -39,7 +39,7 @@ def theirs(inventory: Inventory) -> Inventory:
 
 @pytest.fixture(scope="module")
 def administrator(theirs: Inventory, scenario_folder: Path) -> KubeConfig:
-    """What an administrator has who built a cluster by hand."""
+    """The kubeconfig of the manually built cluster."""
     return read_kubeconfig(foreign.build(theirs, scenario_folder))
 
 

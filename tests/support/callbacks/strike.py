@@ -1,8 +1,8 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Kill a run right before a task begins: no worker runs at that moment, so nothing of the task is done.
+"""Kill a run right before a task starts. No worker is running then, so the task has no effect.
 
-Ansible loads this file as a callback where ANSIBLE_CALLBACK_PLUGINS names its folder (tests/support/killing.py).
+tests/support/killing.py loads this callback through ANSIBLE_CALLBACK_PLUGINS.
 """
 
 from __future__ import annotations
@@ -15,7 +15,7 @@ from ansible.plugins.callback import CallbackBase
 
 
 class CallbackModule(CallbackBase):  # type: ignore[misc]  # Ansible has no types
-    """Knows the play and the task by the names that a run prints."""
+    """Identifies the play and the task by their printed names."""
 
     CALLBACK_VERSION = 2.0
     CALLBACK_TYPE = "aggregate"
@@ -31,6 +31,6 @@ class CallbackModule(CallbackBase):  # type: ignore[misc]  # Ansible has no type
         self._play = play.get_name()
 
     def v2_playbook_on_task_start(self, task: Any, is_conditional: bool) -> None:
-        """Strike where play and task are those that are wanted."""
+        """Kill the run if the play and the task match."""
         if (self._play, task.get_name()) == self._wanted:
             os.kill(os.getpid(), signal.SIGKILL)

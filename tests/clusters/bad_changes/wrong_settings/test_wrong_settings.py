@@ -79,7 +79,7 @@ def test_wrong_backends_only_reach_the_standby_load_balancer(site: Site, lab: La
 
 
 def test_a_sysctl_that_cuts_pods_off_is_rolled_back(site: Site, lab: Lab, figure: Figure) -> None:
-    """The canary is not drained, so its pods are cut off until the rollback. Their clients do notice."""
+    """The canary is not drained, so requests to its pods fail until the rollback."""
     damage = apply(site, lab, BadChange("no-forwarding", "E2440", {"node_sysctls": {"net.ipv4.ip_forward": 0}}))
     figure(f"no-forwarding: {damage}")
     damage.assert_contained("E2440")

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The control plane that began the cluster loses etcd's data, and cannot ask the other members when it starts."""
+"""The first control plane loses etcd's data, and restarts while it is partitioned from the other members."""
 
 from __future__ import annotations
 
