@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""A cluster knows the objects of its add-ons, and they go in the order in which nothing misses another."""
+"""The cluster records its add-ons' objects, and they are deleted in dependency order."""
 
 from __future__ import annotations
 

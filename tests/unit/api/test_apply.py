@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Objects are compared and applied as one stream, also those whose namespace or kind comes with them."""
+"""Objects are diffed and applied as one stream, even if it also defines their namespace or kind."""
 
 from __future__ import annotations
 

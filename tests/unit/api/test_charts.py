@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Charts and helm are used only if they are what was expected."""
+"""Charts and helm are verified before use."""
 
 from __future__ import annotations
 

@@ -37,7 +37,7 @@ class Api(BaseHTTPRequestHandler):
 
 
 def identity(folder):
-    """A certificate that has signed itself, and its key."""
+    """A self-signed certificate and its key."""
     command = "openssl req -x509 -newkey ed25519 -nodes -subj /CN=a -addext subjectAltName=IP:127.0.0.1"
     subprocess.run([*command.split(), "-out", "crt", "-keyout", "key"], cwd=folder, capture_output=True, check=True)
     return folder / "crt", folder / "key"
@@ -49,7 +49,7 @@ def coded(path):
 
 @pytest.fixture(scope="module")
 def api(tmp_path_factory):
-    """The cluster and the user for a server that asks for a client's certificate."""
+    """The kubeconfig cluster and user for a server that requires a client certificate."""
     certificate, key = identity(tmp_path_factory.mktemp("api"))
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
     context.load_cert_chain(certificate, key)

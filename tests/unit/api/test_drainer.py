@@ -1,4 +1,4 @@
-"""A drain ends when the pods are gone, or with what keeps them; the node is given back when it fails."""
+"""A drain finishes when the pods are gone, or reports what blocks them. A failed drain uncordons the node."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ NOT_FOUND = Result(1, "", 'Error from server (NotFound): nodes "w1" not found')
 
 
 class FakeNode:
-    """A node w1 whose pods end `lifetime` seconds after their eviction; budgets refuse the pods of `kept`."""
+    """A node w1 whose pods terminate `lifetime` seconds after their eviction. Budgets protect the pods in `kept`."""
 
     def __init__(self, *pods: Json, cordoned: bool = False, purpose: str = "", lifetime: float = 2.0) -> None:
         self.clock = FakeClock()
@@ -51,12 +51,12 @@ class FakeNode:
     def drainer(
         self, timeout: float = 60, check_mode: bool = False, policy: Policy | None = None, purpose: str = RUN
     ) -> Drainer:
-        """Return what drains it."""
+        """Return a drainer for this node."""
         kubectl = Kubectl(self.runner, clock=self.clock, sleep=self.clock.sleep)
         return Drainer(kubectl, "w1", policy or Policy(), timeout, check_mode, purpose, self.clock, self.clock.sleep)
 
     def meanwhile(self, drainer: Drainer, other: Callable[[], None]) -> None:
-        """Let another one do something when the drainer pauses for the first time."""
+        """Run a concurrent action during the drainer's first sleep."""
         others = [other]
 
         def sleep(seconds: float) -> None:
@@ -68,12 +68,12 @@ class FakeNode:
 
     @property
     def mark(self) -> str:
-        """Whose cordon it is."""
+        """The owner of the cordon."""
         return str(self.node["metadata"]["annotations"].get(CORDONED, ""))
 
     @property
     def cordoned(self) -> bool:
-        """Whether pods may not come."""
+        """Whether the node is cordoned."""
         return bool(self.node and self.node["spec"].get("unschedulable"))
 
     def _get(self, _argv: list[str], _stdin: str | None) -> Result:
@@ -244,7 +244,7 @@ def test_one_control_plane_at_a_time_is_in_maintenance(labels: Json, purpose: st
     assert host.cordoned is not refused
     host.others = []
     host.drainer(purpose=purpose).cordon()
-    host.drainer(purpose=purpose).cordon()  # its own maintenance, begun before, is no other's
+    host.drainer(purpose=purpose).cordon()  # its own earlier maintenance is no conflict
     assert host.cordoned
 
 

@@ -1,4 +1,4 @@
-"""Which pods leave a node, which stay, and what is said of those that cannot leave."""
+"""Which pods are evicted, which stay, and how blocked evictions are reported."""
 
 from __future__ import annotations
 

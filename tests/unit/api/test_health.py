@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""What a gate waits for: each condition of the cluster says by name what is missing."""
+"""Each readiness condition of the cluster names what is still missing."""
 
 from __future__ import annotations
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""A kubelet is silent when it renews nothing for as long as its lease lasts, whatever its node is called meanwhile."""
+"""A kubelet counts as down if it does not renew its Lease within the lease duration, whatever the node's status."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ RENEWED_EVERY = 10.0
 
 
 class Kubelets:
-    """The leases of nodes, by how long they last; those of `dead` are never renewed again."""
+    """Node leases with their durations. Those of `dead` are never renewed."""
 
     def __init__(self, *dead: str, **lasting: int) -> None:
         self.clock = FakeClock()
@@ -28,7 +28,7 @@ class Kubelets:
         self.runner = FakeRunner().on("get leases -n kube-node-lease", self._answer)
 
     def silent(self, *nodes: str) -> set[str]:
-        """Which of the nodes are."""
+        """The nodes whose kubelets are down."""
         return heartbeats.expired(Kubectl(self.runner), nodes, self.clock, self.clock.sleep)
 
     @property

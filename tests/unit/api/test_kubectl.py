@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""kubectl is asked again while the connection fails, and for nothing else; secrets are no arguments."""
+"""kubectl is retried only on connection errors, and secrets never appear in its arguments."""
 
 from __future__ import annotations
 

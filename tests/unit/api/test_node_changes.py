@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""How nodes have to change: ours is set, the rest stays."""
+"""Node patches set the managed values and preserve all others."""
 
 from __future__ import annotations
 

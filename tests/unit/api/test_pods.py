@@ -1,4 +1,4 @@
-"""Pods say why they do not start, or their events do."""
+"""The reason why a pod does not start comes from its status or its events."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The first broken link on the path to a service is named, with what is there instead."""
+"""The diagnosis of a Service names the first failing step, and what was observed there."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ Json = dict[str, object]
 
 
 def service(**spec: object) -> Json:
-    """The service shop/web, which means two pods."""
+    """The Service shop/web, which selects two pods."""
     ports = [{"port": 80, "targetPort": "http"}]
     found = {"selector": {"app": "web"}, "clusterIP": "10.96.0.9", "ports": ports, **spec}
     return {"kind": "Service", "metadata": {"namespace": "shop", "name": "web"}, "spec": found}
@@ -41,7 +41,7 @@ def examine(
     name: str = "shop/web",
     runner: FakeRunner | None = None,
 ) -> Json:
-    """Go to the service through a network where one address does not answer."""
+    """Diagnose the Service in a network where one address is unreachable."""
     monkeypatch.setattr(
         service_path.tcp, "connect", lambda address, port: message if f"{address}:{port}" == closed else ""
     )
@@ -62,7 +62,7 @@ def test_a_service_that_answers(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def endpoints(*found: str) -> Json:
-    """Where the service shop/web sends its clients."""
+    """The endpoints of the Service shop/web."""
     labels = {"kubernetes.io/service-name": "web"}
     return {"kind": "EndpointSlice", "metadata": {"labels": labels}, "endpoints": [{"addresses": list(found)}]}
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""helm comes, is replaced and goes."""
+"""Installing, upgrading and removing helm."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import Host
 
 
 def released(folder: Path, text: str) -> Archive:
-    """Return a release of helm whose program has this text."""
+    """Return a helm release whose binary has this content."""
     program, archive = folder / "helm", folder / f"{text}.tar.gz"
     program.write_text(text, encoding="utf-8")
     with tarfile.open(archive, "w:gz") as tar:
@@ -28,7 +28,7 @@ def released(folder: Path, text: str) -> Archive:
 
 @pytest.fixture
 def host(tmp_path: Path) -> Host:
-    """A host with the folder for links."""
+    """A host with the directory for symlinks."""
     root = tmp_path / "host"
     root.joinpath("usr/local/bin").mkdir(parents=True)
     return Host(root)

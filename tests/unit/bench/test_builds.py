@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""What the benchmark hands to the plain script, and how it sums up."""
+"""The benchmark's input for the plain script, and its summary."""
 
 from __future__ import annotations
 

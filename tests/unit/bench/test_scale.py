@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""cluster.yml runs to its end against simulated hosts, and changes nothing. What they do not know ends the run."""
+"""cluster.yml finishes without changes on simulated hosts. A call that they do not simulate fails the run."""
 
 from __future__ import annotations
 

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""What upgrade.yml is compared with is kubeadm's documented procedure, node after node, in sound shell."""
+"""The baseline for upgrade.yml is kubeadm's documented procedure, node by node, as valid shell scripts."""
 
 from __future__ import annotations
 

@@ -1,8 +1,8 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The check of a large inventory stays fast and small.
+"""Validating a large inventory takes little time and memory.
 
-Seconds of processors are judged: unlike those on the clock they do not depend on what else the machine does.
+The limits are in CPU-seconds, which depend less on the machine's load than wall time.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""The callbacks in real runs of ansible-playbook on this machine: what a person and a program read."""
+"""The text and JSON output of the callbacks in real local runs of ansible-playbook."""
 
 from __future__ import annotations
 

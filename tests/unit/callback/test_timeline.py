@@ -1,4 +1,4 @@
-"""The timeline: which lines a run brings."""
+"""The lines that the timeline prints for a run."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The timeline's words: known answers."""
+"""The timeline's formatting."""
 
 from __future__ import annotations
 

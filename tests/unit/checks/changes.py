@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""What can be wrong with a right inventory, in words that cases are written with."""
+"""Building blocks for the cases: ways to make a valid inventory invalid."""
 
 from __future__ import annotations
 
@@ -16,10 +16,10 @@ KUBELET = "kube_kubelet_config"
 
 
 class Case(NamedTuple):
-    """`wrong` changes what `right` makes; the answer has the code, the place and the text.
+    """`wrong` modifies the result of `right`. The finding must have this code, location and text.
 
-    `fix` has what else an administrator can do by the advice, or says why no test can do it. test_advice.py itself does
-    what a message says to write, rename, remove or add.
+    test_advice.py follows advice to write, rename, remove or add something. `fix` implements any other advice, or says
+    why no test can.
     """
 
     code: str
@@ -31,12 +31,12 @@ class Case(NamedTuple):
 
     @property
     def name(self) -> str:
-        """What the test is called."""
+        """The test ID."""
         return f"{self.code} {self.place} {self.text}"[:70]
 
 
 def changed(right: Callable[[], World], *changes: Change) -> World:
-    """A world with changes that keep it right."""
+    """A world with changes that keep it valid."""
     made = right()
     for change in changes:
         change(made)
@@ -44,12 +44,12 @@ def changed(right: Callable[[], World], *changes: Change) -> World:
 
 
 def repaired(made: World) -> None:
-    """Do to the machines and to the cluster what a message says: then they are as they were before the mistake."""
+    """Follow advice about the hosts or the cluster, by restoring their state from before the mistake."""
     made.facts.update(copy.deepcopy(made.sound))
 
 
 def reset(*hosts: str) -> Change:
-    """Take Kubernetes off these hosts."""
+    """Reset these hosts."""
     return lambda made: [made.facts.update({host: bare(host, made.address(host))}) for host in hosts]
 
 
@@ -109,7 +109,7 @@ def args(*names: str, value: str = "x") -> list[dict[str, str]]:
 
 
 def etcd_args(**flags: str) -> dict[str, Any]:
-    """ClusterConfiguration with flags of etcd; _ stands for -."""
+    """A ClusterConfiguration with etcd flags; _ stands for -."""
     listed = [{"name": name.replace("_", "-"), "value": text} for name, text in flags.items()]
     return {"etcd": {"local": {"extraArgs": listed}}}
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Right inventories of other kinds: two families, external etcd, one node, a lab, an upgrade."""
+"""More valid inventories: dual-stack, external etcd, a single node, a lab and an upgrade."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.world import (
 
 
 def with_endpoint() -> World:
-    """A load balancer that the user brings, under a name all hosts resolve."""
+    """An external load balancer whose name all hosts resolve."""
     made = world().set("kube_api_endpoint", "api.example.com:6443")
     for facts in made.facts.values():
         facts["resolved"] = {"api.example.com": ["10.0.0.100"]}
@@ -44,7 +44,7 @@ def ipv6() -> World:
 
 
 def external_etcd() -> World:
-    """Three etcd hosts of their own."""
+    """Three dedicated etcd hosts."""
     return behind_a_vip().group("etcd", "etcd1", "etcd2", "etcd3").set("kube_etcd_version", "3.7.1")
 
 
@@ -56,13 +56,13 @@ def upgrading(target: str = "1.37.3", current: str = "1.36.4", etcd: str = "3.6.
 
 
 def one_node() -> World:
-    """One host that is everything."""
+    """A single-node cluster."""
     made = world(1, 0)
     return made.group("kube_node", "cp1")
 
 
 def through_nat() -> World:
-    """Machines behind one forwarding address, told apart by their ports, as Vagrant's are."""
+    """Hosts behind one NAT address with different ports, as in Vagrant."""
     made = world()
     for port, (host, facts) in enumerate(made.facts.items()):
         made.set("ansible_host", "127.0.0.1", host).set("ansible_port", 2200 + port, host)
@@ -71,7 +71,7 @@ def through_nat() -> World:
 
 
 def vip6() -> World:
-    """A virtual address of IPv6."""
+    """An IPv6 VIP."""
     made = ipv6()
     made.group("load_balancer", "lb1", "lb2").set("kube_api_vip", "fd00::100")
     for number, host in enumerate(("lb1", "lb2")):
@@ -83,7 +83,7 @@ def vip6() -> World:
 
 
 def partly_built() -> World:
-    """The first control plane stands, the second was interrupted, the rest is fresh."""
+    """The first control plane is running, the second was interrupted, and the others are fresh."""
     made = deployed()
     for host in ("cp2", "cp3", "w1", "w2"):
         fresh = bare(host, made.facts[host]["addresses"][0]["address"])
@@ -99,7 +99,7 @@ def partly_built() -> World:
 
 
 def lab() -> World:
-    """What a lab of containers on cgroup v1 forces, by ordinary settings."""
+    """The settings that a container lab on cgroup v1 needs."""
     made = world(load_balancers=1)
     made.set("kube_kubelet_config", {"failCgroupV1": False, "featureGates": {"KubeletInUserNamespace": True}})
     made.set("kube_ignore_preflight_errors", ["SystemVerification"])

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""A proposed range is free: beside the other range, the hosts and what is set aside, and large enough."""
+"""A proposed CIDR is large enough, and overlaps neither the other CIDR, the hosts nor reserved networks."""
 
 from __future__ import annotations
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""What a message advises helps: who does it does not meet the same finding again, nor another error."""
+"""Following a message's advice resolves the finding, and causes no other error."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ WRITE = [
     re.compile(text)
     for text in (
         rf"(?<!controller )\b(?:such as|e\.g\.|like) (?!kube_\w+: ){VALUE}(?: for (?P<name>kube_\w+))?",
-        # What is to be written stands in quotes, or has a digit or a sign that words do not have.
+        # A suggested value is quoted, or contains a digit or punctuation.
         rf"\b(?:write|(?:set|change) it (?:back )?to) (?=true$|false$|\S*['0-9/*{{]){VALUE}",
         r"\b(?:set|write|or|and|such as) (?:(?P<key>\w+) in )?(?P<name>kube_\w+)(?: to|:) "
         rf"(?!its |an? |the |another |both ){VALUE}",
@@ -44,7 +44,7 @@ def answer(case: Case, made: World) -> Finding:
 
 
 def write(made: World, finding: Finding, name: str, key: str, value: Any) -> None:
-    """Write a value into a variable, in one of kind dict below a key. Without a value the key is removed."""
+    """Set a variable, or a key in a dict variable. Without a value, the key is removed."""
     variable = VARIABLES.get(name, VARIABLES["kube_node_ip"])  # ansible_host is of the same kind
     of_hosts = [host for host in finding.host.split(", ") if host in made.raw.values and variable.scope == HOST]
     if variable.kind == "args":

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""What rules about hosts go by: who joins, who can be asked, what the user lets pass."""
+"""The context of the host checks: joining hosts, reachable hosts and the user's overrides."""
 
 from __future__ import annotations
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""A finding is one line, errors come first, and what many hosts share is said once."""
+"""A finding is one line, errors come first, and identical findings of several hosts are merged."""
 
 from __future__ import annotations
 

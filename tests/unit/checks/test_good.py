@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Right inventories are not refused: whole sites here, and what lies at the border of one check among its cases."""
+"""Valid inventories are accepted: the complete sites here, and each check's borderline cases."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Runs with --limit, which ask only some of the hosts."""
+"""Runs with --limit, which gather facts from only some hosts."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World,
 
 
 def skipped(made: World, host: str) -> World:
-    """The host is known by a name only and was not asked."""
+    """Only the host's name is known, and no facts were gathered."""
     del made.facts[host]
     return made.set("ansible_host", f"{host}.example.com", host)
 

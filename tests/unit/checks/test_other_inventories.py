@@ -1,4 +1,4 @@
-"""Whoever comes with another tool's inventory gets to an accepted one by doing what the messages say."""
+"""Following the messages turns another tool's inventory into an accepted one."""
 
 from __future__ import annotations
 

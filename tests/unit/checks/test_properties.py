@@ -1,4 +1,4 @@
-"""Whatever stands in an inventory, or comes back from hosts, the answer is lines and never a traceback."""
+"""Arbitrary inventories and host facts produce findings, never a traceback."""
 
 from __future__ import annotations
 
@@ -77,7 +77,7 @@ INVENTORIES = st.builds(
 
 
 def internal(report: checks_report.Report) -> list[str]:
-    """Findings that a check broke off."""
+    """The findings about crashed checks."""
     return [str(finding) for finding in report.findings if finding.code == "E0999"]
 
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Whatever people write around a value, it is read as it was meant, or the message says how to write it."""
+"""A value with stray characters is read as intended, or the message says how to write it."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The check as a user meets it: ansible-playbook on inventories whose hosts do not exist."""
+"""End-to-end validation: ansible-playbook on inventories whose hosts do not exist."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ w2 ansible_host=192.0.2.22
 lb1 ansible_host=192.0.2.5
 """
 
-# A connection plugin that leaves a trace: nobody may even try.
+# A connection plugin that records every connection attempt.
 CONNECTION = """\
 from ansible.plugins.connection import ConnectionBase
 
@@ -96,7 +96,7 @@ PLAYBOOK = """\
 
 
 class Site:
-    """A folder with an inventory, and what a run of the playbook said."""
+    """An inventory directory, and the output of a playbook run on it."""
 
     def __init__(self, folder: Path) -> None:
         self.folder = folder
@@ -122,7 +122,7 @@ class Site:
         return path
 
     def run(self, *options: str) -> int:
-        """Run the playbook; the exit status."""
+        """Run the playbook, and return its exit status."""
         environment = {
             "PATH": f"{Path(sys.executable).parent}:{os.environ['PATH']}",
             "HOME": str(self.folder),
@@ -148,14 +148,14 @@ class Site:
 
 @pytest.fixture
 def site(tmp_path: Path) -> Site:
-    """A right inventory."""
+    """A valid inventory."""
     return Site(tmp_path)
 
 
 def test_a_right_inventory_lets_the_run_go_on(site: Site) -> None:
     site.run()
     assert site.lines == []
-    assert site.trace.exists()  # the second play reached for the hosts
+    assert site.trace.exists()  # the second play tried to connect
 
 
 def test_the_sample_inventory_is_right(site: Site) -> None:
@@ -172,13 +172,13 @@ def test_the_inventories_of_the_lab_are_right(site: Site, topology: str) -> None
     site.write("inventory.ini", render_ini(lab))
     site.write("group_vars/all/cluster.yml", yaml.dump(written))
     site.run()
-    # kubeadm of that release brings an etcd with a known flaw, and the lab's external one is the same.
+    # That kubeadm release uses an etcd with a known bug, as does the lab's external etcd.
     assert [line for line in site.lines if not line.startswith("W0611 kube_etcd_version")] == []
     assert site.trace.exists()
 
 
 def test_a_new_user_sees_three_lines_and_nothing_else(site: Site) -> None:
-    """The real cluster.yml as it is shipped: a misspelt group, two ranges that overlap, two balancers, no address."""
+    """The shipped cluster.yml, with a misspelled group, overlapping CIDRs, and two load balancers without a VIP."""
     site.playbook = ROOT / "playbooks" / "cluster.yml"
     site.callback = "quorum.kubernetes.timeline"
     two_balancers = "lb1 ansible_host=192.0.2.5\nlb2 ansible_host=192.0.2.6"
@@ -194,7 +194,7 @@ def test_a_new_user_sees_three_lines_and_nothing_else(site: Site) -> None:
 
 
 def test_an_inventory_that_was_read_in_part_has_one_line(site: Site) -> None:
-    """Two control planes are missing and kube_version too, but only the reason for that is said."""
+    """Two control planes and kube_version are missing, but only the root cause is reported."""
     site.playbook = ROOT / "playbooks" / "cluster.yml"
     site.write("group_vars/all/cluster.yml", "")
     site.write("inventory.ini", INVENTORY.replace("cp2 ansible_host=", "cp2 ansible_host = "))
@@ -204,7 +204,7 @@ def test_an_inventory_that_was_read_in_part_has_one_line(site: Site) -> None:
 
 
 def test_all_files_of_variables_that_yaml_cannot_read_are_named(site: Site) -> None:
-    """Ansible ends before the first task, and says neither which file nor which line."""
+    """Ansible exits before the first task, and names neither the file nor the line."""
     site.playbook = ROOT / "playbooks" / "cluster.yml"
     site.write("group_vars/all/cluster.yml", "kube_version: 1.37.1\nkube_api_vip: {{ vip }}\n")
     site.write("group_vars/kube_node.yml", "kube_swap_off: true\n  kube_node_ip: hunter2: 1\n")
@@ -231,7 +231,7 @@ def test_a_misspelt_variable_of_ansible_is_named(site: Site) -> None:
 
 @pytest.mark.parametrize("more", ["", "\n[etcd]\ne1 ansible_host=192.0.2.31\n"], ids=["stacked etcd", "external etcd"])
 def test_the_inventory_can_be_checked_alone(site: Site, more: str) -> None:
-    """Nothing else runs, not even the checks of arguments that Ansible adds to roles whatever the tags are."""
+    """Nothing else runs, not even the role argument validation that Ansible adds regardless of tags."""
     site.playbook = ROOT / "playbooks" / "cluster.yml"
     site.write("inventory.ini", INVENTORY + more)
     assert site.run("--tags", "inventory") == 0
@@ -434,7 +434,7 @@ def test_a_manifest_is_named_by_a_path_that_means_the_same_everywhere(site: Site
 
 
 def test_a_confirmation_counts_from_the_command_line_alone(site: Site) -> None:
-    """Also from a file that is named there, as AWX does it, and never from variables that stay."""
+    """Also from a file given with -e, as AWX does, but never from persistent variables."""
     given = site.write("given.json", '{"kube_confirm_reset": "kubernetes"}')
     assert site.run("--limit", "w2", "-e", f"@{given}", "-e", "kube_confirm_restore=kubernetes") == 0
     assert site.lines == []
@@ -456,7 +456,7 @@ def test_a_stored_confirmation_stops_the_playbook_that_asks_for_it_and_no_other(
     site.playbook = playbook
     stored = [f"{name}: kubernetes\n" for name in CONFIRMATIONS]
     site.write("group_vars/all/cluster.yml", f"kube_version: '1.37.1'\n{''.join(stored)}")
-    site.write("inventory.ini", INVENTORY.replace("[kube_node]", "[kube_nodes]"))  # so that every playbook ends there
+    site.write("inventory.ini", INVENTORY.replace("[kube_node]", "[kube_nodes]"))  # so that every playbook stops there
     assert site.run() == 2
     asks = {
         "cluster": ["kube_confirm_endpoint", "kube_confirm_rejoin", "kube_overwrite_manual_changes"],

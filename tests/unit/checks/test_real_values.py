@@ -15,7 +15,7 @@ SECRET = "Hunter2-of-the-site"
 
 @pytest.fixture
 def site(tmp_path: Path) -> Site:
-    """A right inventory, with a vault's password beside it."""
+    """A valid inventory with a vault password file."""
     made = Site(tmp_path)
     made.write("password", PASSWORD)
     return made
@@ -36,7 +36,7 @@ def test_what_works_in_every_playbook_works_here(site: Site) -> None:
     site.write("inventory.ini", f"{INVENTORY}\n[all:vars]\nkube_cert_extra_sans=a.example.com,b.example.com\n")
     whole = site.write("group_vars/all/vault.yml", "vault_name: api.example.com\nkube_api_port: 7443\n", 0o644)
     vault(site, "encrypt", str(whole))
-    whole.chmod(0o644)  # everybody may read what is encrypted
+    whole.chmod(0o644)  # an encrypted file may be world-readable
     site.write(
         "group_vars/all/cluster.yml",
         f"""\

@@ -1,4 +1,4 @@
-"""What a message says of a secret, and what it does not."""
+"""Messages do not reveal secrets."""
 
 from __future__ import annotations
 

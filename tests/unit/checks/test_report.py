@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Every rule is asked, whatever the others do, and what a variable allows is listed apart."""
+"""Every rule runs regardless of the others, and overridden findings are listed separately."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Every wrong inventory gets its answer, and nothing else stops it."""
+"""Every invalid inventory gets its expected finding, and no other error."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World,
 
 
 def answers(case: Case) -> list[str]:
-    """The lines that a case gets."""
+    """The findings for a case."""
     made = case.right()
     case.wrong(made)
     return made.check().lines
@@ -62,7 +62,7 @@ KINDS = ("SOURCE_RULES", "RAW_RULES", "RULES", "HOST_RULES")
 
 
 def file_of(rule: Rule[Any]) -> str:
-    """The name of the file of checks that a rule stands in."""
+    """The name of the module that defines a rule."""
     return rule.check.__module__.rpartition(".")[2]
 
 

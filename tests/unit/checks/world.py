@@ -1,4 +1,4 @@
-"""An inventory with hosts and facts that is right, to be made wrong in one place by a test."""
+"""A valid inventory with hosts and facts, which each test breaks in one place."""
 
 from __future__ import annotations
 
@@ -42,7 +42,7 @@ ADDRESSES = {
 
 @dataclass
 class World:
-    """Everything the checks look at."""
+    """All input of the checks."""
 
     raw: RawInventory
     facts: dict[str, dict[str, Any]] = field(default_factory=dict)
@@ -105,12 +105,12 @@ class World:
         return str(self.facts[host]["addresses"][0]["address"])
 
     def on(self, today: date) -> World:
-        """Let it be another day."""
+        """Change the current date."""
         self.today = today
         return self
 
     def without_files(self, *paths: str) -> World:
-        """Let these files of the controller not be there."""
+        """Make these files on the controller missing."""
         self.raw.missing_files = frozenset(paths)
         return self
 
@@ -127,7 +127,7 @@ class World:
         return Context(self.inventory, facts, self.purpose, self.now, lost=lost, delegates=self.delegates)
 
     def check(self) -> checks_report.Report:
-        """What is wrong with the inventory, and if nothing stops the run there, with the hosts."""
+        """Return the inventory's findings and, unless they stop the run, the hosts' findings."""
         report = checks_report.check_inventory(self.raw, self.today)
         if report.errors:
             return report
@@ -144,7 +144,7 @@ Change = Callable[[World], object]
 
 
 def bare(host: str, address: str) -> dict[str, Any]:
-    """What kubeadm_info finds on a fresh host that is good for anything."""
+    """The facts of a fresh host that meets all requirements."""
     return {
         "hostname": host,
         "machine_id": f"id-of-{host}",
@@ -187,7 +187,7 @@ def bare(host: str, address: str) -> dict[str, Any]:
 
 
 def world(control_planes: int = 3, workers: int = 2, load_balancers: int = 0) -> World:
-    """A right inventory with fresh hosts."""
+    """A valid inventory with fresh hosts."""
     made = World(RawInventory(groups={"all": [], "ungrouped": []}, addons=addons.known()))
     members = {
         "kube_control_plane": [f"cp{number + 1}" for number in range(control_planes)],
@@ -203,12 +203,12 @@ def world(control_planes: int = 3, workers: int = 2, load_balancers: int = 0) ->
 
 
 def behind_a_vip() -> World:
-    """Three control planes behind two load balancers with an address that moves between them."""
+    """Three control planes behind two load balancers with a VIP."""
     return world(load_balancers=2).set("kube_api_vip", "10.0.0.100")
 
 
 def deployed(made: World | None = None, version: str = "1.37.1", etcd: str = "3.7.0") -> World:
-    """A world whose cluster stands, as the inventory says."""
+    """A world with a running cluster that matches the inventory."""
     made = made or behind_a_vip()
     inventory = made.inventory
     plan_before = made.plan()
@@ -268,7 +268,7 @@ def deployed(made: World | None = None, version: str = "1.37.1", etcd: str = "3.
 
 
 def running(written: drift.Configuration, role: str, address: str) -> dict[str, Any]:
-    """What a host runs with that kubeadm set up by this configuration."""
+    """The running settings of a host that kubeadm set up with this configuration."""
     names = drift.COMPONENTS if role == "control_plane" else ()
     components = {name: drift.component_settings(written.cluster, name) for name in names}
     if "etcd" in components:
@@ -284,12 +284,12 @@ def running(written: drift.Configuration, role: str, address: str) -> dict[str, 
 
 
 def node(name: str, version: str, ready: bool = True, control_plane: bool = False) -> dict[str, Any]:
-    """A Node in short, as kubeadm_info returns it."""
+    """A Node summary, as kubeadm_info returns it."""
     taints = [dict(CONTROL_PLANE_TAINT)] if control_plane else []
     labels = dict(CONTROL_PLANE_LABELS) if control_plane else {}
     return {"name": name, "version": f"v{version}", "ready": ready, "roles": [], "taints": taints, "labels": labels}
 
 
 def clusters(made: World) -> Iterator[dict[str, Any]]:
-    """What each control plane says about the running cluster."""
+    """Each control plane's facts about the running cluster."""
     return (facts["cluster"] for facts in made.facts.values() if facts["cluster"])

@@ -92,7 +92,7 @@ def test_unit_has_a_fixed_name_a_timeout_and_a_cleanup_script(tmp_path: Path) ->
     assert "--unit=quorum-kubeadm.service" in argv
     assert "--property=RuntimeMaxSec=300" in argv
     stop = next(word for word in argv if "ExecStopPost" in word)
-    # No character of the shell: systemd cannot read those of a transient unit again when it reloads.
+    # No shell metacharacters: systemd cannot parse them in a transient unit after a reload.
     assert stop.split()[0] == "--property=ExecStopPost=/bin/sh"
     assert not set(stop) & set(";$\\\"'")
     assert host.seen_end.startswith(f"rm -f {host.command.config_path} ")

@@ -17,7 +17,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeMo
 
 
 class Module:
-    """Notes how it ended."""
+    """Records how the module exited."""
 
     def __init__(self) -> None:
         self.ended: dict[str, object] = {}

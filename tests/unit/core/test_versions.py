@@ -10,7 +10,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.core.versions im
 
 
 def v(text: str) -> Version:
-    """A version that must be one."""
+    """Parse a valid version."""
     parsed = versions.parse(text)
     assert parsed is not None
     return parsed

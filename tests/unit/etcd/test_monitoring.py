@@ -23,7 +23,7 @@ etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"} 100
 
 
 def host(folder: Path) -> Host:
-    """A member with a timer and two snapshots, and one that is being made."""
+    """A member with a timer, two snapshots and one in progress."""
     made = Host(folder).write(paths.SNAPSHOT_TIMER, "[Timer]\n")
     made.write(paths.SNAPSHOT_TIMER.replace("timer", "service"), 'ExecStart=x \\\n  "--directory=/save me" \\\n')
     for name, time in (("old", 1000), ("new", 2000), (".scratch", 3000)):

@@ -13,7 +13,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.etcd.test_client import MA
 
 
 def endpoints(manifest: str) -> list[str]:
-    """Where etcd is asked."""
+    """The etcd endpoints in use."""
     options = {"ca_cert": "/ca", "client_cert": "/cert", "client_key": "/key", "request_timeout": 5.0}
     given = {**options, "endpoints": [etcd_options.LOCAL_ENDPOINT], "api_server_manifest": manifest}
     return etcd_options.connection_of(given)[0]

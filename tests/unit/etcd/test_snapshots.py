@@ -154,7 +154,7 @@ def test_etcdutl_error_is_reported() -> None:
 
 @pytest.mark.parametrize("later", [9_000, 5_000, 0])
 def test_later_restore_starts_at_a_higher_revision(later: int) -> None:
-    """The second time a cluster is rolled back further, after it has gone on for ten minutes."""
+    """The second restore is ten minutes later, and uses an older snapshot."""
     first = 9_000 + snapshots.revision_bump(9_000, now=1_796_000_000.5)
     written = 600 * 5_000
     second = later + snapshots.revision_bump(later, now=1_796_000_600.5)

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""An etcd cluster in memory that speaks the JSON gateway's language, as far as the modules use it."""
+"""An in-memory etcd cluster with the parts of the JSON gateway API that the modules use."""
 
 from __future__ import annotations
 
@@ -47,7 +47,7 @@ class FakeMember:
         return f"https://{self.host}:2380"
 
     def entry(self) -> dict[str, Any]:
-        """Its entry in a member list, without what is empty, as the gateway writes it."""
+        """Its member list entry. Like the gateway, it omits empty fields."""
         full = {
             "ID": str(self.number),
             "name": self.name,
@@ -59,10 +59,10 @@ class FakeMember:
 
 
 class FakeEtcd:
-    """Members numbered from 1; the first leads.
+    """Members numbered from 1. The first is the leader.
 
-    ``refusals`` are given out one by one before changes are accepted. ``unanswered`` are changes whose answer does not
-    come in time, and whether etcd has made them.
+    ``refusals`` are returned one by one before changes are accepted. ``unanswered`` are the changes that time out, and
+    whether etcd has applied them.
     """
 
     def __init__(self, *names: str) -> None:

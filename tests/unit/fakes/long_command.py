@@ -16,7 +16,7 @@ class FakeLongCommand(LongCommand):
     """Records what would run and answers at once."""
 
     def __init__(self, outcome: str = "success", log: str = "", running: bool = False) -> None:
-        super().__init__(FakeRunner(), "/dev/null/run")  # even root can make nothing there
+        super().__init__(FakeRunner(), "/dev/null/run")  # not even root can create files there
         self.outcome = Outcome(outcome, log)
         self.was_running = running
         self.outcomes: list[Outcome] = []

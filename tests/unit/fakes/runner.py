@@ -32,10 +32,10 @@ class Call:
 
 
 class FakeRunner:
-    """Answers by the longest rule whose words all occur in argv in that order; others are run by ``otherwise``.
+    """Responds by the longest rule whose words all occur in argv in order. ``otherwise`` runs other commands.
 
-    A rule's answers are used one after the other, the last one for ever: ``fake.on("kubectl get node", a, b)``.
-    Without ``otherwise`` a command that no rule knows is status 127.
+    A rule's responses are used in turn, and the last one repeats: ``fake.on("kubectl get node", a, b)``. Without
+    ``otherwise``, an unmatched command exits with 127.
     """
 
     def __init__(self, otherwise: Runner | None = None) -> None:
@@ -83,7 +83,7 @@ def _in_order(words: list[str], argv: list[str]) -> bool:
 
 
 class FakeClock:
-    """Time that passes only when somebody sleeps, in seconds."""
+    """A clock, in seconds, that advances only during sleeps."""
 
     def __init__(self) -> None:
         self.now = 1000.0
@@ -99,7 +99,7 @@ class FakeClock:
 
 
 def kubectl_of(runner: FakeRunner) -> Kubectl:
-    """kubectl that does not ask again."""
+    """kubectl without retries."""
     clock = FakeClock()
     return Kubectl(runner, retry_seconds=0, clock=clock, sleep=clock.sleep)
 

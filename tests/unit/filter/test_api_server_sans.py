@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""The names of the API servers' certificates, as a filter."""
+"""The filter for the SANs of the API server certificates."""
 
 from __future__ import annotations
 

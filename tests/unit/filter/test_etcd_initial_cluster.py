@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""The members of a new etcd, as etcd wants them written."""
+"""The filter for etcd's initial cluster."""
 
 from __future__ import annotations
 

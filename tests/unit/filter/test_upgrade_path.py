@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""The stops of an upgrade, one minor at a time."""
+"""The upgrade path, one minor version at a time."""
 
 from __future__ import annotations
 

@@ -14,7 +14,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.host.package_man
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
 
 KUBEADM = Package("kubeadm", "1.37.1-*")
-# How apt 3 hands on what sqv says, which checks signatures there.
+# How apt 3 reports the errors of sqv, its signature verifier.
 SQV = (
     "W: OpenPGP signature verification failed: https://example.com  InRelease: "
     "Sub-process /usr/bin/sqv returned an error code (1), error message is:"

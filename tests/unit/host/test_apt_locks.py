@@ -35,7 +35,7 @@ def _hold_lock(path: str, locked: multiprocessing.synchronize.Event, done: multi
 
 @contextmanager
 def held(path: str) -> Iterator[int | None]:
-    """Let another process hold the lock, and give its number."""
+    """Hold the lock in another process, and provide its PID."""
     context = multiprocessing.get_context("fork")
     locked, done = context.Event(), context.Event()
     process = context.Process(target=_hold_lock, args=(path, locked, done))

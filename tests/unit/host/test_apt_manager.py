@@ -29,7 +29,7 @@ KUBEADM = Package("kubeadm", "1.37.1-*")
 OLD = Result(1, "kubeadm\tii \t1.36.3-1.1\n")
 NEW = Result(0, "kubeadm\tii \t1.37.1-1.1\n")
 HELD = Result(0, "kubeadm\thi \t1.37.1-1.1\n")
-# A repository whose key ends on the first of January 2027.
+# A repository whose key expires on 2027-01-01.
 ENDING = Repository(
     "kubernetes", ("https://example.com/",), ("/",), (), "https://example.com/key", test_openpgp.REPOSITORY
 )
@@ -116,7 +116,7 @@ def test_preinstalled_packages_are_recorded_once(disk: Disk) -> None:
 
 
 def test_fetched_packages_can_be_preinstalled_too(disk: Disk) -> None:
-    """A cluster that somebody else built is upgraded: kubeadm is installed, the other packages are fetched."""
+    """An adopted cluster is upgraded: kubeadm is installed, and the other packages are downloaded."""
     older = Result(0, "containerd.io\tii \t2.2.0-1\n")
     runner = FakeRunner().on("dpkg-query kubeadm", NEW).on("dpkg-query containerd.io", older).on("apt-get")
     _apt(runner).reconcile([REPOSITORY], [KUBEADM], [], [Package("containerd.io", "2.3.7-*")])
@@ -147,7 +147,7 @@ def test_unmanaged_sources_file_does_not_mark_packages_as_managed(disk: Disk) ->
 
 
 def _settle_ending(disk: Disk, now: float, check_mode: bool = False) -> Apt:
-    """A run that installs nothing, on a host whose key ends."""
+    """A run that installs nothing, on a host whose key is about to expire."""
     if not disk.files:
         disk.files = {
             apt.key_path(ENDING.name): test_openpgp.ENDS_IN_2027.decode(),

@@ -77,7 +77,7 @@ def file(root: Path, path: str, text: str = "") -> Path:
 
 @pytest.fixture
 def prepared(tmp_path: Path) -> Path:
-    """A host that cluster.yml prepared, with a disk of its own for the images."""
+    """A host that cluster.yml prepared, with a separate disk for images."""
     file(tmp_path, SOURCES, f"{apt.HEADER}\nTypes: deb\n")
     file(tmp_path, KEY)
     file(tmp_path, "/etc/containerd/certs.d/_default/hosts.toml")
@@ -87,7 +87,7 @@ def prepared(tmp_path: Path) -> Path:
 
 
 def packages(found: Result = HELD, removable: Result = REMOVABLE, orphans: Result = ORPHANS) -> FakeRunner:
-    """A dpkg that knows a package until it is purged, an apt that knows what else would go, a systemd that obeys."""
+    """Fake dpkg, apt and systemd. dpkg lists a package until it is purged, and apt reports dependent removals."""
     runner = FakeRunner().on("dpkg --no-act").on("dpkg --audit").on("apt-get purge")
     runner.on("dpkg-query", lambda argv, stdin: Result(1) if _purged(runner) else found)
     runner.on("apt-get --simulate purge", removable).on("apt-get --simulate autoremove", orphans)

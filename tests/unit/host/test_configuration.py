@@ -32,7 +32,7 @@ def config(root: Path, runner: FakeRunner | None = None) -> HostConfig:
 
 
 def mine(path: Path, content: str, *validate: str) -> DesiredFile:
-    """A file of whoever runs the tests."""
+    """A file that the current user owns."""
     return DesiredFile(str(path), content, 0o640, OWNER, GROUP, validate)
 
 

@@ -18,7 +18,7 @@ def test_query_packet_follows_rfc_1035() -> None:
 
 
 def answering(reply: Callable[[bytes], bytes], tries: int = 1) -> str:
-    """Ask a server of this test that replies so."""
+    """Query a test server that sends this reply."""
     with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as server:
         server.bind(("127.0.0.1", 0))
         server.settimeout(5)
@@ -39,7 +39,7 @@ def answering(reply: Callable[[bytes], bytes], tries: int = 1) -> str:
 
 
 def head(flags: int, answers: int) -> bytes:
-    """The head of an answer without its first two bytes."""
+    """A response header without its ID."""
     return flags.to_bytes(2, "big") + b"\0\1" + answers.to_bytes(2, "big") + b"\0\0\0\0"
 
 

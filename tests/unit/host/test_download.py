@@ -18,7 +18,7 @@ URL = "https://example.com/key"
 
 
 class Answer(io.BytesIO):
-    """What a server sends: `headers`, and as much of the file as arrives."""
+    """A response: `headers`, and the part of the file that arrives."""
 
     def __init__(self, content: bytes, **headers: str) -> None:
         super().__init__(content)
@@ -26,7 +26,7 @@ class Answer(io.BytesIO):
 
 
 class Server:
-    """Gives these answers one after the other, and counts them."""
+    """Sends these responses in order, and counts them."""
 
     def __init__(self, monkeypatch: pytest.MonkeyPatch, *answers: Answer | Exception) -> None:
         self._answers = list(answers)

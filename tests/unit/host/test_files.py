@@ -17,7 +17,7 @@ UNKNOWN = "nobody-of-this-name"
 
 
 def test_new_directories_ignore_a_restrictive_umask(tmp_path: Path) -> None:
-    """As etcd must, which runs as a user of its own."""
+    """etcd runs as a separate user, and needs access."""
     umask = os.umask(0o077)
     try:
         host_files.make_directory(str(tmp_path / "etcd/pki"))

@@ -30,7 +30,7 @@ CzeVSWblTzhKJn0f0ZcA/0bQiaFop3PGzrIvGOprhhagwepefBh4pfIyaU1eUOQG
 -----END PGP PUBLIC KEY BLOCK-----
 """
 
-# One key as its owner published it first, and after it was prolonged; somebody else has signed it since.
+# One key before and after its expiry date was extended. The second also has a third-party signature.
 REPOSITORY = "1DC3E9013BF109C462086A5AB7FC74EAF5C05905"
 ENDS_IN_2027 = b"""-----BEGIN PGP PUBLIC KEY BLOCK-----
 

@@ -60,7 +60,7 @@ table inet filter {
 \t}
 }
 """
-#: The way of firewalld: its chain accepts by policy, and refuses at the end.
+#: firewalld's style: the chain's policy is accept, and its last rule rejects.
 FIREWALLD = """\
 table inet firewalld {
 \tchain filter_INPUT {
@@ -89,7 +89,7 @@ table inet firewalld {
 
 
 def to(port: int, source: str = "10.0.0.12", protocol: str = "tcp", interface: str = "eth0") -> Packet:
-    """A packet of another host to this one."""
+    """An incoming packet from another host."""
     return Packet(protocol, port, source, "10.0.0.11", interface)
 
 

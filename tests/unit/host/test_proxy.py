@@ -14,7 +14,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.host import down
 
 
 class Server(HTTPServer):
-    """A proxy and a mirror in one: a proxy is asked for whole URLs, a mirror for paths."""
+    """A proxy and a mirror in one: proxy requests have absolute URLs, mirror requests have paths."""
 
     def __init__(self) -> None:
         super().__init__(("127.0.0.1", 0), Answers)
@@ -23,7 +23,7 @@ class Server(HTTPServer):
 
 
 class Answers(BaseHTTPRequestHandler):
-    """Notes what is asked for, and gives it."""
+    """Records each request, and serves it."""
 
     server: Server
 
@@ -36,7 +36,7 @@ class Answers(BaseHTTPRequestHandler):
         self.wfile.write(b"key")
 
     def log_message(self, format: str, *args: object) -> None:
-        """Say nothing."""
+        """Log nothing."""
 
 
 @pytest.fixture

@@ -19,7 +19,7 @@ def _pull(runner: FakeRunner, *images: str) -> None:
 
 @pytest.fixture
 def slept(monkeypatch: pytest.MonkeyPatch) -> list[float]:
-    """How long was slept, though nobody does."""
+    """The durations of the faked sleeps."""
     seconds: list[float] = []
     monkeypatch.setattr(pulls.time, "sleep", seconds.append)
     return seconds

@@ -19,7 +19,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRu
 
 KEY = "-----BEGIN PRIVATE KEY-----\nsecret\n"
 PASSPHRASE = "correct horse battery"
-# Such files lie in backups, so that later releases have to open them as well.
+# Existing backups contain such files, so later releases must decrypt them too.
 FIRST_FORMAT = {
     "format": "quorum.kubernetes sealed 1",
     "salt": "2TWj7AhXDnRXVlPeSgBLZg==",
@@ -29,7 +29,7 @@ FIRST_FORMAT = {
 
 
 def make_keys_quickly(monkeypatch: pytest.MonkeyPatch) -> None:
-    """For tests of other things: from the passphrase to a key it takes most of a second, on purpose."""
+    """Speed up the key derivation, which deliberately takes most of a second."""
     monkeypatch.setattr(sealed, "CIPHER", [word.replace(str(sealed.ITERATIONS), "1000") for word in sealed.CIPHER])
     monkeypatch.setattr(sealed, "ITERATIONS", 1000)
 

@@ -17,7 +17,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.host.test_openpgp import (
     TWO_KEYS,
 )
 
-# Days in seconds since the epoch; the key ends on the first of January 2027.
+# In seconds since the epoch. The key expires on 2027-01-01.
 OCTOBER, DECEMBER, FEBRUARY = 1791000000.0, 1797638400.0, 1801440000.0
 
 

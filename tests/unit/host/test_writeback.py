@@ -12,7 +12,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRu
 
 
 class Memory:
-    """A host with so many MiB that wait for the disk, one figure for each look."""
+    """A host with these amounts of dirty memory in MiB, one per read."""
 
     def __init__(self, *waiting, is_node=True):
         self.waiting, self.is_node, self.all_seen = list(waiting), is_node, threading.Event()

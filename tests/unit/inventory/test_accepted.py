@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""What a release takes is known for each release line, and values are told apart as Go does."""
+"""The settings of each minor release are known, and values are parsed as Go does."""
 
 from __future__ import annotations
 

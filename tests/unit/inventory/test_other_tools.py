@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Names of other tools are read as what they mean here, and names of nobody as nothing."""
+"""Other tools' variable names are mapped to ours, and unknown names are not."""
 
 from __future__ import annotations
 

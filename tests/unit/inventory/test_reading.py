@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""What is wrong in the inventory reads as what was meant, or else as the default, so that other checks can go on."""
+"""Invalid values are read as the intended value or the default, so that the other checks can continue."""
 
 from __future__ import annotations
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""What YAML, INI and -e make of one value is the same, and what is of another type is refused."""
+"""A value means the same in YAML, INI and -e. Values of another type are refused."""
 
 from __future__ import annotations
 

@@ -31,7 +31,7 @@ def cluster(**parts: Any) -> Json:
 
 DEFAULTS = drift.desired_configuration(cluster_documents({"version": "1.37.1"}))
 
-# What the cluster keeps and a control plane runs with.
+# The stored configuration, and a control plane's running one.
 STORED = Configuration(
     cluster(
         networking=DEFAULTS.cluster["networking"],

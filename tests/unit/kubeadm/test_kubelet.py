@@ -124,7 +124,7 @@ BACK_OFF = {"waiting": {"reason": "CrashLoopBackOff"}}
     [
         ("kube-scheduler", BACK_OFF, False, True, True),
         ("kube-controller-manager", {"terminated": {}}, False, True, True),
-        ("kube-scheduler", BACK_OFF, False, False, False),  # it would end again
+        ("kube-scheduler", BACK_OFF, False, False, False),  # it would crash again
         ("kube-scheduler", BACK_OFF, True, True, False),  # the kubelet has not seen it yet
         ("kube-scheduler", {"waiting": {"reason": "ContainerCreating"}}, False, True, False),
         ("etcd", BACK_OFF, False, True, False),

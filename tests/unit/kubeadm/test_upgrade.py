@@ -43,6 +43,6 @@ def test_the_configuration_has_both_commands_and_pulls_nothing() -> None:
 def test_what_was_interrupted_on_the_first_control_plane_is_done_whole(
     configured: str, kubelets: tuple[str, ...], command: str
 ) -> None:
-    """kubeadm writes the version into the cluster's configuration before it does the rest for the whole cluster."""
+    """kubeadm stores the new version in the cluster's configuration before its other cluster-wide steps."""
     seen = Versions(dict.fromkeys(COMPONENTS, "1.36.3"), "1.36.3", configured, kubelets)
     assert kubeadm_upgrade.command(seen, "1.37.1", "/c")[:3] == ["kubeadm", "upgrade", command]

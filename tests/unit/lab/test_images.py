@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Images are reproducible and say what is in them."""
+"""Images are reproducible and describe their content."""
 
 from __future__ import annotations
 

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Virtual machines: what they are made of, and that nothing containers need is said to them."""
+"""The lab's virtual machines, which get none of the workarounds for containers."""
 
 from __future__ import annotations
 

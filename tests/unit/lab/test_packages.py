@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Packages and repositories have the shape of the community's."""
+"""Packages and repositories have the same layout as upstream's."""
 
 from __future__ import annotations
 

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""What the machine lacks is found and named, and nothing of its configuration is taken that nodes do not need."""
+"""Missing prerequisites are reported, and nodes inherit only the host configuration that they need."""
 
 from __future__ import annotations
 

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Test cluster_restore: restoring valid backups, and refusing invalid ones before any change.
 
-openssl is real here, etcd and its programs are not: their part is proved in tests/etcd.
+openssl is real. The etcd binaries are faked here, and tested in tests/etcd.
 """
 
 from __future__ import annotations

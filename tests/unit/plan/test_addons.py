@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Add-ons cost only the clusters that have some, and kubelets change only for one that checks their certificates."""
+"""Only clusters with add-ons have tasks for them, and kubelets change only if one verifies their certificates."""
 
 from __future__ import annotations
 

@@ -10,7 +10,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World,
 
 
 def change(made: World) -> dict[str, str]:
-    """Those hosts that the running cluster's configuration is to change on."""
+    """The hosts whose running configuration must change."""
     return {host: one["action"] for host, one in made.plan()["hosts"].items() if one["action"] != "none"}
 
 

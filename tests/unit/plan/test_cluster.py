@@ -1,4 +1,4 @@
-"""What each host is to do, decided from the inventory and what the hosts are."""
+"""Each host's action follows from the inventory and the hosts' state."""
 
 from __future__ import annotations
 
@@ -111,7 +111,7 @@ def test_a_join_that_ended_after_the_others_were_looked_at_is_no_node_that_is_go
 
 
 def without_member(made: World, gone: str, agreement: bool = True) -> None:
-    """etcd, where it answers, has no member of this host, whose own etcd does not answer."""
+    """This host's etcd is down, and the reachable members do not list it."""
     for cluster in clusters(made):
         kept = [member for member in cluster["etcd"]["members"] if member["name"] != gone]
         cluster["etcd"] = {"members": kept, "agreement": agreement}

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""From the objects of a CNI that somebody else installed to the inventory lines that keep its settings."""
+"""Deriving the inventory lines that preserve the settings of an unmanaged CNI."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Each host gets the documents of what it has to do: init, join or change."""
+"""Each host gets the kubeadm configuration for its action: init, join or change."""
 
 from __future__ import annotations
 

@@ -17,7 +17,7 @@ def names(made: World, *manifests: str) -> set[str]:
 
 
 def files(made: World) -> dict[str, str]:
-    """Return the files by the end of their address, with the first digits of their digest."""
+    """Return the files by the end of their URL, with the prefix of their digest."""
     return {file.url.rpartition("/")[2]: file.sha256[:4] for file in downloads.files(made.inventory)}
 
 

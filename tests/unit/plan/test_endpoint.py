@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Where the API is reached, for the cluster and for its administrator."""
+"""The API endpoint for the cluster and for its administrator."""
 
 from __future__ import annotations
 

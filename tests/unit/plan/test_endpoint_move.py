@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""How a running cluster gets another endpoint: who follows, what serves both meanwhile, and what goes at the end."""
+"""Changing a running cluster's endpoint: which hosts switch, what serves both endpoints, and the final cleanup."""
 
 from __future__ import annotations
 
@@ -20,14 +20,14 @@ ALONE, VIP, OTHER_VIP, LOCAL = "10.0.0.11:6443", "10.0.0.100:6443", "10.0.0.101:
 
 
 def balanced(made: World) -> World:
-    """The running cluster is to get two load balancers with a virtual address."""
+    """The running cluster gets two load balancers with a VIP."""
     for host in ("lb1", "lb2"):
         made.add(host, ADDRESSES[host])
     return made.group("load_balancer", "lb1", "lb2").set("kube_api_vip", "10.0.0.100").set("kube_confirm_endpoint", VIP)
 
 
 def grown() -> World:
-    """A cluster that was built with one control plane and a worker, and is to get two more besides."""
+    """A cluster with one control plane and a worker, which also gets two more control planes."""
     return balanced(deployed(world(1, 1))).group("kube_control_plane", "cp1", "cp2", "cp3")
 
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""A run that changes nothing hands over at once; what is new or unknown is done."""
+"""An unchanged run skips the finalization steps, unless something is new or unknown."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World,
 
 
 def left(made: World) -> dict[str, Any]:
-    """What the plan leaves to the handover, nodes by name."""
+    """The planned finalization steps, with nodes by name."""
     found = dict(made.plan()["left_to_hand_over"])
     return {**found, "nodes": [node["name"] for node in found["nodes"]]}
 

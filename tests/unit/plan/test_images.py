@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Every image that a host needs, from the registry that it is to come from."""
+"""The images that each host needs, with their registries."""
 
 from __future__ import annotations
 

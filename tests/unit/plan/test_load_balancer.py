@@ -1,4 +1,4 @@
-"""Who runs haproxy and keepalived, and what they are told."""
+"""The hosts that run haproxy and keepalived, and their settings."""
 
 from __future__ import annotations
 

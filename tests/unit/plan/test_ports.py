@@ -8,7 +8,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World,
 
 
 def used(made: World) -> set[tuple[int | str, str]]:
-    """Port and protocol of each flow that somebody listens to."""
+    """The port and protocol of each flow that has a listener."""
     kinds = ports.host_groups(made.inventory)
     return {(flow.port, flow.protocol) for flow in ports.flows(made.inventory) if kinds[flow.listen]}
 

@@ -1,4 +1,4 @@
-"""What hosts reach without their proxy, and that this does not change without need."""
+"""The hosts' no_proxy value, which must not change unnecessarily."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ URL = "http://proxy.example.com:3128"
 
 
 def without_proxy(made: World, host: str = "cp1") -> list[str]:
-    """The names and ranges that the host reaches by itself."""
+    """The names and CIDRs that bypass the host's proxy."""
     return list(made.plan()["hosts"][host]["no_proxy"].split(","))
 
 

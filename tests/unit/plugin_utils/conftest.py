@@ -1,9 +1,9 @@
-"""What all tests of this folder share."""
+"""Fixtures for the tests in this directory."""
 
 import pytest
 
 
 @pytest.fixture(autouse=True)
 def here(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Go back after the test: Ansible reads inventories from the folder where it is started."""
+    """Restore the working directory after the test, because Ansible reads inventories relative to it."""
     monkeypatch.chdir(".")

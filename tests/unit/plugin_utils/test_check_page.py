@@ -1,4 +1,4 @@
-"""The page of a check shows everything, needs nothing else, and takes no orders from what hosts said."""
+"""The HTML report is complete and self-contained, and escapes text from the hosts."""
 
 from __future__ import annotations
 
@@ -26,12 +26,12 @@ class Reader(HTMLParser):
         self.feed(page)
 
     def handle_starttag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:
-        """Note an element."""
+        """Record an element."""
         self.tags.add(tag)
         self.attributes |= {name for name, _value in attrs}
 
     def handle_data(self, data: str) -> None:
-        """Note a text."""
+        """Record text."""
         self.text += data
 
 

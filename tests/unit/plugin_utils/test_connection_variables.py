@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Which names count as slips for a variable that Ansible connects with."""
+"""Which names count as typos of Ansible's connection variables."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Hosts share what their expressions give, as long as they see the same."""
+"""An expression's result is cached across hosts with the same inputs."""
 
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils.expressions import Expressions
@@ -9,7 +9,7 @@ STAGE = "{{ name | upper }}"
 
 
 def asked(*hosts, value):
-    """How often the value is worked out when each of these hosts wants it."""
+    """How often the value is evaluated for these hosts."""
     expressions, times = Expressions(), []
     for variables in hosts:
         expressions.evaluate(value, variables, lambda: times.append(1))

@@ -1,4 +1,4 @@
-"""What Ansible itself makes of inventories as people write them, and which of it is reported."""
+"""How Ansible parses real-world inventories, and which problems are reported."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ Files = dict[str, "str | bytes"]
 
 
 def read(folder: Path, files: Files, *given: str) -> dict[str, Any]:
-    """Let Ansible read an inventory with these files. By default the first folder or file is its source."""
+    """Let Ansible read an inventory with these files. The default source is the first directory or file."""
     for name, content in files.items():
         path = folder / name
         path.parent.mkdir(parents=True, exist_ok=True)
@@ -328,7 +328,7 @@ def test_a_right_inventory_is_not_reported(name: str, tmp_path: Path) -> None:
 
 
 def test_the_first_lines_of_a_readme_are_no_hosts(tmp_path: Path) -> None:
-    """Ansible takes lines of one word for hosts until it meets one of several."""
+    """Ansible reads one-word lines as hosts until it reaches a longer line."""
     variables = read(
         tmp_path, {"inv/README": "Clusters\ncp1\nw2\nRead this first.\n", "inv/a": f"{GOOD}[ungrouped]\nw2\n"}
     )

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Variables that no host gets are found, but not those of another cluster that shares the folder."""
+"""Variable files that apply to no host are found, except those of another cluster in the same directory."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ RANGE = "kube_pod_subnet: 10.1.0.0/16\n"
 
 
 def found(folder: Path, source: str = "prod/hosts.ini") -> list[str]:
-    """Return the files of nobody for an inventory with the groups all and workers, and the host w1.example.com."""
+    """Return the unused files for an inventory with the groups all and workers, and the host w1.example.com."""
     variables = {"ansible_inventory_sources": [str(folder / source)], "playbook_dir": str(folder / "plays")}
     return [one.file for one in orphans.find(variables, ["all", "workers"], ["w1.example.com"])]
 
@@ -69,7 +69,7 @@ def test_names_of_an_encrypted_value_are_read(tmp_path: Path) -> None:
 
 
 def test_folders_may_be_shared_by_inventories(tmp_path: Path) -> None:
-    """By those that lie beside each other, and through links or the playbook's folder by those of other folders."""
+    """By sibling inventories, and by others through symlinks or the playbook's directory."""
     staging = "[staging]\ns1\n"
     write(tmp_path, {"prod/staging.ini": staging, "prod/group_vars/staging.yml": RANGE, "prod/host_vars/s1.yml": RANGE})
     assert found(tmp_path) == []

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Digests come from registries that want a token of everybody, and from none that is silent."""
+"""Digests are read from registries that require an anonymous token. Unreachable registries yield none."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ class Registry(BaseHTTPRequestHandler):
     """It has the tag 1 of every image, and gives the token `everybody`; at /file it names a file instead."""
 
     def do_HEAD(self) -> None:
-        """Say the digest."""
+        """Return the digest."""
         if self.headers["Authorization"] != "Bearer everybody":
             place = "file:///etc" if "/file/" in self.path else f"http://{self.headers['Host']}"
             self.send_response(401)
@@ -34,7 +34,7 @@ class Registry(BaseHTTPRequestHandler):
         self.end_headers()
 
     def do_GET(self) -> None:
-        """Give the token."""
+        """Return the token."""
         found = b'{"token": "everybody"}' if self.path == "/token?service=here&scope=pull" else b"[]"
         self.send_response(200)
         self.send_header("Content-Length", str(len(found)))
@@ -42,7 +42,7 @@ class Registry(BaseHTTPRequestHandler):
         self.wfile.write(found)
 
     def log_message(self, *_arguments: object) -> None:
-        """Say nothing."""
+        """Log nothing."""
 
 
 @pytest.fixture

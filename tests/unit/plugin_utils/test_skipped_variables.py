@@ -1,4 +1,4 @@
-"""Settings that Ansible passes over are named, but not those that a host has all the same."""
+"""Settings that Ansible ignores are reported, unless the host gets them anyway."""
 
 from __future__ import annotations
 

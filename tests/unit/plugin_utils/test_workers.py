@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Workers do not look for garbage in what they inherit."""
+"""Forked workers do not garbage-collect inherited objects."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from tools.collection_link import ROOT
 
 
 def frozen() -> int:
-    """How many objects a new worker passes over."""
+    """The number of frozen objects in a new worker."""
     context = multiprocessing.get_context("fork")
     answers = context.SimpleQueue()
     worker = context.Process(target=lambda: answers.put(gc.get_freeze_count()))

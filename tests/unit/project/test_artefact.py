@@ -1,4 +1,4 @@
-"""The artefact's gate sees what does not belong to users."""
+"""The artefact test detects files that must not be shipped."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The page for those who come from other tools is in step with the tables that the checks use."""
+"""The migration page matches the tables that the checks use."""
 
 from __future__ import annotations
 

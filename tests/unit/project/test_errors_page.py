@@ -53,7 +53,7 @@ def test_a_check_is_looked_up_by_its_full_code() -> None:
 
 
 def test_every_refusal_of_a_role_has_a_code() -> None:
-    """Or it passes on what a module said, which has one."""
+    """Or it forwards a module's error, which has one."""
     files = [*PLAYBOOKS, *(path for role in ROLES for path in role.glob("tasks/*.yml"))]
     refusals = [
         refusal.get("msg") or refusal["fail_msg"]

@@ -1,4 +1,4 @@
-"""What no file of the project may be or hold."""
+"""Rules for all files in the repository."""
 
 from __future__ import annotations
 

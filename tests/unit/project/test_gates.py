@@ -1,4 +1,4 @@
-"""The gates runner: what it promises a person who reads only its end."""
+"""The test stage runner and its summary."""
 
 from __future__ import annotations
 

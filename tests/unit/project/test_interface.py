@@ -1,4 +1,4 @@
-"""What the first release promised to its users is still there."""
+"""The released interface still exists."""
 
 from __future__ import annotations
 
@@ -13,12 +13,12 @@ from tools.collection_link import ROOT
 COMMIT = "70bc996"
 PROMISED: dict[str, Any] = load(ROOT / "tests" / "unit" / "project" / f"{COMMIT}.yml")
 NOW = interface.read(ROOT)
-#: Variables of roles that never had an effect. Ansible lets a role be given what it does not know.
+#: Role variables that never had an effect. Ansible accepts unknown variables for a role.
 WITHOUT_EFFECT = {"preflight_node_ip", "remove_node_control_planes"}
 
 
 def missing(promised: Any, now: Any, place: str = "") -> list[str]:
-    """Return what was promised and is not there, by its place."""
+    """Return the locations of the released names that are missing."""
     if isinstance(promised, dict):
         if not isinstance(now, dict):
             return [place]

@@ -1,4 +1,4 @@
-"""What is installed is what was tested: the lock files name one version of everything."""
+"""The lock files pin one version of every dependency."""
 
 from __future__ import annotations
 

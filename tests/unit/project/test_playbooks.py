@@ -19,7 +19,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.project.project import (
 
 from tools.collection_link import ROOT, ensure_link
 
-#: What calls a role or is the controller's own answer to a person; everything else belongs into a role.
+#: Actions that call a role or report to the user. Everything else belongs in a role.
 ALLOWED = {
     "ansible.builtin.import_role",
     "ansible.builtin.include_role",
@@ -68,14 +68,14 @@ def test_what_an_interrupted_run_left_out_of_a_load_balancer_comes_back(name: st
 
 
 def test_a_play_is_written_once() -> None:
-    """What several playbooks do stands in playbooks/steps."""
+    """Plays that several playbooks share are in playbooks/steps."""
     names = [play["name"] for playbook in PLAYBOOKS + STEPS for play in load(playbook) if IMPORT not in play]
     assert [name for name in names if names.count(name) > 1] == []
 
 
 @pytest.mark.parametrize("playbook", PLAYBOOKS, ids=lambda path: path.name)
 def test_an_inventory_without_hosts_is_an_error(playbook: Path, tmp_path: Path) -> None:
-    """Ansible skips plays without hosts and ends with 0, which would look like a cluster that is as it should be."""
+    """Ansible skips plays without hosts and exits with 0, which would look like success."""
     ensure_link()
     environment = {
         **os.environ,

@@ -38,7 +38,7 @@ def anchors(page: Path) -> set[str]:
 
 
 def named(pattern: str) -> set[str]:
-    """Return what the pattern finds in the pages that people write."""
+    """Return the pattern's matches in the handwritten pages."""
     written = [text(page) for page in GUIDES if "Written by `make docs`" not in text(page)]
     found = {name for page in written for name in re.findall(pattern, page, re.MULTILINE)}
     assert found

@@ -1,4 +1,4 @@
-"""The tables of the releases of Kubernetes are written by `make release`, and agree with Kubernetes' own code."""
+"""`make release` generates the tables of Kubernetes releases, which match Kubernetes' source."""
 
 from __future__ import annotations
 

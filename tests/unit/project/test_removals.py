@@ -1,7 +1,7 @@
-"""Whatever removes, replaces or gives away something stands here with the reason why it meets nothing of others.
+"""Every place that deletes, overwrites or gives away a file is listed with the reason why unmanaged data is safe.
 
-A new place fails the test. Before you list it, make sure that the reason holds for every path that an inventory
-can bring there, and for links, mounts and folders that others use too.
+A new place fails the test. Before you list it, make sure that the reason holds for every path that an inventory can
+set, and for symlinks, mounts and shared directories.
 """
 
 from __future__ import annotations
@@ -27,7 +27,7 @@ ACTIONS = re.compile(
     r"ansible\.builtin\.(apt|blockinfile|command|copy|fetch|file|get_url|lineinfile|replace|template|unarchive)"
     r"|quorum\.kubernetes\.(cluster_restore|etcd_release|etcd_reset|etcd_restore|kubeadm_reset)"
 )
-#: Options of this collection's other modules that name what is written or goes.
+#: Module options that name a file to write or delete.
 OPTIONS = {"absent", "configurations", "files", "purge"}
 
 #: The reason first, then the places that it holds for.
@@ -340,7 +340,7 @@ def functions(tree: ast.AST, inside: str = "") -> Iterator[tuple[str, ast.AST]]:
 
 
 def verb_of(node: ast.AST) -> str:
-    """The name of a call, or the word of a command, that may cost somebody something; "" for anything else."""
+    """The name of a potentially destructive call or command; "" for any other."""
     if isinstance(node, ast.List):
         words = {each.value for each in node.elts if isinstance(each, ast.Constant)}
         return " ".join(sorted(words & COMMANDS))
@@ -364,7 +364,7 @@ def found_in_tasks() -> Iterator[str]:
 
 
 def costs(entry: tuple[str, object]) -> bool:
-    """Whether an action of a task writes a file by itself, or says what is to go."""
+    """Whether a task's action writes a file, or names something to delete."""
     action, options = entry
     if ACTIONS.fullmatch(action):
         return True

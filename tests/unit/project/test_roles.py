@@ -53,7 +53,7 @@ def test_a_role_has_a_readme(role: Path) -> None:
 
 @roles
 def test_a_role_reads_only_its_own_variables(role: Path) -> None:
-    """Decisions about the cluster are forwarded by the defaults, groups are given as lists of hosts."""
+    """Cluster settings reach it through its defaults, and groups as lists of hosts."""
     foreign = []
     for path in [*role.glob("tasks/*.yml"), *role.glob("templates/*"), *role.glob("vars/*.yml")]:
         content = re.sub(r"(-e|E\d{4}) kube_", "", path.read_text(encoding="utf-8"))  # a message may name one

@@ -49,9 +49,9 @@ def texts(content: Any, key: str = "") -> Iterator[str]:
 
 
 def misused(template: str) -> Iterator[str]:
-    """Yield the variables that a template takes for what they are only after a filter has read their text."""
+    """Yield the variables that a template uses without the filter that converts them from text."""
     if re.fullmatch(r"\s*{{ ?(\w+|[^{}]* \| default\(\w+\)) ?}}\s*", template):
-        return  # handed on as it is, to a module or a role that reads text
+        return  # passed unchanged to a module or a role that converts text
 
     def walk(node: nodes.Node, above: nodes.Node) -> Iterator[str]:
         if isinstance(node, nodes.Name):

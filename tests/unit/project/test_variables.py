@@ -23,7 +23,7 @@ def test_the_page_is_up_to_date(path: Path) -> None:
 
 @pytest.mark.parametrize("path", PAGES, ids=lambda path: path.name)
 def test_every_row_is_whole(path: Path) -> None:
-    """A line break in a cell, or a bar that is not escaped, would tear it."""
+    """A line break or an unescaped pipe in a cell would break the table."""
     tables = re.findall(r"(?:^\|.*\n)+", PAGES[path], re.MULTILINE)
     assert tables
     for table in tables:
@@ -80,7 +80,7 @@ def test_a_variable_decides_something(name: str) -> None:
         if path.startswith(("roles/", "playbooks/", "plugins/")) and path not in table
         if re.search(rf"\b{name}\b", content)
     ]
-    if not name.startswith("kube_allow_"):  # those are read through the catalogue of what they allow
+    if not name.startswith("kube_allow_"):  # those are read through the table of overrides
         assert readers
 
 

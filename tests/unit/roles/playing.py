@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Let Ansible itself play what a test takes out of playbooks and roles."""
+"""Run parts of the playbooks and roles with Ansible."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from typing import Any
 def run_plays(
     plays: list[dict[str, Any]], inventory: dict[str, Any], folder: Path, *options: str, wrapper: tuple[str, ...] = ()
 ) -> subprocess.CompletedProcess[str]:
-    """Run plays with an inventory of groups, in a folder of their own; the exit status is the caller's to judge."""
+    """Run plays in a separate directory, with an inventory of these groups. The caller checks the exit status."""
     playbook, hosts = folder / "playbook.json", folder / "inventory.json"
     playbook.write_text(json.dumps(plays))
     hosts.write_text(json.dumps(inventory))

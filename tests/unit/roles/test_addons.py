@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""The file of each add-on says all that the checks, the lists of images and the role need."""
+"""Each add-on's file has everything that the checks, the image lists and the role need."""
 
 from __future__ import annotations
 

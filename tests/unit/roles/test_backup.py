@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""A backup has the key of external etcd's CA, whichever of the hosts that took part has it; an upgrade saves apart."""
+"""A backup has external etcd's CA key from whichever host holds it. Upgrade snapshots are stored separately."""
 
 from __future__ import annotations
 
@@ -41,14 +41,14 @@ def test_without_the_key_of_the_ca_nothing_is_backed_up(etcd1: list[str], etcd2:
 
 
 def test_an_upgrade_saves_etcd_beside_what_a_timer_saves_and_not_among_it() -> None:
-    """A timer removes the oldest of its directory, and may save at the same moment."""
+    """The timer prunes its directory, and may take a snapshot at the same time."""
     given = {"kube_backup_directory": "/backups", "kube_version": "1.37.1"}
     timer = render("backup", "backup_directory", **given)
     assert render("upgrade", "upgrade_snapshot_directory", **given).startswith(f"{timer}/")
 
 
 def test_a_large_backup_is_not_read_into_memory_even_if_the_inventory_asks_for_root_everywhere(tmp_path: Path) -> None:
-    """`ansible_become` of an inventory counts more than `become` of a task."""
+    """The inventory's `ansible_become` overrides a task's `become`."""
     backup, sudo, fetched = tmp_path / "host" / "kubernetes.tar", tmp_path / "sudo", tmp_path / "fetched"
     backup.parent.mkdir()
     with backup.open("wb") as file:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""The rules of a build that its playbook and roles keep: one at a time, nothing after an error, no secret left."""
+"""Invariants of an installation: one host at a time, no step after an error, and no leftover secret."""
 
 from __future__ import annotations
 
@@ -162,7 +162,7 @@ def test_a_control_plane_is_forgotten_only_by_an_etcd_that_agrees(
 
 
 def _holds(when: str | list[str], values: dict[str, Any]) -> bool:
-    """Whether a task runs: Ansible asks its conditions in turn and stops at the first that does not hold."""
+    """Whether a task runs. Ansible evaluates its conditions in order, and stops at the first false one."""
     environment = jinja2.Environment(undefined=jinja2.StrictUndefined)
     environment.filters["bool"] = bool
     environment.tests["skipped"] = lambda result: bool(result.get("skipped"))
@@ -171,14 +171,14 @@ def _holds(when: str | list[str], values: dict[str, Any]) -> bool:
 
 
 def test_a_control_plane_that_gets_only_a_certificate_stays_in_service() -> None:
-    """It restarts nothing. So also one of two, whose etcd cannot do without it, gets the name of a new endpoint."""
+    """Nothing restarts. So a new SAN works even with two control planes, where etcd needs both members."""
     for changes, restarts in (({"h1": ["apiserver.crt"]}, False), ({"h1": []}, False), ({"h1": ["etcd"]}, True)):
         assert render("control_plane", "control_plane_restarts", quorum_plan={"changes": changes}) is restarts
     assert render("control_plane", "control_plane_restarts", quorum_plan={}) is True
 
 
 def test_what_must_not_run_as_root_cannot_be_overridden_by_an_inventory() -> None:
-    """The keyword `become` is weaker than the variable ansible_become."""
+    """The variable ansible_become overrides the keyword `become`."""
     paths = [*ROOT.glob("roles/*/tasks/*.yml"), *ROOT.glob("playbooks/**/*.yml")]
     found = {path.name for path in paths for task in tasks_in(load(path)) if task.get("become") is False}
     assert found == set()

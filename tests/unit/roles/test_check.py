@@ -1,4 +1,4 @@
-"""check.yml as an administrator runs it, while no host answers."""
+"""check.yml end to end, with all hosts unreachable."""
 
 from __future__ import annotations
 
@@ -29,12 +29,12 @@ w1 ansible_host=192.0.2.21
 [load_balancer]
 lb1 ansible_host=192.0.2.5
 """
-# It stands for ssh and connects to nothing.
+# A fake ssh that never connects.
 SSH = "#!/bin/sh\necho 'ssh: connect to host 192.0.2.5 port 22: No route to host' >&2\nexit 255\n"
 
 
 def check(folder: Path, *options: str) -> subprocess.CompletedProcess[str]:
-    """Run the playbook for hosts that do not answer."""
+    """Run the playbook on unreachable hosts."""
     ensure_link()
     ssh = folder / "ssh"
     ssh.write_text(SSH, encoding="utf-8")
@@ -56,7 +56,7 @@ def test_dead_hosts_are_the_answer_and_not_a_failure_of_ansible(tmp_path: Path) 
     done = check(tmp_path, "-e", f"kube_check_json={report}", "-e", f"kube_check_page={page}")
     assert done.returncode == 2, done.stdout + done.stderr
     first, _why, fix = done.stdout.splitlines()[:3]
-    # Nobody has seen etcd, which may be well behind a broken network.
+    # etcd's state is unknown: it may be healthy behind a broken network.
     assert first == "error    HostsAnswer  cp1, cp2, cp3, w1, lb1: unreachable: No route to host."
     assert "SSH user" in fix
     assert json.loads(report.read_text())["troubles"][0]["condition"] == "HostsAnswer"

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""There is one way to kubeadm's documents, and a join by hand tells nobody its secrets."""
+"""kubeadm's configuration is built in one place, and a manual join leaks no secrets."""
 
 from __future__ import annotations
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""The documents of the whole cluster are for changes. An init or a join does not take them for its own."""
+"""The cluster-wide kubeadm configuration is only for changes, not for an init or a join."""
 
 from __future__ import annotations
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""External etcd's settings and unit: TLS everywhere, the first start apart, nothing but what it needs."""
+"""External etcd's settings and unit: TLS everywhere, separate bootstrap settings, and least privilege."""
 
 from __future__ import annotations
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""The final gate waits only for what can come up, and the administrator has the kubeconfig before it."""
+"""The final health check waits only for what can start, and runs after the kubeconfig is fetched."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ TASKS = load(ROOT / "roles/handover/tasks/main.yml")
 
 
 def option(name: str, **given: Any) -> Any:
-    """An option of the gate."""
+    """An option of the health check."""
     (gate,) = (task[GATE] for task in TASKS if GATE in task)
     return render("handover", gate[name].strip("{} "), **given)
 

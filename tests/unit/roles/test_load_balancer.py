@@ -71,7 +71,7 @@ def test_keepalived_can_ask_haproxy_wherever_there_is_an_address(is_node: bool, 
 
 
 def test_connections_do_not_outlive_a_reload_for_long() -> None:
-    """The process that was reloaded checks no server any more, so that its connections would not leave a dead one."""
+    """The old process stops its health checks after a reload, so its connections would stay on a dead server."""
     lines = _lines("haproxy.cfg")
     assert lines.index("global") < lines.index("hard-stop-after 60s") < lines.index("defaults")
 

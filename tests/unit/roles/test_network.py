@@ -147,7 +147,7 @@ def test_cilium_reaches_the_api_without_kube_proxy(endpoint: str, host: str, por
 
 
 def test_a_second_run_makes_no_new_certificates_for_hubble() -> None:
-    """Those of the chart itself would be others each time."""
+    """The chart would generate new ones on each run."""
     hubble = _cilium(kube_cilium_hubble=True, kube_dns_domain="example.internal")["hubble"]
     assert (hubble["enabled"], hubble["relay"]["enabled"], hubble["tls"]["auto"]["method"]) == (True, True, "cronJob")
     assert hubble["peerService"]["clusterDomain"] == "example.internal"

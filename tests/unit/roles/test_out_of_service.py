@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""A control plane is out of service while it is changed, renewed or upgraded, and comes back whatever happens.
+"""A control plane is out of service during a change, a renewal or an upgrade, and always returns to service.
 
-Ansible runs the roles as they are; modules only note that they were called, and fail where they are told to.
+Ansible runs the real roles. Fake modules record their calls, and fail on request.
 """
 
 from __future__ import annotations
@@ -52,7 +52,7 @@ MODULES = (
 )
 BALANCERS = ["lb1", "lb2"]
 
-#: Role and entry point, its variables, and what it does between leaving and coming back.
+#: The role and entry point, its variables, and its calls while the host is out of service.
 WORK: dict[str, tuple[str, str, dict[str, Any], list[str]]] = {
     "change": (
         "control_plane",
@@ -133,7 +133,7 @@ def run(tmp_path: Path) -> Run:
 
 
 def expected(name: str, between: Sequence[str]) -> list[str]:
-    """What is called in all; an upgrade lets pods come again too."""
+    """All expected calls. An upgrade also uncordons the node."""
     return [*LEAVE, *between, *(["kube_drain schedulable"] if name == "upgrade" else []), *BACK]
 
 

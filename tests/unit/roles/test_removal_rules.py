@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""The rules that hold when hosts leave: one run at a time, nothing asked of dead hosts, nothing taken from others."""
+"""Invariants of node removal: one run at a time, no calls to dead hosts, and nothing unmanaged is removed."""
 
 from __future__ import annotations
 
@@ -92,7 +92,7 @@ def host(state: str, *roles: str) -> dict[str, Any]:
 
 
 def balancers(asked: list[str], leaving: str = "h1", **hosts: dict[str, Any]) -> Any:
-    """The balancers that the removal of h1 speaks to."""
+    """The load balancers that the removal of h1 contacts."""
     plan = {"removals": {"h1": {"balancers": kube_removal.balancers("h1", leaving.split(","), hosts)}}}
     given = {"remove_node_load_balancers": asked, "hostvars": {"h1": {"__remove_node_plan": plan}}}
     return render("remove_node", f"{SPOKEN_TO} | sort", **given)
@@ -127,7 +127,7 @@ def test_a_balancer_that_dies_meanwhile_does_not_end_a_removal_in_silence() -> N
 
 @pytest.mark.parametrize(("vip", "programs"), [("", ["haproxy"]), ("10.0.0.100", ["keepalived", "haproxy"])])
 def test_a_load_balancer_goes_program_by_program_unless_that_one_serves_others(vip: str, programs: list[str]) -> None:
-    """Without a virtual address keepalived is somebody else's."""
+    """Without a VIP, keepalived is unmanaged."""
     given = {"kube_api_vip": vip} if vip else {}
     asked = [
         task["quorum.kubernetes.host_config"]

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""In which order certificates are renewed, asked of Ansible itself."""
+"""The order of certificate renewals, as Ansible evaluates it."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.roles.playing import run_p
 
 from tools.collection_link import ROOT
 
-#: What the report says of a host: certificates that had ended, and what is to be renewed or started again.
+#: A host's report: its expired certificates, and what must be renewed or restarted.
 DUE = {"expired": [], "renew": ["apiserver"], "restart": ["kube-apiserver"]}
 EXPIRED = {**DUE, "expired": ["apiserver"]}
 KUBELETS_OWN = {**DUE, "expired": ["kubelet-client"]}
@@ -28,11 +28,11 @@ OTHERS = {"expired_kubelet_certificate": "", "certificates": []}
     [
         ({"cp1": DUE, "cp2": DUE, "cp3": DUE}, ["cp1", "cp2", "cp3"]),
         ({"cp1": EXPIRED, "cp2": EXPIRED, "cp3": EXPIRED}, ["cp1", "cp2", "cp3"]),
-        # A control plane that was replaced later waits for an etcd that is whole only after the others' renewal.
+        # A control plane with newer certificates waits for etcd, which recovers only after the others' renewal.
         ({"cp1": DUE, "cp2": EXPIRED, "cp3": EXPIRED}, ["cp2", "cp3", "cp1"]),
         ({"cp1": INTERRUPTED, "cp2": EXPIRED, "cp3": EXPIRED}, ["cp2", "cp3", "cp1"]),
         ({"cp1": FRESH, "cp2": EXPIRED, "cp3": FRESH}, ["cp2"]),
-        # Its member of etcd works, so it waits like any other.
+        # Its etcd member is healthy, so it waits like any other.
         ({"cp1": DUE, "cp2": KUBELETS_OWN, "cp3": DUE}, ["cp1", "cp2", "cp3"]),
     ],
     ids=["due", "all have ended", "some have ended", "interrupted", "one has ended", "a kubelet's has ended"],

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Packages go with a cluster only where that is asked for, all of them, and known by what this collection writes."""
+"""A reset removes packages only on request, and identifies them by the files that this collection writes."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ BALANCER = ROOT / "roles/load_balancer/templates"
 
 
 def place(step: str) -> int:
-    """Where a step of the reset stands: an entry point of kube_packages, or a module."""
+    """The position of a reset step: an entry point of kube_packages, or a module."""
     (found,) = [
         number
         for number, task in enumerate(RESET)

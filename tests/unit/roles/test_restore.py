@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""What restore.yml tells its roles: where data is put back, and what all members of a restored etcd have in common."""
+"""The variables that restore.yml passes to its roles: data directories, and settings that all members share."""
 
 from __future__ import annotations
 

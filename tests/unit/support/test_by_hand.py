@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""What the documentation says of a join by hand can be run as it stands there."""
+"""The documented manual join can be run verbatim."""
 
 from __future__ import annotations
 

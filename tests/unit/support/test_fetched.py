@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""What a cluster fetched is read out of the log of all clusters, and out of what its hosts say."""
+"""One cluster's downloads are extracted from the mirror's shared log and from its hosts."""
 
 from __future__ import annotations
 

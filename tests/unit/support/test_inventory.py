@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The inventory as the checks read it, and the endpoint they expect."""
+"""The inventory as the tests read it, and the endpoint that they expect."""
 
 from __future__ import annotations
 

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The client of the API: what it reads from a kubeconfig, and how it names what is missing."""
+"""The API client: parsing a kubeconfig, and reporting missing nodes."""
 
 from __future__ import annotations
 

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The scanner finds what it must and stays silent about what only looks like a secret."""
+"""The scanner finds secrets, and ignores lookalikes."""
 
 from __future__ import annotations
 

@@ -17,7 +17,7 @@ NODE: dict[str, Any] = {
 
 
 def changed(kind: str, part: str, value: Any) -> bool:
-    """Whether an object with another part is another object."""
+    """Whether changing this part changes the object's fingerprint."""
     other = copy.deepcopy(NODE)
     other[part] = {**other[part], **value}
     return fingerprint(kind, other) != fingerprint(kind, NODE)

@@ -90,6 +90,6 @@ def test_killed_playbook_leaves_no_worker_behind(tmp_path: Path) -> None:
 def _commands() -> list[str]:
     commands = []
     for path in Path("/proc").glob("[0-9]*/cmdline"):
-        with contextlib.suppress(OSError):  # a process may end while it is looked at
+        with contextlib.suppress(OSError):  # a process may exit while it is inspected
             commands.append(path.read_bytes().replace(b"\0", b" ").decode(errors="replace").strip())
     return commands

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Clients and the servers of one cluster get the processors first, and the work of an upgrade never does."""
+"""Clients and one cluster's servers get CPU priority, but the upgrade's own processes never do."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ OWN = os.getpid()
 
 
 class Kernel:
-    """Processes in a folder like /proc, and the groups that they are in."""
+    """A fake /proc, and the cgroups of its processes."""
 
     def __init__(self, folder):
         self._folder = folder

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The figures of the API probe: failures, and gaps without an answer."""
+"""The API probe's report: failures and gaps."""
 
 from __future__ import annotations
 

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""What the snapshot of a host notices."""
+"""The changes that a host snapshot detects."""
 
 from __future__ import annotations
 

@@ -20,13 +20,13 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.world import Change
 
 
 def needing(version: str) -> Change:
-    """metrics-server wants this version of Kubernetes."""
+    """metrics-server requires this Kubernetes version."""
     addons = {"metrics-server": {"kubernetes": version}}
     return both(value("kube_addons", ["metrics-server"]), lambda made: setattr(made.raw, "addons", addons))
 
 
 def tested(version: str) -> Change:
-    """The makers of certificates test it with Kubernetes up to this version."""
+    """Upstream tests cert-manager up to this Kubernetes version."""
     addons = {"certificates": {"kubernetes": "1.33", "tested": version}}
     return both(value("kube_addons", ["certificates"]), lambda made: setattr(made.raw, "addons", addons))
 

@@ -27,7 +27,7 @@ def one_control_plane() -> World:
 
 
 def no_api(made: World) -> None:
-    """No API server answers."""
+    """No API server responds."""
     for facts in made.facts.values():
         if facts["cluster"]:
             facts["cluster"] = {"api_ready": False, "nodes": [], "etcd": {"members": []}}

@@ -17,12 +17,12 @@ FLAGS = {"extraArgs": args("v", value="4")}
 
 
 def of(variable: str, code: str, wrong: dict[str, Any], text: str, right: dict[str, Any]) -> Case:
-    """A wrong document, and what the advice makes of it."""
+    """An invalid configuration, and the result of following the advice."""
     return Case(code, value(variable, wrong), variable, text, fix=value(variable, right))
 
 
 def elsewhere(wrong: dict[str, Any], text: str, right: Callable[[], World] = world) -> Case:
-    """A setting of kubeadm that has its place in a variable."""
+    """A kubeadm setting that belongs in a variable."""
     return Case("E0831", value(CONF, wrong), CONF, text, right, fix=value(CONF, {}))
 
 

@@ -37,7 +37,7 @@ def behind(rules: str, *hosts: str) -> Change:
 
 
 def ufw(*allowed: str) -> str:
-    """ufw with more that it allows."""
+    """ufw with additional allow rules."""
     return UFW + "".join(f"add rule ip filter ufw-user-input {what} counter accept\n" for what in allowed)
 
 

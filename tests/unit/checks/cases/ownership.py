@@ -81,7 +81,7 @@ WRONG = [
 
 
 def with_data_in(path: str) -> World:
-    """Hosts of etcd that have their data there."""
+    """etcd hosts with this data directory."""
     return external_etcd().set("kube_etcd_data_directory", path)
 
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""What checks/takeover.py refuses or warns of, and clusters of others that are taken over."""
+"""Cases of checks/takeover.py, including unmanaged clusters that can be adopted."""
 
 from __future__ import annotations
 
@@ -49,17 +49,17 @@ def kubelets(**settings: Any) -> Change:
 
 
 def edited(host: str, component: str, *arguments: str) -> Change:
-    """Arguments that somebody wrote into a manifest."""
+    """Flags that were added to a manifest manually."""
     return lambda made: made.facts[host]["configuration"]["components"][component].extend(arguments)
 
 
 def unprotected(made: World) -> None:
-    """A member of etcd as kubeadm sets it up."""
+    """An etcd member as kubeadm sets it up."""
     made.facts["cp1"]["configuration"]["components"]["etcd"].remove(data_guard.MOUNT)
 
 
 def own_balancers(made: World) -> None:
-    """The load balancers stay with those who have them."""
+    """The load balancers stay unmanaged."""
     made.unset("kube_api_vip").group("load_balancer").set("kube_api_endpoint", "10.0.0.100:6443")
     made.set("kube_cert_extra_sans", ["lb1", "10.0.0.5", "lb2", "10.0.0.6"])
 

@@ -14,12 +14,12 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.world import FILE, 
 
 
 def without_owner(*orphans: Orphan) -> Change:
-    """Files of variables for groups and hosts that are not there."""
+    """Variable files for groups and hosts that do not exist."""
     return lambda made: setattr(made.raw, "orphans", orphans)
 
 
 def undefined(name: str, missing: str) -> Change:
-    """The value of a variable uses another one that is not there."""
+    """A variable refers to an undefined one."""
     return lambda made: made.raw.broken["w1"].update({name: f"'{missing}' is undefined in '...'"})
 
 
