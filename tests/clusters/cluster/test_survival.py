@@ -26,13 +26,13 @@ from tests.support.probe import ApiProbe, Report
 from tests.support.probe import __file__ as probe_file
 from tests.support.shared_address import holders
 from tests.support.waiting import wait_until
+from tests.support.watch import STEADY
 from tests.support.writer import Writer
 
 FAILOVER = 5.0  # seconds; the limit for a load balancer failover
 CONTROL_PLANE_FAILOVER = 20.0  # seconds; a loose limit for the loss of the leader on a busy machine
 # etcd elects a leader within about two election timeouts of one second; the API server's own requests wait for it.
 ETCD_FAILOVER = 10.0
-STEADY = 30  # consecutive successful requests after which the API counts as available
 RECOVERY = 300.0  # seconds for a stopped host to recover
 WATCHED = 45.0  # seconds that the probe on a node runs
 WRITES = "quorum-writes"  # the writer's namespace

@@ -24,11 +24,11 @@ from tests.support.playbook import Outcome
 from tests.support.probe import ApiProbe
 from tests.support.site import Site, lose, wait_acknowledged
 from tests.support.waiting import wait_until
+from tests.support.watch import STEADY
 from tests.support.writer import Writer
 
 WRITES = 10
 ELECTION = 90.0  # seconds
-STEADY = 30  # consecutive successful requests after which the API counts as available
 
 API_SERVER_MANIFEST = "/etc/kubernetes/manifests/kube-apiserver.yaml"
 ADDRESSES = 100  # above the addresses of the lab's nodes
