@@ -183,9 +183,7 @@ class PlaybookRun:
 
     def tail(self, characters: int = 3000) -> str:
         """A failed run's errors, or else its last lines."""
-        lines = [
-            line for line in self.text().splitlines() if not line.startswith("<")
-        ]  # omit the connection debug output
+        lines = [line for line in self.text().splitlines() if not line.startswith("<")]  # omit SSH debug output
         errors = [line[:1500] for line in lines if line.startswith(("fatal:", "[ERROR]", "ERROR"))]
         return "\n".join(errors or lines)[-characters:]
 

@@ -1,4 +1,4 @@
-"""What checks/docker.py refuses, and what is right."""
+"""Cases of checks/docker.py."""
 
 from __future__ import annotations
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""What checks/etcd.py refuses or warns of, and what lies at the border and is right."""
+"""Cases of checks/etcd.py."""
 
 from __future__ import annotations
 
