@@ -27,9 +27,9 @@ EXCLUDED = (
 #: These decode facts, which only the controller does.
 DESELECTED = (
     *("facts/test_model.py", "facts/test_health_model.py", "facts/test_records.py"),
-    "facts/test_gather.py::test_a_bare_host_without_any_program",
-    "facts/test_gather.py::test_the_cluster_completes_what_the_disk_says",
-    "facts/test_gather.py::test_a_probe_of_the_host_that_fails_has_its_reason",
+    "facts/test_gather.py::test_a_bare_host_without_any_binary",
+    "facts/test_gather.py::test_cluster_facts_complete_the_disk_facts",
+    "facts/test_gather.py::test_a_failed_host_probe_has_its_reason",
     "modules/test_kubeadm_certs_timer.py::test_install_and_remove",
 )
 

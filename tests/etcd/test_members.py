@@ -84,7 +84,7 @@ class Writer:
         return self.acknowledged - present
 
 
-def test_every_member_says_the_same(etcd: RealEtcd) -> None:
+def test_all_members_report_the_same_state(etcd: RealEtcd) -> None:
     seen = etcd.look().as_dict()
     assert (seen["agreement"], seen["reasons"]) == (True, [])
     assert [member["name"] for member in seen["members"]] == ["a", "b", "c"]
@@ -93,7 +93,7 @@ def test_every_member_says_the_same(etcd: RealEtcd) -> None:
     print(f"figure: etcd {', '.join(seen['versions'])}")
 
 
-def test_an_alarm_of_one_member_is_seen_and_holds_the_gate(etcd: RealEtcd) -> None:
+def test_an_alarm_on_one_member_fails_the_health_gate(etcd: RealEtcd) -> None:
     member = etcd.look().members[1]
     body = {"memberID": decimal_id(member.member_id), "alarm": "NOSPACE"}
     etcd.gateway.call(etcd.endpoints[0], ALARM, {"action": "ACTIVATE", **body})
@@ -127,7 +127,7 @@ def test_a_member_joins_as_learner_and_the_leader_leaves_without_a_lost_write(et
     assert len(etcd.look().members) == 3
 
 
-def test_a_learner_that_never_started_is_settled(etcd: RealEtcd) -> None:
+def test_a_learner_that_never_started_is_cleaned_up(etcd: RealEtcd) -> None:
     keys = ("d", "https://127.0.0.1:1")
     membership(etcd).add_learner(*keys)
     assert disagreements(etcd.look()) != []
@@ -147,7 +147,7 @@ def test_leadership_moves_away_without_an_election_that_loses_writes(etcd: RealE
     assert writer.lost() == set()
 
 
-def test_with_one_member_dead_only_the_dead_one_may_go(etcd: RealEtcd) -> None:
+def test_with_one_member_dead_only_that_one_can_be_removed(etcd: RealEtcd) -> None:
     leader = etcd.leader()
     dead, other = (name for name in etcd.nodes if name != leader)
     with Writer(etcd) as writer:
@@ -163,7 +163,7 @@ def test_with_one_member_dead_only_the_dead_one_may_go(etcd: RealEtcd) -> None:
     assert writer.lost() == set()
 
 
-def test_what_the_rule_refuses_would_have_cost_quorum(etcd: RealEtcd) -> None:
+def test_a_refused_step_would_have_broken_quorum(etcd: RealEtcd) -> None:
     """The control: with the rule ignored, the step it forbids stops every write."""
     leader = etcd.leader()
     dead, other = (name for name in etcd.nodes if name != leader)

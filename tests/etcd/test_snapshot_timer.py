@@ -50,7 +50,7 @@ def timer(etcd: RealEtcd, tmp_path: Path) -> Timer:
     return Timer(etcd, "b", tmp_path)
 
 
-def test_a_cluster_is_made_of_what_one_member_saved(etcd: RealEtcd, timer: Timer, tmp_path: Path) -> None:
+def test_a_cluster_is_restored_from_the_snapshot_of_one_member(etcd: RealEtcd, timer: Timer, tmp_path: Path) -> None:
     fill(etcd, "saved", 30)
     etcd.gateway.call(etcd.endpoints[0], COMPACT, {"revision": "10", "physical": True})
     done = timer.fire()
@@ -75,7 +75,7 @@ def test_a_cluster_is_made_of_what_one_member_saved(etcd: RealEtcd, timer: Timer
     print(f"figure: {len(before)} keys of {len(before)} restored from what a timer's program saved")
 
 
-def test_a_member_without_a_majority_is_not_saved_and_what_was_saved_stays(etcd: RealEtcd, timer: Timer) -> None:
+def test_no_snapshot_is_taken_without_quorum_and_older_ones_stay(etcd: RealEtcd, timer: Timer) -> None:
     assert timer.fire().returncode == 0
     before = timer.files()
     for name in ("a", "c"):

@@ -53,7 +53,7 @@ def fill(etcd: RealEtcd, prefix: str, count: int) -> None:
     assert all(put(etcd, f"{prefix}{number:04d}") for number in range(count))
 
 
-def test_a_snapshot_is_proved_and_described(etcd: RealEtcd, tmp_path: Path) -> None:
+def test_a_snapshot_is_verified_and_described(etcd: RealEtcd, tmp_path: Path) -> None:
     fill(etcd, "a", 50)
     etcd.gateway.call(etcd.endpoints[0], COMPACT, {"revision": "20", "physical": True})
     fill(etcd, "b", 10)
@@ -131,7 +131,7 @@ def restore(etcd: RealEtcd, name: str, path: Path, described: dict[str, Any], **
     return etcd_restore.run(params, SubprocessRunner(), False)
 
 
-def test_a_restored_cluster_has_what_was_saved_and_nothing_later(etcd: RealEtcd, tmp_path: Path) -> None:
+def test_a_restored_cluster_has_exactly_the_data_of_the_snapshot(etcd: RealEtcd, tmp_path: Path) -> None:
     fill(etcd, "saved", 100)
     path = tmp_path / "snapshot.db"
     described = save(etcd, path)

@@ -26,7 +26,7 @@ def openssl(*arguments: str | Path) -> str:
     return done.stdout
 
 
-def test_a_ca_of_ones_own_signs_a_certificate(api: KubeApi, folder: str, tmp_path: Path, figure: Figure) -> None:
+def test_a_private_ca_signs_a_certificate(api: KubeApi, folder: str, tmp_path: Path, figure: Figure) -> None:
     ca, key, issued = (tmp_path / name for name in ("ca.crt", "ca.key", "issued.crt"))
     curve = ("-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256")
     openssl("req", "-x509", *curve, "-nodes", "-days", "2", "-subj", "/CN=own", "-keyout", key, "-out", ca)
@@ -57,6 +57,6 @@ def test_a_ca_of_ones_own_signs_a_certificate(api: KubeApi, folder: str, tmp_pat
     figure(f"a CA signed a certificate {seconds:.1f} s after it was asked for")
 
 
-def test_the_webhook_refuses_what_makes_no_sense(api: KubeApi, folder: str) -> None:
+def test_the_webhook_rejects_an_invalid_object(api: KubeApi, folder: str) -> None:
     with pytest.raises(ApiError, match="denied the request"):
         api.apply(*certificates_object("Issuer", "nothing"))

@@ -42,7 +42,7 @@ def address(inventory: Inventory, api: KubeApi, folder: str) -> str:
     return found[0]
 
 
-def test_a_service_answers_at_an_address_of_the_range(inventory: Inventory, address: str, figure: Figure) -> None:
+def test_a_service_responds_at_an_address_from_the_pool(inventory: Inventory, address: str, figure: Figure) -> None:
     """Also if all nodes are control planes, whose label excludes them from external load balancers."""
     first, last = map(ip_address, inventory.variable("kube_load_balancer_addresses")[0].split("-"))
     assert int(first) <= int(ip_address(address)) <= int(last)
@@ -50,7 +50,7 @@ def test_a_service_answers_at_an_address_of_the_range(inventory: Inventory, addr
     figure(f"a page came from {address} {seconds:.1f} s after the service got this address")
 
 
-def test_another_node_answers_when_the_one_with_the_address_dies(
+def test_the_address_fails_over_when_its_node_dies(
     inventory: Inventory, api: KubeApi, address: str, lab: Lab, figure: Figure
 ) -> None:
     if len(inventory.kubernetes_hosts) - len(inventory.control_planes) < 2:

@@ -14,7 +14,7 @@ from tests.support.waiting import wait_until
 KEY = "/var/lib/kubelet/pki/kubelet-server-current.pem"
 
 
-def test_every_node_is_measured(inventory: Inventory, api: KubeApi) -> None:
+def test_every_node_has_metrics(inventory: Inventory, api: KubeApi) -> None:
     """It is what `kubectl top nodes` shows."""
     found = {one["metadata"]["name"] for one in api.items("/apis/metrics.k8s.io/v1beta1/nodes")}
     assert found == {node_name(host) for host in inventory.kubernetes_hosts}

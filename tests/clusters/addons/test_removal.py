@@ -18,7 +18,7 @@ from tests.support.playbook import PlaybookRun
 CLAIM = f"{FOLDER}/persistentvolumeclaims/data"  # of test_local_storage.py
 
 
-def test_add_ons_go_without_the_data_of_users(
+def test_removing_add_ons_keeps_user_data(
     inventory: Inventory, api: KubeApi, kubeconfig: KubeConfig, scenario_folder: Path, figure: Figure
 ) -> None:
     volume = api.get(CLAIM)["spec"]["volumeName"]

@@ -27,7 +27,7 @@ def test_helm_installs_a_chart(inventory: Inventory) -> None:
     assert remote.output(inventory.control_planes[0], INSTALL).split() == ["small", "configmap/installed"]
 
 
-def test_helm_fits_and_is_completed(inventory: Inventory) -> None:
+def test_helm_is_compatible_and_has_shell_completion(inventory: Inventory) -> None:
     for host in inventory.control_planes:
         assert HELM in remote.output(host, "helm version --short")
         for name in ("helm", "kubectl"):

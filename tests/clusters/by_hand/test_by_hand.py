@@ -58,7 +58,7 @@ def test_a_worker_joins_with_the_documented_play_and_command(site: Site, worker:
     figure(f"secrets for {worker.name} made in {outcome.seconds:.0f} s; Ready {ready:.0f} s after kubeadm join")
 
 
-def test_the_next_run_deletes_the_token_and_changes_nothing_of_the_host(site: Site, worker: Host) -> None:
+def test_the_next_run_deletes_the_token_and_leaves_the_host_unchanged(site: Site, worker: Host) -> None:
     """The host is configured as cluster.yml would configure it. A CoreDNS replica may move to it."""
     assert worker in site.inventory.kubernetes_hosts
     first = site.inventory.control_planes[0].name

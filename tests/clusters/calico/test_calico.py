@@ -13,7 +13,7 @@ import pytest
 from tests.clusters.cluster.test_network import (  # noqa: F401 - they run again, with the fixture `pods` below
     test_every_pod_reaches_the_pod_of_every_other_node,
     test_every_pod_resolves_a_service_and_reaches_it,
-    test_policies_deny_and_allow_what_comes_from_a_pod_on_every_node,
+    test_network_policies_deny_and_allow_traffic_from_every_node,
 )
 from tests.support.inventory import Inventory
 from tests.support.kube_api import KubeApi

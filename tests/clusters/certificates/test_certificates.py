@@ -96,13 +96,13 @@ def site(inventory: Inventory, scenario_folder: Path, request: pytest.FixtureReq
     return Site(inventory, Path(str(request.config.getoption("ansible_inventory"))), scenario_folder)
 
 
-def test_a_young_cluster_has_nothing_to_renew(site: Site) -> None:
+def test_a_new_cluster_has_nothing_to_renew(site: Site) -> None:
     outcome, text = site.renew()
     assert outcome.changed == {}
     assert "/etc/kubernetes/pki/apiserver.crt" in text
 
 
-def test_check_mode_says_what_it_would_renew(site: Site) -> None:
+def test_check_mode_lists_what_it_would_renew(site: Site) -> None:
     before = site.days_served()
     outcome, text = site.renew("--extra-vars=kube_renew_days=400", "--check", "--diff")
     assert set(outcome.changed) == {host.name for host in site.inventory.control_planes}

@@ -147,7 +147,7 @@ def asked_for(ran: Ran) -> set[str]:
     return {name for name in names if name.split(" ")[0] not in FOLLOWING}
 
 
-def test_change_of_the_inventory_is_predicted_and_then_made_exactly(
+def test_an_inventory_change_is_applied_exactly_as_predicted(
     build: Ran, rehearsal: Rehearsal, wish: dict[str, Any], inventory: Inventory, figure: Figure
 ) -> None:
     check = rehearsal.check(**wish)
@@ -195,7 +195,7 @@ def refused(ran: Ran, build: Ran, code: str) -> None:
 
 
 @pytest.mark.parametrize(("variable", "value", "code"), UNCHANGEABLE, ids=[name for name, *_ in UNCHANGEABLE])
-def test_what_cannot_change_on_a_running_cluster_is_refused_before_any_change(
+def test_immutable_settings_are_refused_before_any_change(
     build: Ran, rehearsal: Rehearsal, figure: Figure, variable: str, value: str, code: str
 ) -> None:
     ran = rehearsal.real(**{variable: value})
@@ -203,7 +203,7 @@ def test_what_cannot_change_on_a_running_cluster_is_refused_before_any_change(
     refused(ran, build, code)
 
 
-def test_etcd_of_its_own_cannot_be_given_to_a_running_cluster(
+def test_a_running_cluster_cannot_switch_to_external_etcd(
     build: Ran, rehearsal: Rehearsal, inventory: Inventory, tmp_path: Path
 ) -> None:
     group = tmp_path / "etcd.ini"
@@ -229,7 +229,7 @@ def test_drift_that_a_build_leaves_alone_is_listed(
     assert (ran.touched, ran.written) == ((), ())
 
 
-def test_what_is_taken_out_of_the_inventory_goes_and_what_others_wrote_stays(
+def test_removed_settings_are_deleted_and_unmanaged_ones_stay(
     build: Ran, rehearsal: Rehearsal, inventory: Inventory, figure: Figure
 ) -> None:
     theirs = "/etc/containerd/certs.d/other.example.com/hosts.toml"

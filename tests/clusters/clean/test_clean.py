@@ -33,7 +33,7 @@ PROCESSES = ("etcd", "kube-apiserver", "kube-controller", "kube-scheduler", "kub
 
 
 @pytest.mark.parametrize("path", FOLDERS)
-def test_nothing_of_kubernetes_lies_about(machine: Host, system: testinfra.host.Host, path: str) -> None:
+def test_no_kubernetes_file_is_left(machine: Host, system: testinfra.host.Host, path: str) -> None:
     found = system.run("find %s -mindepth 0 ! -type d", path).stdout.split()
     assert found == []
 
@@ -44,7 +44,7 @@ def test_nothing_of_kubernetes_runs(machine: Host, system: testinfra.host.Host) 
     assert system.run("systemctl is-active kubelet").stdout.strip() != "active"
 
 
-def test_no_rule_of_kubernetes_is_left(kubernetes_host: Host, system: testinfra.host.Host) -> None:
+def test_no_kubernetes_firewall_rule_is_left(kubernetes_host: Host, system: testinfra.host.Host) -> None:
     # iptables is a dependency of the kubelet, and may have been removed with it.
     if not system.package("kubelet").is_installed:
         pytest.skip("what shows rules went with the packages")
@@ -64,7 +64,7 @@ def test_no_mount_of_a_pod_is_left(machine: Host, system: testinfra.host.Host) -
     assert [line for line in mounts.splitlines() if "/var/lib/kubelet/pods" in line or "/run/netns/cni" in line] == []
 
 
-def test_no_control_group_of_a_pod_is_left(machine: Host, system: testinfra.host.Host) -> None:
+def test_no_pod_cgroup_is_left(machine: Host, system: testinfra.host.Host) -> None:
     assert system.check_output("find /sys/fs/cgroup -ignore_readdir_race -type d -path '*kubepods*'").split() == []
 
 

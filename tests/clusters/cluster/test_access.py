@@ -10,7 +10,7 @@ from tests.support.inventory import Inventory, endpoint, kubeconfig_path
 from tests.support.kube_api import KubeApi, KubeConfig
 
 
-def test_kubeconfig_is_readable_by_its_owner_alone(inventory: Inventory) -> None:
+def test_kubeconfig_is_readable_only_by_its_owner(inventory: Inventory) -> None:
     assert stat.S_IMODE(kubeconfig_path(inventory).stat().st_mode) == 0o600
 
 
@@ -20,7 +20,7 @@ def test_kubeconfig_points_at_the_endpoint_of_this_kind_of_cluster(
     assert kubeconfig.server == f"https://{endpoint(inventory)}"
 
 
-def test_api_server_has_the_wanted_version(inventory: Inventory, api: KubeApi) -> None:
+def test_api_server_has_the_desired_version(inventory: Inventory, api: KubeApi) -> None:
     assert api.get("/version")["gitVersion"] == f"v{inventory.variable('kube_version')}"
 
 

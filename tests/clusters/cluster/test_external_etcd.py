@@ -10,7 +10,7 @@ import testinfra.host
 from tests.support.inventory import Host, Inventory
 
 
-def test_data_and_keys_are_the_members_alone(
+def test_only_the_etcd_user_can_read_data_and_keys(
     inventory: Inventory, etcd_host: Host, system: testinfra.host.Host
 ) -> None:
     if not inventory.group("etcd"):

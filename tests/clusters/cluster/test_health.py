@@ -13,7 +13,7 @@ from tests.support.playbook import PlaybookRun
 from tests.support.waiting import PATIENCE
 
 
-def test_a_healthy_cluster_has_no_trouble(inventory: Inventory, tmp_path: Path, figure: Figure) -> None:
+def test_a_healthy_cluster_has_no_problems(inventory: Inventory, tmp_path: Path, figure: Figure) -> None:
     report = tmp_path / "report.json"
     with PlaybookRun(inventory.path, "check.yml", tmp_path / "check.log", "-e", f"kube_check_json={report}") as run:
         outcome = run.wait(timeout=120 * PATIENCE)

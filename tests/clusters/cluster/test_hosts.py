@@ -19,27 +19,27 @@ def test_swap_is_off(inventory: Inventory, kubernetes_host: Host, system: testin
     assert system.check_output("swapon --noheadings --show=NAME") == ""
 
 
-def test_kernel_offers_overlays_and_filters_bridges(kubernetes_host: Host, system: testinfra.host.Host) -> None:
+def test_kernel_has_overlay_and_bridge_netfilter(kubernetes_host: Host, system: testinfra.host.Host) -> None:
     assert system.run("grep -qw overlay /proc/filesystems").rc == 0
     assert system.file("/proc/sys/net/bridge/bridge-nf-call-iptables").exists
     assert system.run("grep -rqx br_netfilter /etc/modules-load.d").rc == 0
 
 
 @pytest.mark.parametrize("name", SYSCTLS)
-def test_kernel_setting_is_made_and_kept(kubernetes_host: Host, system: testinfra.host.Host, name: str) -> None:
+def test_sysctl_is_set_persistently(kubernetes_host: Host, system: testinfra.host.Host, name: str) -> None:
     assert system.sysctl(name) == SYSCTLS[name]
     pattern = f"^ *{name.replace('.', '[./]')} *= *{SYSCTLS[name]} *$"
     assert system.run("grep -rqE %s /etc/sysctl.d /etc/sysctl.conf", pattern).rc == 0
 
 
 @pytest.mark.parametrize("name", ["containerd", "kubelet"])
-def test_service_runs_and_starts_with_the_host(kubernetes_host: Host, system: testinfra.host.Host, name: str) -> None:
+def test_service_is_running_and_enabled(kubernetes_host: Host, system: testinfra.host.Host, name: str) -> None:
     service = system.service(name)
     assert service.is_running
     assert service.is_enabled
 
 
-def test_packages_have_the_wanted_version_and_are_held(
+def test_packages_have_the_desired_version_and_are_held(
     inventory: Inventory, kubernetes_host: Host, system: testinfra.host.Host
 ) -> None:
     wanted = str(inventory.variable("kube_version"))

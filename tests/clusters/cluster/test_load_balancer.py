@@ -24,7 +24,7 @@ def test_haproxy_runs_with_a_valid_configuration(load_balancer: Host, system: te
     assert system.run(f"haproxy -c -q -f {CONFIGURATION}").rc == 0
 
 
-def test_shared_address_is_on_exactly_one_host(inventory: Inventory) -> None:
+def test_virtual_ip_is_on_exactly_one_host(inventory: Inventory) -> None:
     address = inventory.variable("kube_api_vip", "")
     if not address:
         pytest.skip("this kind of cluster has no shared address")

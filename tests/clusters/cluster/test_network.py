@@ -55,7 +55,7 @@ def test_every_pod_resolves_a_service_and_reaches_it(inventory: Inventory, pods:
     figure(f"service by name and address from a pod on each of {len(pods.pods)} nodes in {seconds:.1f} s")
 
 
-def test_policies_deny_and_allow_what_comes_from_a_pod_on_every_node(
+def test_network_policies_deny_and_allow_traffic_from_every_node(
     inventory: Inventory, pods: NetworkPods, figure: Figure
 ) -> None:
     if inventory.variable("kube_network_plugin", "flannel") == "flannel":

@@ -18,7 +18,7 @@ def test_exactly_the_hosts_of_the_inventory_are_ready_nodes(inventory: Inventory
     assert sorted(node["metadata"]["name"] for node in api.items("/api/v1/nodes")) == sorted(wanted)
 
 
-def test_every_node_runs_the_wanted_version(inventory: Inventory, api: KubeApi, figure: Figure) -> None:
+def test_every_node_runs_the_desired_version(inventory: Inventory, api: KubeApi, figure: Figure) -> None:
     wanted = f"v{inventory.variable('kube_version')}"
     about = {node["metadata"]["name"]: node["status"]["nodeInfo"] for node in api.items("/api/v1/nodes")}
     runtimes = sorted({info["containerRuntimeVersion"] for info in about.values()})
@@ -35,7 +35,7 @@ def test_every_node_has_the_address_of_the_inventory(inventory: Inventory, api: 
     assert {name: address for name, address in wrong.items() if address not in seen.get(name, [])} == {}
 
 
-def test_control_planes_take_pods_only_where_the_inventory_says_so(inventory: Inventory, api: KubeApi) -> None:
+def test_control_planes_are_schedulable_only_if_the_inventory_says_so(inventory: Inventory, api: KubeApi) -> None:
     workers = {node_name(host) for host in inventory.group("kube_node")}
     tainted = {
         node["metadata"]["name"]

@@ -14,7 +14,7 @@ UNIT = "quorum-etcd-snapshot"
 SAVED = "find /var/backups/kubernetes -name '*.snapshot.tar' -printf '%f %m %s\\n'"
 
 
-def test_a_host_of_etcd_saves_its_member(
+def test_an_etcd_host_takes_a_snapshot_of_its_member(
     inventory: Inventory, etcd_host: Host, system: testinfra.host.Host, figure: Figure
 ) -> None:
     if not inventory.variable("kube_etcd_snapshot_schedule", ""):

@@ -39,7 +39,7 @@ WRITES = "quorum-writes"  # the writer's namespace
 
 
 @pytest.mark.parametrize("action", ["stop", "kill"])
-def test_api_answers_again_within_5_s_of_losing_the_load_balancer_that_holds_the_address(
+def test_api_recovers_within_5_s_of_losing_the_active_load_balancer(
     inventory: Inventory, kubeconfig: KubeConfig, lab: Lab, figure: Figure, action: str
 ) -> None:
     address = inventory.variable("kube_api_vip", "")
@@ -65,7 +65,7 @@ def test_api_answers_again_within_5_s_of_losing_the_load_balancer_that_holds_the
     assert returned.longest_gap < FAILOVER
 
 
-def test_api_answers_and_keeps_every_write_when_a_control_plane_is_stopped(
+def test_api_stays_available_and_loses_no_write_when_a_control_plane_is_stopped(
     inventory: Inventory, api: KubeApi, kubeconfig: KubeConfig, lab: Lab, figure: Figure
 ) -> None:
     if len(inventory.control_planes) < 3 or not inventory.load_balancers:
@@ -104,7 +104,7 @@ def test_nodes_reach_the_api_through_their_own_haproxy_when_a_control_plane_is_s
     assert {host: report for host, report in reports.items() if report["longest_gap"] >= CONTROL_PLANE_FAILOVER} == {}
 
 
-def test_the_loss_of_the_leaders_host_costs_no_write(
+def test_no_write_is_lost_with_the_leaders_host(
     inventory: Inventory, api: KubeApi, kubeconfig: KubeConfig, lab: Lab, figure: Figure
 ) -> None:
     if len(inventory.group("etcd")) < 3:

@@ -24,9 +24,7 @@ rm -r /tmp/docker-ce /tmp/docker-ce.deb
 REMOVE = "dpkg --purge docker-ce"
 
 
-def test_packages_that_others_need_keep_the_whole_cluster(
-    inventory: Inventory, scenario_folder: Path, figure: Figure
-) -> None:
+def test_dependent_packages_block_the_whole_reset(inventory: Inventory, scenario_folder: Path, figure: Figure) -> None:
     site = Site("packages", inventory, scenario_folder)
     worker = inventory.group("kube_node")[0]
     arguments = ("--extra-vars=kube_confirm_reset=kubernetes", "--extra-vars=kube_reset_packages=true")

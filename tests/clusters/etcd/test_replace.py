@@ -76,7 +76,7 @@ def site(inventory: Inventory, scenario_folder: Path) -> ReplaceSite:
     return ReplaceSite("replace", inventory, scenario_folder)
 
 
-def test_as_many_members_as_may_be_lost_are_and_no_other_is_removed(
+def test_no_healthy_member_is_removed_at_the_limit_of_fault_tolerance(
     site: ReplaceSite, lab: Lab, figure: Figure
 ) -> None:
     """tests/etcd has the control: without the rule this removal stops every write."""
@@ -127,7 +127,7 @@ def test_a_lost_member_is_replaced_and_no_write_is_lost(site: ReplaceSite, figur
 
 
 @pytest.mark.parametrize("left", ["a learner", "an unstarted member"])
-def test_what_a_killed_replacement_left_is_settled(site: ReplaceSite, figure: Figure, left: str) -> None:
+def test_an_interrupted_replacement_is_repaired(site: ReplaceSite, figure: Figure, left: str) -> None:
     if not site.inventory.group("etcd"):
         pytest.skip("the scenario resume leaves the same of stacked etcd")
     before = site.member()

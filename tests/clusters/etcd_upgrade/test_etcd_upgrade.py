@@ -44,7 +44,7 @@ def versions(site: Site) -> set[str]:
     return {view.version for view in views(site.inventory).values()}
 
 
-def test_etcd_goes_to_the_next_minor_and_no_write_is_lost(site: Site, older: list[str], figure: Figure) -> None:
+def test_etcd_is_upgraded_to_the_next_minor_and_no_write_is_lost(site: Site, older: list[str], figure: Figure) -> None:
     site.succeed("cluster.yml", *older)
     assert versions(site) == {ETCD_BEFORE}
     with site.writer("etcd-upgrade") as writer:
@@ -62,7 +62,7 @@ def test_the_next_run_changes_nothing(site: Site) -> None:
     assert site.succeed("cluster.yml").changed == {}
 
 
-def test_the_way_back_is_refused(site: Site, older: list[str], figure: Figure) -> None:
+def test_a_downgrade_is_refused(site: Site, older: list[str], figure: Figure) -> None:
     before = snapshot.take(site.inventory.path)
     outcome, _errors = site.run("cluster.yml", *older)
     assert outcome.rc != 0

@@ -69,9 +69,7 @@ def test_a_failed_upgrade_leaves_etcd_down(restore_site: RestoreSite, old: Path,
     figure(f"kubeadm left etcd down; upgrade.yml ended after {outcome.seconds:.0f} s")
 
 
-def test_the_snapshot_of_the_upgrade_brings_everything_back(
-    restore_site: RestoreSite, old: Path, figure: Figure
-) -> None:
+def test_the_pre_upgrade_snapshot_restores_the_cluster(restore_site: RestoreSite, old: Path, figure: Figure) -> None:
     host = restore_site.inventory.control_planes[0]
     name = min(remote.output(host, f"ls {SAVED}").split())
     snapshot = restore_site.folder / name

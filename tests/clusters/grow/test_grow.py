@@ -68,7 +68,7 @@ def test_nothing_moves_without_a_confirmation(site: Growing, figure: Figure) -> 
     site.refused("E0412", "cluster.yml", f"{CONFIRM}192.0.2.1:6443")
 
 
-def test_one_control_plane_alone_becomes_three_behind_load_balancers(site: Growing, figure: Figure) -> None:
+def test_one_control_plane_is_scaled_to_three_behind_load_balancers(site: Growing, figure: Figure) -> None:
     old = [site.host("cp1")]
     before = snapshot.take_of(old)
     # cp1 serves alone while five new machines are prepared.
@@ -95,7 +95,7 @@ def old_backup(site: Growing) -> Path:
 
 
 @pytest.mark.usefixtures("old_backup")
-def test_both_addresses_work_while_one_follows_the_other_in_two_runs(
+def test_both_addresses_work_during_a_migration_in_two_runs(
     site: Growing, addresses: tuple[str, str], figure: Figure
 ) -> None:
     old = site.clients

@@ -51,14 +51,14 @@ def silent_node(life: Life) -> Iterator[None]:
     [("E0504", f"1.{int(TARGET.minor.partition('.')[2]) + 1}.0"), ("E0505", "1.35.4")],
     ids=["two minors at once", "back to an older version"],
 )
-def test_a_path_that_kubernetes_does_not_go_is_refused(life: Life, figure: Figure, code: str, version: str) -> None:
+def test_an_unsupported_upgrade_path_is_refused(life: Life, figure: Figure, code: str, version: str) -> None:
     allowed = "--extra-vars=kube_allow_untested_version=true"
     seconds = life.refused(code, "upgrade.yml", f"--extra-vars=kube_version={version}", allowed)
     figure(f"{life.inventory.variable('kube_version')} to {version} is refused after {seconds:.0f} s")
 
 
 @pytest.mark.usefixtures("silent_node")
-def test_a_node_that_is_not_ready_is_in_the_way(life: Life, figure: Figure) -> None:
+def test_a_not_ready_node_blocks_the_upgrade(life: Life, figure: Figure) -> None:
     seconds = life.refused("E1010", "upgrade.yml", f"--extra-vars=kube_version={TARGET.kubernetes}")
     figure(f"a node that is not Ready stops the upgrade after {seconds:.0f} s")
 
@@ -77,9 +77,7 @@ def test_the_plan_names_every_step_and_changes_nothing(life: Life) -> None:
     assert life.versions() == before
 
 
-def test_nobody_notices_the_upgrade_though_its_runs_are_killed_and_a_budget_forbids_a_drain(
-    life: Life, figure: Figure
-) -> None:
+def test_the_upgrade_has_no_downtime_despite_killed_runs_and_a_blocked_drain(life: Life, figure: Figure) -> None:
     """Each run resumes the previous one.
 
     The first is killed during a control plane's upgrade. The second stops at the first worker, whose
@@ -122,7 +120,7 @@ def test_everything_has_the_new_version(life: Life) -> None:
     life.wait_whole()
 
 
-def test_the_data_from_before_is_kept_though_a_later_run_saved_it_too(life: Life, figure: Figure) -> None:
+def test_the_pre_upgrade_snapshot_survives_a_later_run(life: Life, figure: Figure) -> None:
     """Two runs upgraded control planes, so the second snapshot is of a partly upgraded cluster."""
     hosts = life.inventory.control_planes
     found = {name: host for host in hosts for name in remote.output(host, f"ls {SAVED} || true").split()}

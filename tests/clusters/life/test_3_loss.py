@@ -31,7 +31,7 @@ def loss(life: Life, victim: Host) -> Seen:
         return watch.seen()
 
 
-def test_the_loss_of_a_control_plane_costs_no_write(loss: Seen, victim: Host, figure: Figure) -> None:
+def test_no_write_is_lost_with_a_control_plane(loss: Seen, victim: Host, figure: Figure) -> None:
     figure(f"{victim.name} killed: {loss}")
     assert loss.acknowledged
     assert loss.lost == ()
@@ -39,14 +39,14 @@ def test_the_loss_of_a_control_plane_costs_no_write(loss: Seen, victim: Host, fi
 
 
 @pytest.mark.usefixtures("loss")
-def test_what_would_cost_etcd_its_majority_is_refused(life: Life, victim: Host, figure: Figure) -> None:
+def test_a_change_that_would_break_quorum_is_refused(life: Life, victim: Host, figure: Figure) -> None:
     """Each removal alone is safe, but together they would leave one healthy and one dead member."""
     hosts = ",".join(life.every_control_plane[1:-1])
     seconds = life.refused("E1003", "remove_node.yml", f"--extra-vars=kube_remove_hosts={hosts}")
     figure(f"removing {hosts} while {victim.name} is dead is refused after {seconds:.0f} s")
 
 
-def test_a_new_machine_takes_its_place_within_five_minutes(life: Life, victim: Host, figure: Figure) -> None:
+def test_it_is_replaced_within_five_minutes(life: Life, victim: Host, figure: Figure) -> None:
     others = [host for host in life.inventory.kubernetes_hosts if host != victim]
     life.lab.node("replace", victim.name)
     before = snapshot.take_of(others)

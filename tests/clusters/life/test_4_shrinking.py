@@ -44,7 +44,7 @@ def dead(life: Life, powerless: Host) -> Host:
     return powerless
 
 
-def test_the_last_control_plane_may_not_leave(life: Life, figure: Figure) -> None:
+def test_the_last_control_plane_cannot_be_removed(life: Life, figure: Figure) -> None:
     hosts = ",".join(life.every_control_plane)
     seconds = life.refused("E1002", "remove_node.yml", f"--extra-vars=kube_remove_hosts={hosts}")
     figure(f"removing all control planes is refused after {seconds:.0f} s")
@@ -59,7 +59,7 @@ def test_a_control_plane_that_has_just_died_would_not_be_drained(life: Life, pow
     figure(f"that {powerless.name} is dead was known after {outcome.seconds:.0f} s")
 
 
-def test_what_a_killed_removal_began_the_next_run_finishes_and_the_hosts_are_clean(
+def test_an_interrupted_removal_is_resumed_and_the_hosts_are_clean(
     life: Life, dead: Host, bare: dict[str, frozenset[str]], figure: Figure
 ) -> None:
     """The run is killed right after the healthy control plane, which is removed last, has left etcd."""

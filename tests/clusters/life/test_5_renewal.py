@@ -19,7 +19,7 @@ done
 """
 
 
-def test_nobody_notices_that_every_certificate_is_renewed(life: Life, figure: Figure) -> None:
+def test_all_certificates_are_renewed_without_downtime(life: Life, figure: Figure) -> None:
     control_planes = life.inventory.control_planes
     before, kubeconfig = on_all(control_planes, SERIALS), _kubeconfig(life)
     outcome, seen = life.watched("renew_certs.yml", RENEW)

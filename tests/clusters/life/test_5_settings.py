@@ -16,7 +16,7 @@ OTHER_MANIFESTS = "sha256sum /etc/kubernetes/manifests/kube-*.yaml"
 RUNS_WITH_IT = "pgrep --count --full '^etcd .*--log-level=warn' || true"
 
 
-def test_nobody_notices_a_new_argument_of_etcd(life: Life, figure: Figure) -> None:
+def test_an_etcd_flag_is_changed_without_downtime(life: Life, figure: Figure) -> None:
     control_planes = life.inventory.control_planes
     others = on_all(control_planes, OTHER_MANIFESTS)
     for variables, members in (({"kube_cluster_configuration": ETCD}, "1"), ({}, "0")):

@@ -9,7 +9,7 @@ from tests.support.inventory import Host
 from tests.support.life import Life
 
 
-def test_a_worker_is_emptied_and_stays_out_of_service_until_it_is_given_back(life: Life, figure: Figure) -> None:
+def test_a_worker_stays_drained_until_its_maintenance_ends(life: Life, figure: Figure) -> None:
     worker = life.inventory.group("kube_node")[0]
     outcome = life.succeed("maintenance.yml", _host(worker))
     figure(f"{worker.name} taken out of service in {outcome.seconds:.0f} s")

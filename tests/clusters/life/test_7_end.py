@@ -10,7 +10,7 @@ from tests.support.inventory import kubeconfig_path
 from tests.support.life import Life
 
 
-def test_a_cluster_is_not_taken_apart_by_another_name(life: Life) -> None:
+def test_a_reset_with_the_wrong_cluster_name_is_refused(life: Life) -> None:
     life.refused("E2430", "reset.yml", "--extra-vars=kube_confirm_reset=another")
     life.wait_whole()
 

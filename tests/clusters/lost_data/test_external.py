@@ -30,13 +30,13 @@ def site(inventory: Inventory, scenario_folder: Path) -> Site:
     return Site("external", inventory, scenario_folder)
 
 
-def test_wiped_and_cut_off_from_the_others(site: Site, figure: Figure) -> None:
+def test_data_wiped_during_a_network_partition(site: Site, figure: Figure) -> None:
     noticed = notice(site, site.inventory.etcd_hosts[0], f"{KILL}rm -rf {DATA}/*\n{START}", cut=True)
     figure(f"external member, data wiped, cut off from the others: {noticed}")
     assert_unnoticed(noticed)
 
 
-def test_data_of_yesterday(site: Site, figure: Figure) -> None:
+def test_stale_data(site: Site, figure: Figure) -> None:
     host = site.inventory.etcd_hosts[1]
     remote.output(host, f"{KILL}rm -rf /var/yesterday; cp -a {DATA}/member /var/yesterday\n{START}")
     site.wait_whole()
@@ -47,7 +47,7 @@ def test_data_of_yesterday(site: Site, figure: Figure) -> None:
     assert_unnoticed(noticed)
 
 
-def test_a_member_without_data_gives_no_majority_to_one_that_never_had_a_write(site: Site, figure: Figure) -> None:
+def test_an_empty_member_forms_no_quorum_with_one_that_missed_a_write(site: Site, figure: Figure) -> None:
     wiped, late, whole = site.inventory.etcd_hosts
     remote.output(late, FREEZE)
     with site.writer("quorum-majority") as writer:

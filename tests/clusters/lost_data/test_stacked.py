@@ -37,13 +37,13 @@ def site(inventory: Inventory, scenario_folder: Path) -> Site:
     return Site("stacked", inventory, scenario_folder)
 
 
-def test_wiped_while_it_runs_and_its_container_ends(site: Site, figure: Figure) -> None:
+def test_data_wiped_while_etcd_runs_and_its_container_exits(site: Site, figure: Figure) -> None:
     noticed = notice(site, site.inventory.control_planes[1], f"rm -rf {STACKED}/*\n{END_CONTAINER}")
     figure(f"joined member, data wiped while it ran: {noticed}")
     assert_unnoticed(noticed)
 
 
-def test_a_new_disk_after_an_upgrade_by_hand(site: Site, figure: Figure) -> None:
+def test_a_new_disk_after_a_manual_upgrade(site: Site, figure: Figure) -> None:
     host = site.inventory.control_planes[2]
     remote.output(host, BY_HAND.format(""), timeout=300)
     site.wait_whole()
@@ -52,7 +52,7 @@ def test_a_new_disk_after_an_upgrade_by_hand(site: Site, figure: Figure) -> None
     assert_unnoticed(noticed)
 
 
-def test_a_disk_that_is_not_mounted_is_asked_for_and_nothing_is_changed(site: Site, figure: Figure) -> None:
+def test_an_unmounted_disk_is_reported_and_nothing_is_changed(site: Site, figure: Figure) -> None:
     host = site.inventory.control_planes[1]
     # Its mount point is moved aside, because a lab node could not remount it.
     unmount = f"mkdir -p /mnt/etcd; mount --bind {STACKED} /mnt/etcd; umount {STACKED}; echo '{FSTAB}' >>/etc/fstab\n"
@@ -70,7 +70,7 @@ def test_a_disk_that_is_not_mounted_is_asked_for_and_nothing_is_changed(site: Si
     )
 
 
-def test_data_of_yesterday(site: Site, figure: Figure) -> None:
+def test_stale_data(site: Site, figure: Figure) -> None:
     host = site.inventory.control_planes[2]
     with site.writer("quorum-since"):
         remote.output(host, f"{POWER_OFF}rm -rf /mnt/yesterday; cp -a {STACKED}/member /mnt/yesterday\n{POWER_ON}")
@@ -81,7 +81,7 @@ def test_data_of_yesterday(site: Site, figure: Figure) -> None:
     assert_unnoticed(noticed)
 
 
-def test_an_empty_cluster_beside_the_running_one_is_named_and_taken_apart(site: Site, figure: Figure) -> None:
+def test_a_second_empty_cluster_is_reported_and_removed(site: Site, figure: Figure) -> None:
     host = site.inventory.control_planes[1]
     remote.output(host, BY_HAND.format(UNPROTECTED), timeout=300)
     site.wait_whole()

@@ -14,13 +14,13 @@ from tests.clusters.cluster.test_etcd import (  # noqa: F401 - what held before 
     test_every_member_knows_the_same_voters_and_no_learner,
 )
 from tests.clusters.cluster.test_external_etcd import (  # noqa: F401 - the same
-    test_data_and_keys_are_the_members_alone,
+    test_only_the_etcd_user_can_read_data_and_keys,
 )
 from tests.clusters.cluster.test_hosts import (  # noqa: F401 - the same
-    test_kernel_offers_overlays_and_filters_bridges,
-    test_kernel_setting_is_made_and_kept,
-    test_service_runs_and_starts_with_the_host,
+    test_kernel_has_overlay_and_bridge_netfilter,
+    test_service_is_running_and_enabled,
     test_swap_is_off,
+    test_sysctl_is_set_persistently,
     test_systemd_has_no_failed_unit,
 )
 from tests.clusters.cluster.test_load_balancer import (  # noqa: F401 - the same
@@ -35,7 +35,7 @@ from tests.support.waiting import wait_until
 READY = 60.0  # seconds on a lab node for the kubelet to restart all pods
 
 
-def test_machine_has_a_kernel_of_its_own(machine: Host, system: testinfra.host.Host) -> None:
+def test_machine_has_its_own_kernel(machine: Host, system: testinfra.host.Host) -> None:
     assert system.check_output("uname -r") != platform.release()
     assert system.check_output("systemd-detect-virt --vm") in ("qemu", "kvm", "oracle")
 
@@ -55,7 +55,7 @@ def test_time_daemon_is_installed_and_runs(machine: Host, system: testinfra.host
     assert system.run("chronyc -n tracking").rc == 0
 
 
-def test_etcd_of_its_own_runs_and_starts_with_the_host(
+def test_external_etcd_is_running_and_enabled(
     inventory: Inventory, etcd_host: Host, system: testinfra.host.Host
 ) -> None:
     if not inventory.group("etcd"):
@@ -69,7 +69,7 @@ def test_cgroups_are_version_2(kubernetes_host: Host, system: testinfra.host.Hos
     assert system.run("grep -qx 'cgroupDriver: systemd' /var/lib/kubelet/config.yaml").rc == 0
 
 
-def test_swap_partition_is_there_and_off(kubernetes_host: Host, system: testinfra.host.Host) -> None:
+def test_swap_partition_exists_and_is_disabled(kubernetes_host: Host, system: testinfra.host.Host) -> None:
     assert system.check_output("blkid -o value -s TYPE /dev/vda2") == "swap"
     assert system.check_output("awk '$3 == \"swap\" && $1 !~ /^#/' /etc/fstab") == ""
     assert system.check_output("cat /proc/swaps").splitlines()[1:] == []

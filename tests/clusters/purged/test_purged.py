@@ -14,7 +14,7 @@ from tests.support.playbook import changed_tasks
 from tests.support.site import Site
 
 
-def test_hosts_have_the_packages_and_files_of_before_the_cluster(
+def test_hosts_have_their_original_packages_and_files(
     inventory: Inventory, scenario_folder: Path, figure: Figure
 ) -> None:
     noted = json.loads((scenario_folder / "bare.json").read_text(encoding="utf-8"))

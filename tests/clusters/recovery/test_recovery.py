@@ -61,7 +61,7 @@ def test_a_check_run_touches_nothing(restore_site: RestoreSite, backup: Path, fi
     figure(f"restore.yml as a check: ends after {outcome.seconds:.0f} s, nothing touched")
 
 
-def test_control_planes_come_back_beside_an_etcd_that_lives(
+def test_control_planes_are_restored_while_external_etcd_is_intact(
     restore_site: RestoreSite, backup: Path, figure: Figure
 ) -> None:
     if not restore_site.inventory.group("etcd"):
@@ -76,7 +76,7 @@ def test_control_planes_come_back_beside_an_etcd_that_lives(
     figure(f"all control planes lost beside etcd, whole {outcome.seconds:.0f} s after restore.yml began; {writes}")
 
 
-def test_a_cluster_comes_back_after_the_loss_of_every_member_of_etcd(
+def test_a_cluster_is_restored_after_the_loss_of_all_etcd_members(
     restore_site: RestoreSite, backup: Path, figure: Figure
 ) -> None:
     hosts, external = restore_site.inventory.etcd_hosts, bool(restore_site.inventory.group("etcd"))

@@ -15,7 +15,7 @@ from tests.support.figures import Figure
 from tests.support.restoring import RestoreSite
 
 
-def test_a_backup_is_fetched_for_its_owner_alone_and_is_complete(backup: Path) -> None:
+def test_a_fetched_backup_is_private_and_complete(backup: Path) -> None:
     assert backup.stat().st_mode & 0o777 == 0o600
     with tarfile.open(backup) as archive:
         assert sorted(archive.getnames()) == ["manifest.json", "secrets.sealed", "snapshot.encrypted"]

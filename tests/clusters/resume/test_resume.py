@@ -33,7 +33,7 @@ def harness(inventory: Inventory, lab: Lab, scenario_folder: Path) -> Iterator[H
 
 
 @pytest.mark.parametrize("point", points_from_environment(), ids=lambda point: point.name)
-def test_next_run_finishes_what_a_killed_run_began_and_a_third_changes_nothing(
+def test_a_killed_run_is_resumed_and_a_third_run_changes_nothing(
     harness: Harness, figure: Figure, point: Point
 ) -> None:
     harness.prepare(point)

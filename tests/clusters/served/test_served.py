@@ -32,7 +32,7 @@ def kubelets(api: KubeApi) -> set[str]:
     return {item["status"]["nodeInfo"]["kubeletVersion"] for item in api.items("/api/v1/nodes")}
 
 
-def test_a_service_answers_while_kubernetes_is_upgraded(
+def test_a_service_responds_while_kubernetes_is_upgraded(
     service: tuple[str, int], inventory: Inventory, lab: Lab, scenario_folder: Path, figure: Figure
 ) -> None:
     site = Site("served", inventory, scenario_folder)

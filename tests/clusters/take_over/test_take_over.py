@@ -55,7 +55,7 @@ def containers(inventory: Inventory) -> set[str]:
     return set(remote.output(inventory.control_planes[0], RUNNING).split())
 
 
-def test_check_says_what_changes_and_changes_nothing(site: RestoreSite, figure: Figure) -> None:
+def test_check_mode_predicts_the_changes_and_makes_none(site: RestoreSite, figure: Figure) -> None:
     """Runs without clients, so that an overloaded lab cannot be the cause of a restart."""
     before = containers(site.inventory)
     outcome, errors = site.run("cluster.yml", "--check", "--diff")
@@ -88,7 +88,7 @@ def test_a_second_run_changes_nothing(site: RestoreSite) -> None:
     assert site.succeed("cluster.yml").changed == {}, changed_tasks(site.last_log())
 
 
-def test_it_is_saved_upgraded_and_made_smaller_as_any_other(site: RestoreSite, lab: Lab, figure: Figure) -> None:
+def test_it_is_backed_up_upgraded_and_scaled_down_like_any_other(site: RestoreSite, lab: Lab, figure: Figure) -> None:
     if site.inventory.variable("kube_version") == DEFAULT_KUBERNETES:
         # The scenario take_over begins with an earlier version, so that this runs there.
         pytest.skip("this cluster is of the newest version already")

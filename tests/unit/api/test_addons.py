@@ -17,7 +17,7 @@ KNOWN: dict[str, Any] = known()
 
 
 @pytest.mark.parametrize("name", KNOWN)
-def test_what_is_noted_is_read_again(name: str) -> None:
+def test_the_record_round_trips(name: str) -> None:
     noted = [objects.reference(item) for item in KNOWN[name]["objects"]]
     assert addons.read(addons.record_of({name: noted, "nothing": []})) == {name: noted, "nothing": []}
     assert addons.read(None) == {}

@@ -28,7 +28,7 @@ def archive(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Archive:
     return Archive(path.as_uri(), f"sha256:{hashlib.sha256(path.read_bytes()).hexdigest()}")
 
 
-def test_an_archive_is_kept_under_its_digest_and_a_program_can_be_run(archive: Archive, tmp_path: Path) -> None:
+def test_an_archive_is_cached_by_digest_and_a_binary_is_executable(archive: Archive, tmp_path: Path) -> None:
     places = [str(tmp_path / "store")]
     path, program = charts.obtain(archive, places), charts.obtain(archive._replace(program="other"), places)
     assert os.path.basename(path) == f"{archive.checksum[7:23]}-net-1.0.0.tgz"
@@ -47,7 +47,7 @@ def test_an_archive_is_kept_under_its_digest_and_a_program_can_be_run(archive: A
     ],
     ids=["another digest", "no digest", "unknown chart", "no archive", "no program"],
 )
-def test_nothing_stays_that_is_not_what_was_expected(
+def test_an_unexpected_download_leaves_no_files(
     archive: Archive, wrong: dict[str, str], error: str, tmp_path: Path
 ) -> None:
     with pytest.raises(QuorumError, match=error):

@@ -87,37 +87,37 @@ def test_objects_are_read_without_kubectl(tmp_path, api):
     assert json.loads(direct.raw(f"{MAPS}/a").stdout) == MAP
 
 
-def test_the_given_server_is_asked_instead_of_the_endpoint(tmp_path, api):
+def test_the_given_server_is_queried_instead_of_the_endpoint(tmp_path, api):
     cluster, user = api
     direct = kubectl(tmp_path, cluster | {"server": f"{cluster['server']}/elsewhere"}, user, server=cluster["server"])
     assert direct.get("configmap", "a", "shop") == MAP
 
 
 @pytest.mark.parametrize("name", ["forbidden", "of-another-server"])
-def test_an_error_is_never_taken_for_a_missing_object(tmp_path, api, name):
+def test_an_error_is_never_mistaken_for_a_missing_object(tmp_path, api, name):
     direct = kubectl(tmp_path, *api)
     assert direct.get("configmap", name, "shop") == OF_KUBECTL
     assert list(direct.get_each("configmap", ["a", name], "shop")) == ["of-kubectl"]
 
 
 @pytest.mark.parametrize("question", [("nodes,services",), ("nodes", "", "a=b"), ("nodes", "", "", "a=b"), ("pods",)])
-def test_other_lists_are_for_kubectl(tmp_path, api, question):
+def test_other_lists_fall_back_to_kubectl(tmp_path, api, question):
     assert kubectl(tmp_path, *api).list(*question) == OF_KUBECTL["items"]
 
 
-def test_other_kubeconfigs_are_for_kubectl(tmp_path, api):
+def test_other_kubeconfigs_fall_back_to_kubectl(tmp_path, api):
     cluster, user = api
     for users in ([{"token": "x"}], [user, user], [user | {"as": "another"}], [user | {"client-key-data": "broken"}]):
         assert kubectl(tmp_path, cluster, *users).get("configmap", "a", "shop") == OF_KUBECTL
 
 
-def test_a_server_of_another_authority_is_not_believed(tmp_path, api):
+def test_a_server_with_another_ca_is_not_trusted(tmp_path, api):
     cluster, user = api
     other = cluster | {"certificate-authority-data": coded(identity(tmp_path)[0])}
     assert kubectl(tmp_path, other, user).get("configmap", "a", "shop") == OF_KUBECTL
 
 
-def test_a_python_without_files_in_memory_uses_kubectl(tmp_path, api, monkeypatch):
+def test_a_python_without_memfd_uses_kubectl(tmp_path, api, monkeypatch):
     monkeypatch.delattr("os.memfd_create")
     assert kubectl(tmp_path, *api).get("configmap", "a", "shop") == OF_KUBECTL
 

@@ -127,14 +127,14 @@ def test_a_pod_is_waited_for_until_it_is_gone() -> None:
     assert host.clock() - started >= 45
 
 
-def test_a_refusal_is_asked_again_until_the_budget_allows_it() -> None:
+def test_a_refused_eviction_is_retried_until_the_budget_allows_it() -> None:
     host = FakeNode(pod("web"))
     host.kept["web"] = host.clock() + 20
     assert host.drainer().drain() == ["default/web"]
     assert host.evictions == ["web"]
 
 
-def test_a_drain_that_fails_names_the_budget_and_gives_the_node_back() -> None:
+def test_a_failed_drain_names_the_budget_and_uncordons_the_node() -> None:
     host = FakeNode(pod("web", labels={"app": "web"}), pod("free"))
     host.kept["web"] = 1e12
     host.budgets = [budget("web", {"matchLabels": {"app": "web"}}, 0, 1, 1)]
@@ -156,7 +156,7 @@ def test_a_failed_drain_leaves_an_administrators_cordon() -> None:
     assert host.cordoned
 
 
-def test_what_is_in_maintenance_stays_so_and_is_given_back_by_maintenance_alone() -> None:
+def test_a_node_in_maintenance_is_uncordoned_only_by_maintenance() -> None:
     host = FakeNode(pod("web"))
     host.drainer(purpose=MAINTENANCE).drain()
     host.drainer().drain()
@@ -167,7 +167,7 @@ def test_what_is_in_maintenance_stays_so_and_is_given_back_by_maintenance_alone(
 
 
 @pytest.mark.parametrize("left", [RUN, f"{RUN} 4711"])
-def test_a_cordon_that_a_killed_run_left_is_taken_over_and_given_back(left: str) -> None:
+def test_the_cordon_of_a_killed_run_is_taken_over_and_removed(left: str) -> None:
     host = FakeNode(pod("web"), cordoned=True, purpose=left)
     drainer = host.drainer()
     assert drainer.drain() == ["default/web"]
@@ -184,7 +184,7 @@ def test_maintenance_takes_over_what_a_killed_run_left() -> None:
     assert host.cordoned
 
 
-def test_the_drain_of_a_killed_run_ends_when_the_next_one_begins_and_leaves_it_the_node() -> None:
+def test_the_drain_of_a_killed_run_yields_to_the_next_one() -> None:
     host = FakeNode(pod("web"))
     host.kept["web"] = 1e12
     killed, later = host.drainer(), host.drainer()
@@ -197,7 +197,7 @@ def test_the_drain_of_a_killed_run_ends_when_the_next_one_begins_and_leaves_it_t
     assert host.cordoned
 
 
-def test_the_drain_of_a_killed_run_evicts_nothing_that_came_after_the_node_was_given_back() -> None:
+def test_the_drain_of_a_killed_run_evicts_nothing_after_the_uncordon() -> None:
     host = FakeNode(pod("web"))
     host.kept["web"] = 1e12
     killed = host.drainer()
@@ -212,7 +212,7 @@ def test_the_drain_of_a_killed_run_evicts_nothing_that_came_after_the_node_was_g
     assert (host.cordoned, host.evictions) == (False, [])
 
 
-def test_what_the_policy_forbids_is_said_before_the_first_change() -> None:
+def test_policy_violations_are_reported_before_the_first_change() -> None:
     host = FakeNode(pod("alone", controller=""), pod("web"))
     with pytest.raises(QuorumError, match="E2501 cannot drain w1: default/alone"):
         host.drainer().drain()
@@ -220,7 +220,7 @@ def test_what_the_policy_forbids_is_said_before_the_first_change() -> None:
     assert host.drainer(policy=Policy(unmanaged=True)).drain() == ["default/alone", "default/web"]
 
 
-def test_a_node_that_was_cordoned_for_this_drain_is_given_back_when_the_policy_forbids_it() -> None:
+def test_a_node_cordoned_for_this_drain_is_uncordoned_after_a_policy_violation() -> None:
     host = FakeNode(pod("alone", controller=""), cordoned=True, purpose=MAINTENANCE)
     with pytest.raises(QuorumError, match="E2501"):
         host.drainer(purpose=MAINTENANCE).drain()
@@ -248,7 +248,7 @@ def test_one_control_plane_at_a_time_is_in_maintenance(labels: Json, purpose: st
     assert host.cordoned
 
 
-def test_a_node_that_does_not_exist_is_said() -> None:
+def test_a_missing_node_is_reported() -> None:
     host = FakeNode()
     host.node = {}
     with pytest.raises(QuorumError, match="E2503"):
@@ -266,7 +266,7 @@ def test_a_node_that_does_not_exist_is_said() -> None:
         (False, "", False, False),
     ],
 )
-def test_uncordon_leaves_the_cordon_of_another_where_it_is_told_to(
+def test_uncordon_can_keep_a_foreign_cordon(
     cordoned: bool, purpose: str, own_cordon_only: bool, stays_cordoned: bool
 ) -> None:
     host = FakeNode(cordoned=cordoned, purpose=purpose)

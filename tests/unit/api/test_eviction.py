@@ -46,7 +46,7 @@ def test_a_pod_that_ignores_the_cordon_is_only_evicted_once() -> None:
         (pod("going", controller="", terminating=True), Policy(), False),
     ],
 )
-def test_what_would_be_lost_is_a_matter_of_policy(one: Json, policy: Policy, objects: bool) -> None:
+def test_the_policy_decides_on_evictions_that_lose_data_or_pods(one: Json, policy: Policy, objects: bool) -> None:
     assert bool(eviction.policy_violations([one], policy)) is objects
 
 
@@ -94,18 +94,18 @@ def test_blockers_name_the_budget_its_disruptions_and_the_pods() -> None:
     ]
 
 
-def test_another_refusal_is_told_as_it_is() -> None:
+def test_another_refusal_is_reported_verbatim() -> None:
     refusals = {"uid-web": "Error from server (Forbidden): a webhook says no"}
     found = eviction.blockers([pod("web", labels={"app": "web"})], refusals, [budget("web", {})])
     assert str(found[0]) == "default/web: Error from server (Forbidden): a webhook says no"
 
 
-def test_a_pod_that_does_not_end_is_told_apart() -> None:
+def test_a_pod_stuck_in_terminating_is_reported_separately() -> None:
     found = eviction.blockers([pod("slow", terminating=True)], {}, [])
     assert "still terminating" in str(found[0])
 
 
-def test_the_plan_tells_what_a_budget_would_keep_now() -> None:
+def test_the_plan_lists_the_pods_that_a_budget_blocks() -> None:
     pods = [pod("web", labels={"app": "web"}), pod("free")]
     assert eviction.blocked_by_budgets(pods, [budget("web", {"matchLabels": {"app": "web"}}, 1, 3, 2)]) == []
     kept = eviction.blocked_by_budgets(pods, [budget("web", {"matchLabels": {"app": "web"}}, 0, 2, 2)])
@@ -126,17 +126,17 @@ def test_the_plan_tells_what_a_budget_would_keep_now() -> None:
         ({"phase": "Pending"}, [{}, {}], False),
     ],
 )
-def test_a_budget_keeps_what_the_api_server_would_not_evict(one: Json, budgets: list[Json], kept: bool) -> None:
+def test_a_budget_blocks_the_same_evictions_as_in_the_api_server(one: Json, budgets: list[Json], kept: bool) -> None:
     found = [budget(f"b{n}", {}, **{"healthy": 2, "wanted": 2, **each}) for n, each in enumerate(budgets)]
     assert bool(eviction.blocked_by_budgets([pod("web", **one)], found)) is kept
 
 
-def test_a_pod_with_two_budgets_is_told_apart_since_no_waiting_helps() -> None:
+def test_a_pod_with_two_budgets_is_reported_separately_since_waiting_cannot_help() -> None:
     refusal = "This pod has more than one PodDisruptionBudget, which the eviction subresource does not support."
     budgets = [budget("a", {}, 1), budget("b", {}, 1)]
     (found,) = eviction.blockers([pod("web")], {"uid-web": refusal}, budgets)
     assert found.why == "cannot be evicted while several PodDisruptionBudgets select it (default/a, default/b)"
 
 
-def test_an_eviction_means_exactly_that_pod() -> None:
+def test_an_eviction_targets_exactly_that_pod() -> None:
     assert eviction.eviction(pod("web"))["deleteOptions"] == {"preconditions": {"uid": "uid-web"}}

@@ -147,7 +147,7 @@ def test_conditions(wanted: Requirements, found: Observation, lacking: list[str]
 
 
 class TestSpread:
-    def test_one_of_two_replicas_on_one_node_moves_to_another_that_takes_pods(self) -> None:
+    def test_one_of_two_colocated_replicas_moves_to_another_schedulable_node(self) -> None:
         older, newer = pod("a", "cp1", created="2026-11-29T00:00:00Z"), pod("b", "cp1", created="2026-11-29T00:00:09Z")
         assert pod_to_move(seen(node("cp1"), node("w1"), newer, older)) == "b"
 
@@ -169,7 +169,7 @@ class TestSpread:
         ],
         ids=["spread", "one node", "not ready", "cordoned", "tainted", "one replica", "pending", "moving", "no pods"],
     )
-    def test_there_is_no_need_or_no_way(self, objects: tuple[dict[str, Any], ...]) -> None:
+    def test_nothing_moves_if_it_is_unnecessary_or_impossible(self, objects: tuple[dict[str, Any], ...]) -> None:
         assert pod_to_move(seen(*objects)) is None
 
     def test_nothing_is_moved_while_a_dead_node_may_get_it(self) -> None:

@@ -57,13 +57,13 @@ def test_a_node_is_down_when_its_lease_expires_and_up_when_it_is_renewed() -> No
     assert kubelets.waited == pytest.approx(RENEWED_EVERY, abs=heartbeats.POLL_SECONDS)
 
 
-def test_a_lease_counts_for_as_long_as_it_lasts_itself() -> None:
+def test_a_lease_is_valid_for_its_own_duration() -> None:
     kubelets = Kubelets("w1", "w2", w1=20, w2=100)
     assert kubelets.silent("w1", "w2") == {"w1", "w2"}
     assert kubelets.waited == pytest.approx(100, abs=heartbeats.POLL_SECONDS)
 
 
-def test_nothing_is_said_of_a_node_without_a_lease_and_nobody_is_asked_for_none() -> None:
+def test_a_node_without_a_lease_is_skipped_and_no_nodes_need_no_query() -> None:
     kubelets = Kubelets(w1=40)
     assert kubelets.silent("w9") == set()
     asked = len(kubelets.runner.calls)

@@ -13,7 +13,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRu
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.workloads import Cluster, config_map
 
 
-def test_it_is_read_as_it_was_stored() -> None:
+def test_it_round_trips() -> None:
     kubectl, added = Cluster().kubectl, objects.reference(config_map("added"))
     record = journal.Journal([config_map(key="value")], [added], [added], {str(added): ["n1"]})
     assert journal.save(kubectl, "net", record)
@@ -43,6 +43,6 @@ def test_a_kubeconfig_without_access_to_secrets_has_no_stored_journal() -> None:
     assert not journal.save(kubectl, "net", journal.Journal())
 
 
-def test_a_journal_that_cannot_be_read_is_not_taken_for_none() -> None:
+def test_an_unreadable_journal_is_not_treated_as_missing() -> None:
     with pytest.raises(QuorumError, match="E2011"):
         journal.load(kubectl_of(FakeRunner().on("kubectl", Result(1, "", "connection refused"))), "net")

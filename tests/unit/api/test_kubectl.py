@@ -24,7 +24,7 @@ def kubectl(runner: FakeRunner) -> Kubectl:
     return Kubectl(runner, server="https://10.0.0.11:6443", clock=clock, sleep=clock.sleep)
 
 
-def test_calls_go_to_the_given_server_with_a_time_limit() -> None:
+def test_calls_use_the_given_server_and_a_timeout() -> None:
     runner = FakeRunner().on("get node cp1", Result(0, '{"kind": "Node"}'))
     assert kubectl(runner).get("node", "cp1") == {"kind": "Node"}
     assert runner.lines() == [
@@ -48,39 +48,39 @@ def test_a_missing_object_is_none() -> None:
         'Error from server (Forbidden): nodes is forbidden: User "kubernetes-admin" cannot list resource "nodes"',
     ],
 )
-def test_a_lost_connection_is_tried_again(stderr: str) -> None:
+def test_a_lost_connection_is_retried(stderr: str) -> None:
     runner = FakeRunner().on("get", Result(1, "", stderr), Result(1, "", stderr), Result(0, '{"items": [{"a": 1}]}'))
     assert kubectl(runner).list("nodes") == [{"a": 1}]
     assert len(runner.calls) == 3
 
 
-def test_other_failures_are_not_tried_again() -> None:
+def test_other_failures_are_not_retried() -> None:
     runner = FakeRunner().on("get", Result(1, "", "Error from server (Forbidden): nodes is forbidden"))
     with pytest.raises(QuorumError, match=r"E2012 kubectl get nodes failed: .*forbidden"):
         kubectl(runner).list("nodes")
     assert len(runner.calls) == 1
 
 
-def test_trying_again_ends() -> None:
+def test_retries_are_limited() -> None:
     runner = FakeRunner().on("get", REFUSED)
     with pytest.raises(QuorumError, match=r"E2011"):
         kubectl(runner).list("nodes")
     assert 10 < len(runner.calls) < 30
 
 
-def test_an_answer_that_is_not_json_is_an_error_of_ours() -> None:
+def test_output_that_is_not_json_is_a_collection_error() -> None:
     with pytest.raises(QuorumError, match=r"E2013"):
         kubectl(FakeRunner().on("get", Result(0, "<html>"))).get("node", "x")
 
 
-def test_a_patch_travels_on_standard_input() -> None:
+def test_a_patch_is_passed_on_stdin() -> None:
     runner = FakeRunner().on("patch")
     kubectl(runner).patch("node", "w1", {"metadata": {"labels": {"a": "b"}}})
     assert json.loads(runner.calls[0].stdin or "") == {"metadata": {"labels": {"a": "b"}}}
     assert "labels" not in runner.lines()[0]
 
 
-def test_deleting_nothing_asks_nobody() -> None:
+def test_deleting_nothing_makes_no_call() -> None:
     runner = FakeRunner()
     kubectl(runner).delete("secrets", [], "kube-system")
     assert runner.calls == []
@@ -92,7 +92,7 @@ def test_yaml_is_read_without_a_server() -> None:
     assert runner.calls[0].stdin == "a:\n  b: 1\n\n---\nc: 2\n"
 
 
-def test_a_document_that_kubectl_does_not_find_is_no_other_ones() -> None:
+def test_a_missing_document_is_not_confused_with_another() -> None:
     runner = FakeRunner().on("patch --local -f -", Result(0, '{"c": 2}'))
     with pytest.raises(QuorumError, match="E2013 kubectl found 1 YAML documents instead of 2"):
         kubectl(runner).yaml_to_json(["# nothing\n", "c: 2\n"])

@@ -25,27 +25,27 @@ def node(labels: Json | None = None, taints: list[Json] | None = None, unschedul
     return objects.node("n1", labels=labels or {}, unschedulable=unschedulable, **parts)
 
 
-def test_nothing_asked_for_is_nothing_to_do() -> None:
+def test_an_empty_request_changes_nothing() -> None:
     assert patch(node({"a": "b"}, [FOREIGN], unschedulable=True), {"name": "n1"}) == {}
 
 
-def test_labels_are_set_and_those_of_others_stay() -> None:
+def test_labels_are_set_and_unmanaged_ones_stay() -> None:
     change = patch(node({"a": "1", "b": "2"}), {"name": "n1", "labels": {"a": 1, "c": True, "b": None, "d": None}})
     assert change == {"metadata": {"resourceVersion": "7", "labels": {"c": "true", "b": None}}}
 
 
-def test_the_control_plane_taint_goes_and_others_stay() -> None:
+def test_only_the_control_plane_taint_is_removed() -> None:
     change = patch(node(ROLE_LABELS, [TAINT, FOREIGN]), {"name": "n1", "control_plane_taint": False})
     assert change == {"metadata": {"resourceVersion": "7"}, "spec": {"taints": [FOREIGN]}}
     assert patch(node(ROLE_LABELS, [FOREIGN]), {"name": "n1", "control_plane_taint": False}) == {}
 
 
-def test_the_last_taint_goes() -> None:
+def test_the_last_taint_is_removed() -> None:
     change = patch(node(ROLE_LABELS, [TAINT]), {"name": "n1", "control_plane_taint": False})
     assert change["spec"] == {"taints": None}
 
 
-def test_a_join_that_ended_early_gets_its_labels_and_taint() -> None:
+def test_an_interrupted_join_gets_its_labels_and_taint() -> None:
     change = patch(node(), {"name": "n1", "control_plane_taint": True})
     assert change["metadata"]["labels"] == ROLE_LABELS
     assert change["spec"] == {"taints": [TAINT]}
@@ -55,7 +55,7 @@ def test_a_worker_gets_neither() -> None:
     assert patch(node(), {"name": "n1", "control_plane_taint": None, "labels": {}, "taints": []}) == {}
 
 
-def test_a_taints_value_changes_in_place_and_effects_are_told_apart() -> None:
+def test_a_taint_value_changes_in_place_and_effects_are_distinguished() -> None:
     old = {"key": "dedicated", "value": "web", "effect": "NoSchedule"}
     other = {"key": "dedicated", "value": "web", "effect": "NoExecute"}
     wanted = {"name": "n1", "taints": [{"key": "dedicated", "value": "db", "effect": "NoSchedule"}]}
@@ -89,7 +89,7 @@ def test_cordon(cordoned: bool, schedulable: bool | None, spec: Json | None) -> 
     assert change.get("spec") == spec
 
 
-def test_a_diff_for_people() -> None:
+def test_the_diff_is_readable() -> None:
     found = node({"a": "1", **ROLE_LABELS}, [TAINT])
     change = patch(found, {"name": "n1", "labels": {"a": "2"}, "control_plane_taint": False, "schedulable": False})
     assert describe(found, change) == (

@@ -27,7 +27,7 @@ def test_a_summary() -> None:
     assert summary({})["ready"] is False
 
 
-def test_which_nodes_take_pods() -> None:
+def test_schedulable_nodes() -> None:
     assert is_schedulable(node())
     assert is_schedulable(node(taints=[{"key": "k", "effect": "PreferNoSchedule"}]))
     assert not is_schedulable(node(taints=[TAINT]))

@@ -27,7 +27,7 @@ def pod(
     return {"kind": "Pod", "metadata": metadata, "spec": {"nodeName": node}, "status": status}
 
 
-def test_a_pod_that_cannot_start_says_why() -> None:
+def test_a_pod_that_cannot_start_has_a_reason() -> None:
     about = {"involvedObject": {"namespace": "shop", "name": "c-x"}}
     events = [
         {"lastTimestamp": "2026-12-23T10:59:00Z", "reason": "FailedMount", "message": "no such secret", **about},
@@ -54,7 +54,7 @@ def test_a_static_pod_has_its_own_name() -> None:
     assert pods.owner({"ownerReferences": [{"kind": "Node", "name": "cp1"}]}) == ""
 
 
-def test_a_claim_without_a_volume_is_why_its_pod_waits() -> None:
+def test_an_unbound_claim_explains_a_pending_pod() -> None:
     unbound = {
         "conditions": [{"reason": "Unschedulable", "message": "pod has unbound immediate PersistentVolumeClaims"}]
     }
@@ -76,7 +76,7 @@ def test_a_claim_without_a_volume_is_why_its_pod_waits() -> None:
 FORBIDDEN = '(combined from similar events): Error creating: pods "web-1" is forbidden: exceeded quota'
 
 
-def test_pods_that_the_api_server_refuses_are_missed() -> None:
+def test_pods_that_the_api_server_rejects_are_reported() -> None:
     def event(name: str, time: str, message: str = "exceeded quota") -> dict[str, object]:
         made_by = {"kind": "ReplicaSet", "namespace": "shop", "name": f"{name}-5d4f"}
         times = {"lastTimestamp": f"2026-12-23T{time}Z"}
@@ -93,7 +93,7 @@ def test_pods_that_the_api_server_refuses_are_missed() -> None:
     ]
 
 
-def test_a_pod_that_runs_and_is_not_ready_has_the_words_of_its_probe() -> None:
+def test_a_running_unready_pod_has_its_probe_message() -> None:
     def event(name: str, time: str, message: str = "status 500") -> dict[str, object]:
         about = {"kind": "Pod", "namespace": "shop", "name": name}
         times = {"lastTimestamp": f"2026-12-23T{time}Z"}

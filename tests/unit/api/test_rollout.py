@@ -75,7 +75,7 @@ def test_nodes_that_are_down_do_not_stall_it(down: list[str], unavailable: int |
     assert cluster.elapsed < 20
 
 
-def test_with_a_node_down_a_wrong_change_still_costs_one_node() -> None:
+def test_with_a_node_down_a_wrong_change_still_affects_one_node() -> None:
     cluster = Cluster(daemon_set("v1"))
     cluster.nodes["n2"] = "Unknown"
     with pytest.raises(QuorumError, match="E2761"):

@@ -55,7 +55,7 @@ def examine(
     return service_path.examine(Kubectl(runner), name, "10.96.0.10", "cluster.local")
 
 
-def test_a_service_that_answers(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_working_service(monkeypatch: pytest.MonkeyPatch) -> None:
     found = examine(monkeypatch, service(), pod("a"), pod("bb", ready=False))
     path = "web.shop.svc.cluster.local, 10.96.0.9, 1 of 2 pods are ready"
     assert found == {"name": "shop/web", "path": path}
@@ -67,14 +67,14 @@ def endpoints(*found: str) -> Json:
     return {"kind": "EndpointSlice", "metadata": {"labels": labels}, "endpoints": [{"addresses": list(found)}]}
 
 
-def test_a_service_without_pods_of_its_own(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_service_without_a_selector(monkeypatch: pytest.MonkeyPatch) -> None:
     found = examine(monkeypatch, service(selector=None), endpoints("10.0.0.7", "10.0.0.8"))
     assert found["path"] == "web.shop.svc.cluster.local, 10.96.0.9, 10.0.0.7, 10.0.0.8"
     other = service(selector=None, clusterIP=None, externalName="db.example.com", ports=[])
     assert examine(monkeypatch, other)["path"] == "web.shop.svc.cluster.local, db.example.com"
 
 
-def test_a_service_for_clients_outside(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_service_for_external_clients(monkeypatch: pytest.MonkeyPatch) -> None:
     wanted = service(type="LoadBalancer")
     assert "external IP is pending" in str(examine(monkeypatch, wanted, pod("a"))["error"])
     wanted["status"] = {"loadBalancer": {"ingress": [{"ip": "192.0.2.7"}]}}
@@ -135,7 +135,7 @@ def test_the_first_broken_link(
     assert found["fix"]
 
 
-def test_pods_that_the_api_server_refuses_are_why_a_service_has_none(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_rejected_pods_explain_a_service_without_endpoints(monkeypatch: pytest.MonkeyPatch) -> None:
     refused = [{"pod": "shop/web", "message": "exceeded quota: small"}]
     monkeypatch.setattr(service_path.pods, "rejected_pods", lambda *_unused: refused)
     found = examine(monkeypatch, service())
@@ -143,7 +143,7 @@ def test_pods_that_the_api_server_refuses_are_why_a_service_has_none(monkeypatch
     assert "rejection" in str(found["fix"])
 
 
-def test_a_policy_that_may_keep_clients_away_is_named(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_network_policy_that_may_block_clients_is_named(monkeypatch: pytest.MonkeyPatch) -> None:
     def policy(name: str, **labels: str) -> Json:
         return {"kind": "NetworkPolicy", "metadata": {"name": name}, "spec": {"podSelector": {"matchLabels": labels}}}
 

@@ -34,7 +34,7 @@ def host(tmp_path: Path) -> Host:
     return Host(root)
 
 
-def test_everybody_may_run_helm_after_it_was_installed_and_replaced(tmp_path: Path, host: Host) -> None:
+def test_helm_is_executable_by_all_after_an_installation_and_an_update(tmp_path: Path, host: Host) -> None:
     for text in ("old", "new"):
         release = released(tmp_path, text)
         before = host.files()

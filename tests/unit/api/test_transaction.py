@@ -59,7 +59,7 @@ def test_a_good_change_reaches_every_node_and_leaves_the_objects_as_given() -> N
         ("unready", "Unhealthy"),
     ],
 )
-def test_a_wrong_change_costs_one_node_and_is_rolled_back(image: str, reason: str, down: dict[str, str]) -> None:
+def test_a_wrong_change_affects_one_node_and_is_rolled_back(image: str, reason: str, down: dict[str, str]) -> None:
     cluster = Cluster(*release("v1"))
     cluster.nodes.update(down)
     before = content(cluster)
@@ -77,7 +77,7 @@ def test_a_failed_takeover_leaves_the_objects_to_their_previous_manager() -> Non
     assert [item["metadata"]["managedFields"] for item in cluster.objects.values()] == [[{"manager": "helm"}]] * 2
 
 
-def test_two_wrong_daemon_sets_cost_one_pod() -> None:
+def test_two_wrong_daemon_sets_affect_one_pod() -> None:
     cluster = Cluster(daemon_set("v1"), daemon_set("v1", "proxy"))
     untouched = [pod for pod in cluster.pods if pod["metadata"]["labels"]["app"] == "proxy"]
     with pytest.raises(QuorumError, match="E2763"):
@@ -132,7 +132,7 @@ def test_a_failed_verification_rolls_all_nodes_back() -> None:
     assert cluster.images() == dict.fromkeys(cluster.nodes, "v1")
 
 
-def test_a_rollback_that_does_not_recover_says_so() -> None:
+def test_a_failed_rollback_is_reported() -> None:
     cluster = Cluster(*release("v1"))
     cluster.unpullable = {"v1"}
     with pytest.raises(QuorumError, match=r"E2767 .*CrashLoopBackOff.*ImagePullBackOff"):

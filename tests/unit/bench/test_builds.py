@@ -55,7 +55,7 @@ def _inventory() -> Inventory:
     return parse_inventory(Path("inventory.ini"), listing)
 
 
-def test_settings_are_what_the_shell_reads_back(tmp_path: Path) -> None:
+def test_settings_round_trip_through_the_shell(tmp_path: Path) -> None:
     settings = write_settings(_inventory(), tmp_path, IMAGES)
     script = (
         f'source {settings}; printf "%s\\n" "${{SSH_ARGS[@]}}" "${{CONTROL_PLANES[*]}}" "$SANDBOX_IMAGE" '
@@ -80,13 +80,13 @@ def test_kubeadm_gets_the_same_settings_as_from_the_collection() -> None:
     assert kubelet["failCgroupV1"] is False
 
 
-def test_every_place_in_flannel_s_manifest_is_filled() -> None:
+def test_every_placeholder_in_the_flannel_manifest_is_filled() -> None:
     text = flannel_manifest(_inventory())
     assert "@" not in text.partition("---")[2]
     assert "mirror/flannel:v1" in text
 
 
-def test_script_is_sound_shell() -> None:
+def test_script_has_valid_syntax() -> None:
     subprocess.run(["bash", "-n", str(ROOT / "bench" / "administrator.sh")], timeout=10, check=True)
 
 

@@ -22,7 +22,7 @@ def test_a_finished_cluster_is_left_as_it_is(tmp_path: Path) -> None:
     assert scale.alone(tmp_path, seen).calls == [seen.tasks] * HOSTS
 
 
-def test_a_module_that_the_hosts_do_not_know_ends_the_run(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_an_unsimulated_module_fails_the_run(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.delitem(simulation.ANSWERS, "host_setup")
     seen = scale.measure(tmp_path, HOSTS)
     assert not seen.good

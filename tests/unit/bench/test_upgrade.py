@@ -37,7 +37,7 @@ def test_every_node_goes_through_the_documented_steps_before_the_next(scripts: l
     assert [words for (_, words), (_, script) in zip(expected, scripts, strict=True) if words not in script] == []
 
 
-def test_the_scripts_are_sound_and_a_command_that_is_cut_off_is_given_again(scripts: list[tuple[str, str]]) -> None:
+def test_the_scripts_are_valid_and_an_interrupted_command_is_retried(scripts: list[tuple[str, str]]) -> None:
     for _host, script in scripts:
         subprocess.run(["sh", "-n", "-c", script], timeout=10, check=True)
     third = f"sleep() {{ :; }}\n{upgrade.AGAIN}\nn=0\nthird() {{ n=$((n + 1)); [ $n = 3 ]; }}\nagain third\necho $n"

@@ -35,5 +35,5 @@ def test_a_wrong_inventory_does_not_count_as_fast(tmp_path: Path) -> None:
     assert "E0209 w3 kube_node_ip" in cost.output
 
 
-def test_the_inventory_has_as_many_hosts_as_was_asked(tmp_path: Path) -> None:
+def test_the_inventory_has_the_requested_number_of_hosts(tmp_path: Path) -> None:
     assert len(read_inventory(write_inventory(tmp_path, 50)).hosts) == 50

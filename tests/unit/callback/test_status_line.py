@@ -47,7 +47,7 @@ def test_it_fits_into_one_line(terminal: Terminal) -> None:
     assert terminal.read() == f"{CLEAR}{'x' * 19}\r"
 
 
-def test_it_goes_away_while_others_print(terminal: Terminal) -> None:
+def test_it_is_cleared_during_other_output(terminal: Terminal) -> None:
     line = StatusLine(lambda: "now", stream=terminal)
     line.pause()
     line.pause()

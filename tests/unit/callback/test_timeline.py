@@ -79,7 +79,7 @@ def test_a_slow_task_has_a_line(timeline: Timeline, clock: Clock) -> None:
         ({"cp1": UNREACHABLE, "cp2": CHANGED}, "unreachable cp1, changed cp2"),
     ],
 )
-def test_a_task_that_failed_does_not_say_that_there_was_nothing_to_change(timeline, clock, states, outcome):
+def test_a_failed_task_is_not_shown_as_unchanged(timeline, clock, states, outcome):
     timeline.start_phase("Prepare")
     timeline.start_task("1", "A")
     clock.time += 7
@@ -120,7 +120,7 @@ def test_the_status_names_the_hosts_that_are_waited_for(timeline: Timeline, cloc
     assert timeline.status() == "[ 1:01] Prepare: Pull - waiting for cp1"
 
 
-def test_hosts_that_failed_alike_stand_together(timeline: Timeline) -> None:
+def test_hosts_with_the_same_failure_are_grouped(timeline: Timeline) -> None:
     timeline.fail("cp1", "A", ["no"])
     timeline.fail("cp2", "A", ["no"])
     timeline.fail("w1", "A", ["other"])

@@ -51,7 +51,7 @@ def test_a_commands_last_log_lines_are_shown_once() -> None:
         "Task failed: Timed out waiting for become success or become password prompt.",
     ],
 )
-def test_a_sudo_that_ansible_does_not_understand_is_named_with_its_cure(seen: str) -> None:
+def test_an_incompatible_sudo_is_reported_with_its_fix(seen: str) -> None:
     assert text.failure_lines({"msg": seen, "unreachable": True}) == [seen, text.SUDO_FIX]
 
 
@@ -62,13 +62,13 @@ def test_what_no_log_hides_stays_hidden(result: dict[str, object]) -> None:
     assert text.failure_lines(result) == [text.CENSORED]
 
 
-def test_a_failure_without_words_says_so() -> None:
+def test_a_failure_without_a_message_says_so() -> None:
     assert [text.failure_lines({"msg": msg}) for msg in (None, "", " \n")] == [
         ["the task returned no error message"]
     ] * 3
 
 
-def test_a_very_long_failure_is_cut() -> None:
+def test_a_very_long_failure_is_truncated() -> None:
     lines = text.failure_lines({"msg": "\n".join(f"line {n}" for n in range(100))})
     assert len(lines) == text.FAILURE_LINES + 1
     assert lines[-1].startswith("... and 60 more")
@@ -105,11 +105,11 @@ def test_the_summary_shows_the_cluster_its_nodes_and_what_to_do() -> None:
     ]
 
 
-def test_an_empty_summary_says_nothing() -> None:
+def test_an_empty_summary_prints_nothing() -> None:
     assert text.cluster_summary({}) == []
 
 
-def test_the_recap_has_the_form_that_other_programs_read() -> None:
+def test_the_recap_has_the_standard_format() -> None:
     totals = {"ok": 3, "changed": 0, "unreachable": 0, "failures": 1, "skipped": 2, "rescued": 0, "ignored": 0}
     line = text.recap_line("cp1", 4, totals)
     assert line == "cp1  : ok=3    changed=0    unreachable=0    failed=1    skipped=2    rescued=0    ignored=0"

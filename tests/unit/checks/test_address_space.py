@@ -23,17 +23,17 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.world import world
         (address_space.SERVICE, "fe80::/112", "", "fd00:10:96::/112"),
     ],
 )
-def test_a_range_that_fits_stays_and_another_is_replaced(name: str, part: str, meant: str, proposed: str) -> None:
+def test_a_valid_cidr_is_kept_and_an_invalid_one_is_replaced(name: str, part: str, meant: str, proposed: str) -> None:
     made = world().set(name, part)
     assert address_space.suggest_value(made.inventory, name, part, meant) == proposed
 
 
-def test_a_range_without_a_family_gets_that_of_the_other() -> None:
+def test_a_cidr_without_a_family_gets_that_of_the_other() -> None:
     made = ipv6().set(address_space.SERVICE, "services")
     assert address_space.suggest_value(made.inventory, address_space.SERVICE, "services") == "fd00:10:96::/112"
 
 
-def test_only_the_wrong_one_of_two_ranges_is_replaced() -> None:
+def test_only_the_invalid_one_of_two_cidrs_is_replaced() -> None:
     made = dual_stack().set(address_space.SERVICE, "10.0.0.0/16,fd00:10:96::/112")
     assert (
         address_space.suggest_value(made.inventory, address_space.SERVICE, "10.0.0.0/16")
@@ -56,12 +56,12 @@ def test_nothing_is_proposed_where_nothing_is_free() -> None:
         ("fd00::/56", 5, None, 64),
     ],
 )
-def test_nodes_get_parts_with_room_for_their_pods(network: str, nodes: int, pods: int | None, mask: int) -> None:
+def test_node_subnets_are_large_enough_for_their_pods(network: str, nodes: int, pods: int | None, mask: int) -> None:
     made = world(1, nodes - 1).set("kube_kubelet_config", {"maxPods": pods} if pods else {})
     assert address_space.node_mask(made.inventory, ipaddress.ip_network(network)) == mask
 
 
-def test_addresses_of_registries_and_repositories_are_found_wherever_they_stand() -> None:
+def test_addresses_of_registries_and_repositories_are_found_anywhere() -> None:
     made = world().set("kube_image_repository", "10.1.1.1:5000/k8s").set("kube_package_key_url", "http://[fd00::9]/key")
     made.set("kube_registry_mirrors", {"ghcr.io": ["http://10.1.1.2", "https://m.example.com/v1.2.3.4"]}, "w1")
     found = {(name, str(address)) for name, _host, address in address_space.sources(made.inventory)}

@@ -98,7 +98,7 @@ def rename(made: World, wrong: str, right: str) -> None:
 
 
 @pytest.mark.parametrize("case", CASES, ids=lambda case: case.name)
-def test_who_follows_the_advice_is_done(case: Case) -> None:
+def test_following_the_advice_fixes_the_error(case: Case) -> None:
     made = case.right()
     made.sound = copy.deepcopy(made.facts)
     case.wrong(made)

@@ -41,7 +41,7 @@ def test_a_dns_name_has_labels_of_63_characters_and_253_in_all(text: str, is_nam
         ("https://a b", False, False),
     ],
 )
-def test_a_url_has_a_host_and_may_give_a_password_away(text: str, is_url: bool, has_password: bool) -> None:
+def test_a_url_has_a_host_and_may_contain_a_password(text: str, is_url: bool, has_password: bool) -> None:
     assert (common.is_url(text), common.has_password(text)) == (is_url, has_password)
 
 
@@ -50,7 +50,7 @@ def test_a_socket_is_one_file_under_both_of_its_names() -> None:
     assert {common.socket_path(name) for name in names} == {"/run/x.sock"}
 
 
-def test_what_users_nest_wrongly_is_skipped() -> None:
+def test_wrongly_nested_values_are_skipped() -> None:
     assert common.nested({"etcd": "local"}, "etcd", "local", "dataDir") is None
     assert list(common.flags([{"name": "v", "value": 4}, {"name": "x"}, "v=4", {"name": 1}])) == [("v", "4"), ("x", "")]
     assert list(common.flags({"v": "4"})) == []

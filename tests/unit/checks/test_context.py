@@ -16,7 +16,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.world import deploy
 from ansible_collections.quorum.kubernetes.tests.unit.host.test_packet_filter import UFW
 
 
-def test_all_that_is_not_whole_joins_in_this_run() -> None:
+def test_all_incomplete_hosts_join_in_this_run() -> None:
     assert [host for host, _facts in partly_built().context.joining()] == ["cp2", "cp3", "w1", "w2"]
 
 
@@ -29,7 +29,7 @@ def test_a_host_that_is_to_join_later_does_not_stop_a_playbook_that_joins_none()
     assert made.check().lines == []
 
 
-def test_the_cluster_is_asked_on_a_control_plane_that_answers() -> None:
+def test_the_cluster_is_queried_on_a_reachable_control_plane() -> None:
     made = deployed()
     made.facts["cp1"]["cluster"]["api_ready"] = False
     assert made.context.first_control_plane() == made.context.facts["cp2"]
@@ -37,12 +37,12 @@ def test_the_cluster_is_asked_on_a_control_plane_that_answers() -> None:
 
 
 @pytest.mark.parametrize(("ignored", "passes"), [(["mem"], True), (["ALL"], True), (["Memory"], False), ([], False)])
-def test_a_check_of_kubeadms_is_ignored_by_its_name_in_any_case(ignored: list[str], passes: bool) -> None:
+def test_a_kubeadm_preflight_check_is_ignored_case_insensitively(ignored: list[str], passes: bool) -> None:
     made = world().set("kube_ignore_preflight_errors", ignored, "w1")
     assert (made.context.ignores("w1", "Mem"), made.context.ignores("w2", "Mem")) == (passes, False)
 
 
-def test_hosts_that_a_playbook_has_no_question_to_are_not_silent() -> None:
+def test_skipped_hosts_are_not_unreachable() -> None:
     made = deployed()
     del made.facts["w1"], made.facts["w2"]
     found = report.check_hosts(replace(made.context, skipped=frozenset(["w1"]))).findings

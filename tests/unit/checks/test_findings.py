@@ -14,7 +14,7 @@ def test_hosts_that_share_a_value_share_a_line() -> None:
     assert [str(finding.place) for finding in made.check().findings] == ["kube_node_ip (group_vars/all/cluster.yml)"]
 
 
-def test_hosts_that_share_a_fate_are_named() -> None:
+def test_hosts_with_the_same_finding_are_named() -> None:
     made = deployed().set("kube_version", "1.36.4")
     for host in ("w7", "w8", "w9", "w10"):
         made.add(host, f"10.0.0.{len(made.facts) + 40}")
@@ -24,7 +24,7 @@ def test_hosts_that_share_a_fate_are_named() -> None:
     ]
 
 
-def test_errors_come_before_warnings_and_say_what_allows_them() -> None:
+def test_errors_precede_warnings_and_name_their_override() -> None:
     warning = Finding("W0104", "inventory", "", "has no host", "add one")
     error = Finding("E0407", "kube_api_endpoint", "10.0.0.11:6443", "is\n  cp1 itself", "use another", "w1", "all.yml")
     assert [str(finding) for finding in in_order([warning, error])] == [

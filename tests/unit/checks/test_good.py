@@ -48,7 +48,7 @@ GOOD = SITES | {name: right for module in BY_FILE.values() for name, right in mo
 
 
 @pytest.mark.parametrize("name", GOOD)
-def test_a_right_inventory_is_accepted(name: str) -> None:
+def test_a_valid_inventory_is_accepted(name: str) -> None:
     assert GOOD[name]().check().lines == []
 
 
@@ -59,5 +59,5 @@ def test_one_control_plane_is_accepted_with_advice_before_the_first_build(small:
     assert deployed(small()).check().lines == []
 
 
-def test_there_are_enough() -> None:
+def test_there_are_enough_cases() -> None:
     assert len(GOOD) >= 40

@@ -15,7 +15,7 @@ def skipped(made: World, host: str) -> World:
     return made.set("ansible_host", f"{host}.example.com", host)
 
 
-def test_nodes_that_were_not_asked_are_not_waited_for() -> None:
+def test_skipped_nodes_are_not_waited_for() -> None:
     names = [node["name"] for node in skipped(deployed(), "w2").plan()["nodes"]]
     assert names == ["cp1", "cp2", "cp3", "w1"]
 
@@ -25,7 +25,7 @@ def test_nodes_that_were_not_asked_are_not_waited_for() -> None:
     [(deployed(), "lb2"), (deployed(), "cp3"), (deployed(external_etcd()), "etcd1")],
     ids=lambda value: "",
 )
-def test_what_others_are_told_about_a_host_needs_its_address(made: World, host: str) -> None:
+def test_a_host_that_others_are_configured_with_needs_a_known_address(made: World, host: str) -> None:
     lines = [line for line in skipped(made, host).check().lines if line.startswith("E")]
     assert lines == [
         f"E0210 {host} node address: cannot be determined: its facts were not gathered. "
@@ -33,7 +33,7 @@ def test_what_others_are_told_about_a_host_needs_its_address(made: World, host: 
     ]
 
 
-def test_nobody_is_told_about_a_worker() -> None:
+def test_no_other_host_needs_the_address_of_a_worker() -> None:
     assert not [line for line in skipped(deployed(), "w2").check().lines if line.startswith("E")]
 
 
@@ -53,21 +53,21 @@ def test_workers_that_lost_all_control_planes_wait_for_a_restore_and_not_for_a_n
     assert bool([line for line in made.check().lines if line.startswith("E1007 w1")]) is refused
 
 
-def test_a_load_balancer_with_a_declared_address_need_not_be_asked() -> None:
+def test_a_load_balancer_with_a_declared_address_may_be_skipped() -> None:
     made = deployed(behind_a_vip())
     del made.facts["lb2"]
     assert not [line for line in made.check().lines if line.startswith("E")]
 
 
 @pytest.mark.parametrize(("kubelet", "errors"), [("1.36.4", []), ("1.33.4", ["E0513"])])
-def test_an_upgrade_goes_on_without_a_dead_worker_if_the_version_skew_allows_it(kubelet, errors):
+def test_an_upgrade_continues_without_a_dead_worker_if_the_version_skew_allows_it(kubelet, errors):
     made = upgrading()
     unreachable("w2")(made)
     next(clusters(made))["nodes"][4].update(ready=False, version=f"v{kubelet}")
     assert [finding.code for finding in made.check().errors] == errors
 
 
-def test_a_backup_goes_on_without_a_dead_control_plane():
+def test_a_backup_continues_without_a_dead_control_plane():
     made = deployed()
     unreachable("cp3")(made)
     made.purpose = MAINTAIN

@@ -35,7 +35,7 @@ def upgrading(made: World) -> World:
 
 
 @pytest.mark.parametrize("world", [deployed, by_hand])
-def test_the_printed_lines_let_the_run_go_on(world) -> None:
+def test_the_printed_lines_let_the_run_continue(world) -> None:
     made = world().set("kube_apiserver_extra_args", EVENT_TTL)
     for host in ("cp1", "cp2", "cp3"):
         edited(host, "kube-apiserver", *ENCRYPTION)(made)
@@ -63,7 +63,7 @@ def test_an_upgrade_stops_and_only_flags_can_be_overwritten(change, found: str, 
 
 
 @pytest.mark.parametrize("purpose", [MAINTAIN, RESTORE])
-def test_backups_and_restores_are_not_concerned(purpose: str) -> None:
+def test_backups_and_restores_are_not_affected(purpose: str) -> None:
     made = deployed().set("kube_apiserver_extra_args", EVENT_TTL)
     ALWAYS_PULL(made)
     made.purpose = purpose

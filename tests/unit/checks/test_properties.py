@@ -84,7 +84,7 @@ def internal(report: checks_report.Report) -> list[str]:
 @seed(5)
 @settings(max_examples=100, deadline=None)
 @given(INVENTORIES)
-def test_any_inventory_is_answered(raw: RawInventory) -> None:
+def test_no_inventory_crashes_the_checks(raw: RawInventory) -> None:
     report = checks_report.check_inventory(raw, TODAY)
     assert internal(report) == []
     assert all("\n" not in line for line in report.lines)
@@ -109,7 +109,7 @@ PATHS = [path for path in paths(deployed().facts) if len(path) > 1]
 @given(
     st.lists(st.tuples(st.sampled_from(PATHS), VALUES), min_size=1, max_size=5), st.sampled_from(["build", "upgrade"])
 )
-def test_any_answer_of_a_host_is_judged(changes: list[tuple[tuple[Any, ...], Any]], purpose: str) -> None:
+def test_no_host_facts_crash_the_checks(changes: list[tuple[tuple[Any, ...], Any]], purpose: str) -> None:
     made = deployed()
     made.purpose = purpose
     for path, value in changes:
@@ -151,7 +151,7 @@ def flags_of(component: str) -> st.SearchStrategy[list[dict[str, str]]]:
     flags_of("kubelet"),
     st.dictionaries(st.sampled_from(sorted(TAKEN["KubeletConfiguration"])), VALUES | TEXTS, max_size=30),
 )
-def test_any_value_of_a_real_setting_is_judged(api: object, kubelet: object, fields: object) -> None:
+def test_no_value_of_a_real_setting_crashes_the_checks(api: object, kubelet: object, fields: object) -> None:
     made = world(1, 1).set("kube_apiserver_extra_args", api).set("kube_kubelet_extra_args", kubelet)
     assert internal(checks_report.check_inventory(made.set("kube_kubelet_config", fields).raw, TODAY)) == []
 
@@ -197,7 +197,7 @@ def test_overlaps_and_sizes_are_those_that_netaddr_finds(data: st.DataObject, fa
 @seed(3)
 @settings(max_examples=100, deadline=None)
 @given(cidrs("172.16.0.0/12", 16, 26), st.integers(1, 4), st.sampled_from([14, 15, 62, 63, 126, 127, 254, 255]))
-def test_room_for_nodes_and_pods_is_what_netaddr_counts(pods: Any, bits: int, max_pods: int) -> None:
+def test_node_and_pod_capacity_matches_netaddr(pods: Any, bits: int, max_pods: int) -> None:
     mask = pods.prefixlen + bits
     parts = list(pods.subnet(mask))
     found = codes(kube_pod_subnet=str(pods), kube_node_cidr_mask=mask, kube_kubelet_config={"maxPods": max_pods})
@@ -208,7 +208,7 @@ def test_room_for_nodes_and_pods_is_what_netaddr_counts(pods: Any, bits: int, ma
 @seed(4)
 @settings(max_examples=100, deadline=None)
 @given(st.data(), cidrs("172.16.0.0/12", 14, 20))
-def test_an_address_range_for_services_collides_where_netaddr_says_so(data: st.DataObject, pods: Any) -> None:
+def test_overlaps_of_the_service_address_range_match_netaddr(data: st.DataObject, pods: Any) -> None:
     first, last = sorted((data.draw(edges(pods)), data.draw(edges(pods))))
     found = codes(
         kube_pod_subnet=str(pods), kube_addons=["load-balancer"], kube_load_balancer_addresses=[f"{first}-{last}"]

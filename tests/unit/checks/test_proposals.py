@@ -52,7 +52,7 @@ HOSTS = {"kube_node_ip": "cp1", "ansible_host": "cp1", "kube_api_vip_interface":
     ("name", "written"),
     [(name, form.format(right)) for name, (right, forms) in FORMS.items() for form in (*QUOTED, *forms)],
 )
-def test_a_value_is_read_as_it_was_meant_or_written_so_by_the_advice(name: str, written: str) -> None:
+def test_a_value_is_parsed_as_intended_or_corrected_by_the_advice(name: str, written: str) -> None:
     host, right = HOSTS.get(name, "cp1"), FORMS[name][0]
     made = SITES.get(name, behind_a_vip)().set(name, written, *([host] if name in HOSTS else []))
     errors = made.check().errors
@@ -68,13 +68,13 @@ def test_a_value_is_read_as_it_was_meant_or_written_so_by_the_advice(name: str, 
     ("text", "meant"),
     [("https://[fd00::1]:6443/x", "fd00::1"), ("Node.", "node"), ("a b", ""), ("10.0.0.011/24", "10.0.0.11")],
 )
-def test_what_does_not_belong_to_a_text_is_left_out(text: str, meant: str) -> None:
+def test_stray_characters_are_removed_from_a_string(text: str, meant: str) -> None:
     assert proposals.corrected(text, lambda plain: plain in ("fd00::1", "node", "10.0.0.11")) == meant
     assert proposals.correction_fix(text, lambda plain: False, "write another") == "write another"
 
 
 @pytest.mark.parametrize("name", [name for name, variable in VARIABLES.items() if variable.kind == "dict"])
-def test_who_writes_text_for_a_dict_is_shown_one(name: str) -> None:
+def test_a_string_in_place_of_a_dict_gets_an_example(name: str) -> None:
     [line] = [line for line in world().set(name, "text").check().lines if line.startswith("E0903")]
     shown = yaml.safe_load(line.partition("use a value such as ")[2].partition(", in a YAML file")[0])
     assert isinstance(shown, dict)

@@ -152,13 +152,13 @@ def site(tmp_path: Path) -> Site:
     return Site(tmp_path)
 
 
-def test_a_right_inventory_lets_the_run_go_on(site: Site) -> None:
+def test_a_valid_inventory_lets_the_run_continue(site: Site) -> None:
     site.run()
     assert site.lines == []
     assert site.trace.exists()  # the second play tried to connect
 
 
-def test_the_sample_inventory_is_right(site: Site) -> None:
+def test_the_sample_inventory_is_valid(site: Site) -> None:
     site.inventory = ROOT / "inventory" / "sample" / "inventory.ini"
     site.run("-e", "ansible_connection=trace")
     assert site.lines == []
@@ -166,7 +166,7 @@ def test_the_sample_inventory_is_right(site: Site) -> None:
 
 
 @pytest.mark.parametrize("topology", TOPOLOGIES)
-def test_the_inventories_of_the_lab_are_right(site: Site, topology: str) -> None:
+def test_the_lab_inventories_are_valid(site: Site, topology: str) -> None:
     lab = Cluster("demo", TOPOLOGIES[topology], NETWORK)
     written = {**lab_variables(lab, RELEASES[max(RELEASES)], MIRROR), "ansible_connection": "trace"}
     site.write("inventory.ini", render_ini(lab))
@@ -193,7 +193,7 @@ def test_a_new_user_sees_three_lines_and_nothing_else(site: Site) -> None:
     assert not site.trace.exists()
 
 
-def test_an_inventory_that_was_read_in_part_has_one_line(site: Site) -> None:
+def test_a_partly_parsed_inventory_gives_one_line(site: Site) -> None:
     """Two control planes and kube_version are missing, but only the root cause is reported."""
     site.playbook = ROOT / "playbooks" / "cluster.yml"
     site.write("group_vars/all/cluster.yml", "")
@@ -203,7 +203,7 @@ def test_an_inventory_that_was_read_in_part_has_one_line(site: Site) -> None:
     assert not site.trace.exists()
 
 
-def test_all_files_of_variables_that_yaml_cannot_read_are_named(site: Site) -> None:
+def test_all_variable_files_with_invalid_yaml_are_named(site: Site) -> None:
     """Ansible exits before the first task, and names neither the file nor the line."""
     site.playbook = ROOT / "playbooks" / "cluster.yml"
     site.write("group_vars/all/cluster.yml", "kube_version: 1.37.1\nkube_api_vip: {{ vip }}\n")
@@ -219,7 +219,7 @@ def test_all_files_of_variables_that_yaml_cannot_read_are_named(site: Site) -> N
     assert "hunter2" not in site.output
 
 
-def test_a_misspelt_variable_of_ansible_is_named(site: Site) -> None:
+def test_a_misspelled_ansible_variable_is_named(site: Site) -> None:
     """Not one that an installed plugin reads, nor one beside the right one, nor a fact."""
     right = "ansible_ssh_private_key_passphrase=a ansible_hostname=cp1 ansible_user_id=1"
     wrong = INVENTORY.replace("ansible_host=192.0.2.11", f"ansible_host=192.0.2.11 {right}")
@@ -258,7 +258,7 @@ def test_every_playbook_refuses_a_wrong_inventory_first(site: Site, playbook: Pa
 
 
 @pytest.mark.parametrize("name", ["backup", "restore", "check", "reset"])
-def test_no_wrong_setting_keeps_these_playbooks_from_the_hosts(site: Site, name: str) -> None:
+def test_no_invalid_setting_blocks_these_playbooks(site: Site, name: str) -> None:
     site.playbook = ROOT / "playbooks" / f"{name}.yml"
     wrong = "kube_pod_subnet: ten\nkube_api_endpoint: https://api\nkube_kubelet_config: 5\nkube_swap_of: true\n"
     site.write("group_vars/all/cluster.yml", f"kube_version: 1.37.1\n{wrong}")
@@ -317,7 +317,7 @@ def test_three_mistakes_are_three_lines_and_nothing_is_touched(site: Site) -> No
     assert not site.trace.exists()
 
 
-def test_values_that_ansible_cannot_work_out_are_lines(site: Site) -> None:
+def test_templating_errors_are_reported_as_findings(site: Site) -> None:
     site.write(
         "group_vars/all/cluster.yml",
         """\
@@ -345,14 +345,14 @@ kube_cluster_name: !vault |
     assert not site.trace.exists()
 
 
-def test_the_whole_inventory_counts_whatever_the_limit_says(site: Site) -> None:
+def test_the_whole_inventory_is_checked_regardless_of_the_limit(site: Site) -> None:
     site.write("host_vars/cp2.yml", "kube_node_ip: 10.0.0.256\n")
     assert site.run("--limit", "w1") == 2
     [line] = site.lines
     assert line.startswith("E0209 cp2 kube_node_ip (host_vars/cp2.yml): '10.0.0.256' ")
 
 
-def test_values_are_worked_out_per_host(site: Site) -> None:
+def test_values_are_templated_per_host(site: Site) -> None:
     site.write(
         "group_vars/all/cluster.yml", "kube_version: '1.37.1'\nkube_node_name: \"node-{{ inventory_hostname }}\"\n"
     )
@@ -378,7 +378,7 @@ def test_a_warning_does_not_stop_the_run_and_is_returned(site: Site) -> None:
     assert site.lines == []
 
 
-def test_what_is_allowed_is_said_and_returned(site: Site) -> None:
+def test_overridden_findings_are_shown_and_returned(site: Site) -> None:
     site.write(
         "group_vars/all/cluster.yml",
         "kube_version: '1.37.1'\nkube_api_endpoint: 192.0.2.11:6443\nkube_allow_single_endpoint: true\n",
@@ -390,7 +390,7 @@ def test_what_is_allowed_is_said_and_returned(site: Site) -> None:
     assert json.loads((site.folder / "result.json").read_text(encoding="utf-8"))["allowed"] == [said]
 
 
-def test_what_is_allowed_is_listed_at_the_end_of_the_run(site: Site) -> None:
+def test_overridden_findings_are_listed_at_the_end_of_the_run(site: Site) -> None:
     site.callback = "quorum.kubernetes.timeline"
     site.write(
         "group_vars/all/cluster.yml",
@@ -404,7 +404,7 @@ def test_what_is_allowed_is_listed_at_the_end_of_the_run(site: Site) -> None:
     assert heading > max(number for number, line in enumerate(end) if line.startswith("[ 0:"))
 
 
-def test_extra_variables_are_read_as_ansible_hands_them_over(site: Site) -> None:
+def test_extra_variables_are_read_as_ansible_passes_them(site: Site) -> None:
     site.run("-e", "kube_api_port=7443", "-e", "kube_swap_off=false")
     assert site.lines == []
     site.write("group_vars/all/cluster.yml", "kube_version: '1.37.1'\nkube_api_port: 6443\n")
@@ -422,7 +422,7 @@ def test_a_missing_manifest_on_this_machine_is_named(site: Site) -> None:
     assert [line.split()[0] for line in site.lines] == ["E0911"]
 
 
-def test_a_manifest_is_named_by_a_path_that_means_the_same_everywhere(site: Site) -> None:
+def test_a_manifest_needs_an_unambiguous_path(site: Site) -> None:
     given = "kube_version: '1.37.1'\nkube_network_plugin: manifests\nkube_network_manifests: ['{path}']\n"
     site.write("cni.yml", "kind: Namespace\n")
     site.write("group_vars/all/cluster.yml", given.format(path="cni.yml"))
@@ -433,7 +433,7 @@ def test_a_manifest_is_named_by_a_path_that_means_the_same_everywhere(site: Site
     assert site.lines == []
 
 
-def test_a_confirmation_counts_from_the_command_line_alone(site: Site) -> None:
+def test_a_confirmation_counts_only_from_the_command_line(site: Site) -> None:
     """Also from a file given with -e, as AWX does, but never from persistent variables."""
     given = site.write("given.json", '{"kube_confirm_reset": "kubernetes"}')
     assert site.run("--limit", "w2", "-e", f"@{given}", "-e", "kube_confirm_restore=kubernetes") == 0
@@ -468,14 +468,14 @@ def test_a_stored_confirmation_stops_the_playbook_that_asks_for_it_and_no_other(
     assert [line.split()[1] for line in site.lines if line.startswith("E0915")] == asks.get(playbook.stem, [])
 
 
-def test_a_playbook_of_ones_own_may_name_the_hosts_that_are_removed(site: Site) -> None:
+def test_a_custom_playbook_may_name_the_hosts_to_remove(site: Site) -> None:
     site.playbook.write_text("- import_playbook: quorum.kubernetes.remove_node\n  vars: {kube_remove_hosts: w2}\n")
     site.run()
     assert [line.split()[0] for line in site.lines] == ["W1011"], "no host answers, and nothing else is wrong"
     assert site.trace.exists()
 
 
-def test_a_kubeconfig_takes_the_place_of_its_own_cluster_alone(site: Site) -> None:
+def test_a_kubeconfig_only_replaces_one_of_the_same_cluster(site: Site) -> None:
     def lies_there(text: str) -> list[str]:
         site.write("kube/config", text)
         site.run("--limit", "w2")
@@ -511,7 +511,7 @@ def site_of(made: World, folder: Path, operation: str, settings: str, *plays: di
 
 
 @pytest.mark.parametrize(("exists", "status", "errors"), [(False, 2, ["E0907"]), (True, 0, [])])
-def test_a_doubtful_name_stops_only_the_first_build(
+def test_a_questionable_name_stops_only_the_first_build(
     tmp_path: Path, exists: bool, status: int, errors: list[str]
 ) -> None:
     made = deployed(world(1, 0)) if exists else world(1, 0)

@@ -75,7 +75,7 @@ def test_nothing_of_an_encrypted_value_is_shown(site: Site) -> None:
     assert [line for line in own.splitlines() if line[10:].isdigit() and line.strip()[:12] in site.output] == []
 
 
-def test_what_is_read_as_something_else_is_told_with_what_was_read(site: Site) -> None:
+def test_a_coerced_value_is_reported_with_its_parsed_form(site: Site) -> None:
     written = {
         "kube_api_port: 06443": "06443 is read as the number 3363. Fix: change it to 6443.",
         "kube_cluster_name: 2026-11-29": "2026-11-29 is read as a date. Fix: change it to '2026-11-29' in quotes.",

@@ -25,9 +25,7 @@ HIDDEN = "(value not shown) Invalid IP address. Fix: correct the value."
         ("address", "ansible_host", "", "is not an address. Fix: write another."),
     ],
 )
-def test_a_finding_that_would_tell_a_secret_tells_its_meaning(
-    secret: str, subject: str, observed: str, said: str
-) -> None:
+def test_a_finding_describes_a_secret_without_showing_it(secret: str, subject: str, observed: str, said: str) -> None:
     inventory = Inventory({}, {}, secrets={"kube_node_ip": [secret, {"more": [secret]}]})
     [finding] = redaction.redact([Finding("E0209", subject, observed, "is not an address", "write another")], inventory)
     assert str(finding) == f"E0209 {subject}: {said}"

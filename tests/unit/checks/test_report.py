@@ -14,7 +14,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.codes 
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import deployed, world
 
 
-def test_a_check_that_breaks_off_is_one_line_and_the_others_go_on() -> None:
+def test_a_crashed_check_gives_one_line_and_the_others_continue() -> None:
     def broken(_context: Context) -> list[Any]:
         raise KeyError("gone")
 
@@ -26,7 +26,7 @@ def test_a_check_that_breaks_off_is_one_line_and_the_others_go_on() -> None:
     assert severity("E0999") == "E"
 
 
-def test_what_is_allowed_is_listed() -> None:
+def test_overridden_findings_are_listed() -> None:
     made = world().set("kube_api_endpoint", "10.0.0.11:6443").set("kube_allow_single_endpoint", True)
     assert made.check().allowed_lines == [
         "0407 kube_api_endpoint (group_vars/all/cluster.yml) is allowed by kube_allow_single_endpoint"

@@ -77,7 +77,7 @@ def stopped(change: Change) -> set[str]:
         (moved_group("kube_control_plane", "masters"), " ".join(OPERATIONS)),
     ],
 )
-def test_who_is_stopped_besides_cluster_yml(change: Change, others: str) -> None:
+def test_playbooks_that_are_blocked_besides_cluster_yml(change: Change, others: str) -> None:
     assert stopped(change) == {"build", *others.split()}
 
 
@@ -91,7 +91,7 @@ def test_a_new_check_stops_no_playbook_that_applies_no_settings(monkeypatch: pyt
             assert stopped(lambda _made: None) == {"build"}
 
 
-def test_the_scopes_name_what_exists() -> None:
+def test_the_scopes_name_only_existing_items() -> None:
     for one in scope.SCOPES.values():
         assert {codes.severity(code) for code in one.codes or ()} <= {codes.ERROR}
         assert one.used_variables | one.templated_variables <= VARIABLES.keys()
@@ -122,7 +122,7 @@ def test_no_value_breaks_the_plan(values: dict[str, object]) -> None:
     can_go_on(made)
 
 
-def test_an_invalid_value_of_one_host_leaves_the_others_theirs() -> None:
+def test_an_invalid_value_of_one_host_does_not_affect_the_others() -> None:
     made = deployed().set("kube_node_ip", "10.0.0.256", "w1").set("kube_node_ip", "10.0.0.11", "cp1")
     made.set("ansible_host", "192.0.2.11", "cp1")
     assert errors(made, "restore") == []

@@ -29,12 +29,12 @@ def is_answered(case: Case) -> bool:
 
 
 @pytest.mark.parametrize("case", CASES, ids=lambda case: case.name)
-def test_a_wrong_inventory_gets_its_answer(case: Case) -> None:
+def test_an_invalid_inventory_gets_the_expected_finding(case: Case) -> None:
     assert is_answered(case), "\n".join(answers(case)) or "nothing was found"
 
 
 @pytest.mark.parametrize("right", dict.fromkeys(case.right for case in CASES), ids=lambda right: right.__name__)
-def test_the_inventory_was_right_before_the_change(right: Callable[[], World]) -> None:
+def test_the_inventory_was_valid_before_the_change(right: Callable[[], World]) -> None:
     assert right().check().lines == []
 
 
@@ -71,7 +71,7 @@ def test_every_file_with_rules_has_its_cases() -> None:
 
 
 @pytest.mark.parametrize("name", BY_FILE)
-def test_a_case_lies_with_the_file_whose_rules_answer_it(name: str, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_case_is_filed_under_the_rule_file_that_reports_it(name: str, monkeypatch: pytest.MonkeyPatch) -> None:
     for kind in KINDS:
         monkeypatch.setattr(report, kind, [rule for rule in getattr(report, kind) if file_of(rule) != name])
     assert [case.name for case in BY_FILE[name].WRONG if is_answered(case)] == []

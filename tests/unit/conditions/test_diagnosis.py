@@ -40,7 +40,7 @@ def test_the_cause_comes_first_and_alone(case: Case) -> None:
     assert list(dict.fromkeys(one.condition.name for one in first.effects)) == case.effects.split()
 
 
-def test_a_healthy_cluster_has_no_trouble() -> None:
+def test_a_healthy_cluster_has_no_problems() -> None:
     assert World().look() == []
 
 
@@ -51,7 +51,7 @@ def test_the_kubelet_of_a_control_plane_reports_to_its_own_api_server() -> None:
     assert [one.condition.name for one in world.look()] == ["ApiServersAreReady"]
 
 
-def test_hosts_that_were_not_asked_are_not_missed() -> None:
+def test_skipped_hosts_are_not_reported_as_missing() -> None:
     world = World()
     for host in ("cp1", "cp2", "cp3", "lb1"):
         del world.facts[host]
@@ -90,7 +90,7 @@ def test_a_warning_explains_no_error() -> None:
 
 
 @pytest.mark.parametrize("name", ["certificates", "unknown_manifests", "etcd"])
-def test_what_has_done_no_harm_yet_explains_nothing(name: str) -> None:
+def test_a_condition_without_impact_explains_nothing(name: str) -> None:
     world = World()
     world.facts["cp2"]["containers"] = ended(container())
     waits = {"pod": "shop/web", "owned": True, "node": "", "message": "Unschedulable: too few processors"}
@@ -127,14 +127,14 @@ def test_etcd_is_defragmented_if_that_frees_much(used: int, fix: str) -> None:
     assert fix in report.lines(world.cluster, world.look())[-1][1]
 
 
-def test_what_harms_the_whole_cluster_comes_before_what_harms_one_host() -> None:
+def test_cluster_wide_problems_precede_host_problems() -> None:
     world = World()
     stop("w1", "kubelet")(world)
     lose_quorum(world)
     assert [one.condition.name for one in world.look()] == ["HostsAnswer", "KubeletRuns"]
 
 
-def test_a_disk_is_full_where_the_kubelet_says_so() -> None:
+def test_a_disk_is_full_at_the_kubelets_threshold() -> None:
     world = World()
     for host in ("w1", "lb1"):
         world.facts[host]["disk"] = {"/var/lib/containerd": space(available=2000)}
@@ -151,20 +151,20 @@ def test_an_exception_in_one_condition_hides_no_other_fault() -> None:
     assert [one.condition.name for one in world.look()] == ["KubeletRuns", "EtcdIsSaved"]
 
 
-def test_what_hosts_say_gives_no_orders_to_a_terminal() -> None:
+def test_host_output_has_no_terminal_escapes() -> None:
     world = World()
     world.facts["cp1"]["cluster"]["objects"]["nodes"][4] |= {"ready": False, "reason": "\x1b]0;x\x07 no \u202enetwork"}
     (only,) = world.look()
     assert report.sentence(only).isprintable()
 
 
-def test_a_host_that_told_only_a_part_is_judged_by_that() -> None:
+def test_a_host_with_partial_facts_is_evaluated_on_those() -> None:
     world = World()
     world.facts["w1"] = {"epoch": NOW, "services": None, "kubelet": "refused"}
     assert world.look() == []
 
 
-def test_the_network_is_no_cause_of_what_is_not_there() -> None:
+def test_the_network_is_not_blamed_for_a_missing_component() -> None:
     world = World()
     world.facts["w1"]["overlay"]["down"] = ["flannel.1"]
     world.on_control_planes("blocking_webhook", {"name": "a.b.c", "message": 'service "a" not found'})
@@ -174,7 +174,7 @@ def test_the_network_is_no_cause_of_what_is_not_there() -> None:
 
 
 @pytest.mark.parametrize("hosts", ["cp1", "cp1 cp2 cp3", "cp1 cp2 cp3 lb1 lb2 w1 w2"])
-def test_nobody_is_taken_for_dead_because_he_is_busy(hosts: str) -> None:
+def test_a_busy_host_is_not_reported_as_dead(hosts: str) -> None:
     world = World().delay(*hosts.split())
     (only,) = world.look()
     assert (only.condition.name, only.fault.hosts, only.effects) == ("HostsAnswer", tuple(hosts.split()), ())
@@ -182,7 +182,7 @@ def test_nobody_is_taken_for_dead_because_he_is_busy(hosts: str) -> None:
 
 
 @pytest.mark.parametrize("refused", [(), ("w1", "w2")], ids=["they work", "workers see that they do not"])
-def test_what_nobody_sees_is_not_said_of_control_planes_that_do_not_answer(refused: tuple[str, ...]) -> None:
+def test_the_api_is_reported_down_only_if_a_host_observed_it(refused: tuple[str, ...]) -> None:
     world = World().kill("cp1", "cp2", "cp3")
     for host in refused:
         world.facts[host]["endpoint"] = "connection refused"
@@ -190,7 +190,7 @@ def test_what_nobody_sees_is_not_said_of_control_planes_that_do_not_answer(refus
     assert [one.condition.name for one in only.effects] == (["ApiAnswers", "EndpointAnswers"] if refused else [])
 
 
-def test_members_of_etcd_that_are_slow_and_know_a_leader_have_a_quorum() -> None:
+def test_slow_etcd_members_with_a_leader_have_quorum() -> None:
     world = World()
     for host in ("cp1", "cp2", "cp3"):
         for one in world.members(host):
@@ -198,7 +198,7 @@ def test_members_of_etcd_that_are_slow_and_know_a_leader_have_a_quorum() -> None
     assert [one.condition.name for one in world.look()] == ["EtcdMembersWork"]
 
 
-def test_a_cluster_is_saved_by_a_backup_or_by_a_timer() -> None:
+def test_a_backup_or_a_scheduled_snapshot_counts_as_a_backup() -> None:
     world = World()
     save(8 * DAY)(world)
     world.facts["cp2"]["snapshots"] = {"last": NOW - DAY, "error": ""}
@@ -208,7 +208,7 @@ def test_a_cluster_is_saved_by_a_backup_or_by_a_timer() -> None:
     assert world.look() == [], "both are new"
 
 
-def test_a_node_without_network_is_the_cause_where_others_ask_the_dns_on_it_by_chance() -> None:
+def test_a_node_without_network_explains_failed_queries_to_its_dns_pod() -> None:
     world = World()
     world.facts["w1"]["overlay"]["down"] = ["flannel.1"]
     world.facts["cp1"]["pod"] = {"error": "", "dns": "no answer", "unreachable": []}
@@ -218,7 +218,7 @@ def test_a_node_without_network_is_the_cause_where_others_ask_the_dns_on_it_by_c
     assert len(world.look()) == 2
 
 
-def test_an_address_that_clients_reach_is_held_by_the_one_who_does_not_answer() -> None:
+def test_a_working_virtual_ip_is_attributed_to_the_unreachable_load_balancer() -> None:
     world = World().kill("lb1")
     assert [effect.condition.name for one in world.look() for effect in one.effects] == []
     for host in NODES:
@@ -240,14 +240,14 @@ def test_an_expired_certificate_behind_a_load_balancer_is_the_cause_for_its_clie
     assert [one.condition.name for one in world.look()] == ["CertificatesAreValid"]
 
 
-def test_a_host_that_could_not_say_everything_is_named() -> None:
+def test_a_host_with_incomplete_facts_is_named() -> None:
     world = World()
     world.facts["w1"].update(timed_out=["containers"], containers=None)
     (only,) = world.look()
     assert (only.condition.name, only.fault.hosts, only.fault.detail) == ("HostsAnswer", ("w1",), "containers")
 
 
-def test_nothing_is_said_of_the_upstream_servers_of_a_dns_that_does_not_respond() -> None:
+def test_upstream_servers_are_not_blamed_if_dns_does_not_respond() -> None:
     world = World()
     world.facts["w1"].update(
         dns="refused", external_dns={"cluster_dns_error": "refused", "failing_servers": [], "working_servers": 1}
@@ -255,7 +255,7 @@ def test_nothing_is_said_of_the_upstream_servers_of_a_dns_that_does_not_respond(
     assert [one.condition.name for found in world.look() for one in (found, *found.effects)] == ["DnsAnswers"]
 
 
-def test_addons_that_the_inventory_turns_off_are_not_missed() -> None:
+def test_disabled_addons_are_not_reported_as_missing() -> None:
     world = World().on_control_planes("missing", ADDONS)
     world.facts["cp1"]["cluster"]["objects"]["coredns"] = ["the coredns Deployment does not exist"]
     assert diagnosis.diagnose(replace(world.cluster, disabled_addons=(COREDNS, KUBE_PROXY))) == []

@@ -6,7 +6,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.conditions.model
 from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.model import Inventory
 
 
-def test_hosts_have_their_roles_and_answers() -> None:
+def test_hosts_have_their_roles_and_facts() -> None:
     groups = {"kube_control_plane": ["a"], "kube_node": ["a", "b"], "load_balancer": ["l"], "etcd": ["e"]}
     values = {"a": {"kube_node_name": "first", "kube_api_vip": "10.0.0.10"}}
     told = {"a": {"host": {"epoch": 1.0}}, "b": {"silent": "timed out"}, "l": {}}

@@ -16,7 +16,7 @@ def test_a_healthy_cluster_is_one_line() -> None:
     assert (document["conditions"]["EtcdHasQuorum"], document["conditions"]["SwapIsOff"]) == ("ok", "accepted")
 
 
-def test_the_first_line_names_the_cause_and_the_worst_that_follows() -> None:
+def test_the_first_line_names_the_cause_and_its_worst_effect() -> None:
     world = World()
     lose_quorum(world)
     stop("w1", "kubelet")(world)
@@ -30,7 +30,7 @@ def test_the_first_line_names_the_cause_and_the_worst_that_follows() -> None:
     assert lines[4] == "error    KubeletRuns  w1: kubelet is not running: exited 3 minutes ago: signal 15."
 
 
-def test_programs_get_the_same() -> None:
+def test_the_json_report_has_the_same_content() -> None:
     world = World()
     lose_quorum(world)
     document = report.document(world.cluster, world.look(), [])

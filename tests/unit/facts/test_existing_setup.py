@@ -106,5 +106,5 @@ def test_runtimes_and_registries_of_containerd_are_listed_without_their_logins()
         ("/etc/systemd/system/kubelet.service", ""),
     ],
 )
-def test_other_distributions_are_known_by_their_units(tmp_path: Path, unit: str, name: str) -> None:
+def test_other_distributions_are_detected_by_their_units(tmp_path: Path, unit: str, name: str) -> None:
     assert existing_setup.distribution(Host(tmp_path).write(unit).disk) == name

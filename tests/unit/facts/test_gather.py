@@ -51,7 +51,7 @@ def _no_connections(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(socket, "create_connection", refuse)
 
 
-def test_what_a_control_plane_runs_with(tmp_path: Path) -> None:
+def test_running_configuration_of_a_control_plane(tmp_path: Path) -> None:
     host = Host(tmp_path).write(f"{paths.MANIFESTS}/kube-apiserver.yaml", API_SERVER)
     host.write(paths.KUBELET_CONFIG, "maxPods: 50\n").write(f"{paths.PKI}/apiserver.crt", WITH_NAMES)
     found = gather.configuration(FakeRunner().on("patch --local", read_yaml), host.disk)
@@ -60,11 +60,11 @@ def test_what_a_control_plane_runs_with(tmp_path: Path) -> None:
     assert (found.sans[0], found.kubelet) == ("cp1", {"maxPods": 50})
 
 
-def test_a_bare_host_runs_with_nothing(tmp_path: Path) -> None:
+def test_a_bare_host_has_no_running_configuration(tmp_path: Path) -> None:
     assert gather.configuration(FakeRunner(), Host(tmp_path).disk) is None
 
 
-def test_a_bare_host_without_any_program(tmp_path: Path) -> None:
+def test_a_bare_host_without_any_binary(tmp_path: Path) -> None:
     gathered = gather.host(FakeRunner(), Host(tmp_path).disk, {**PARAMS, "resolve": ["localhost"]})
     facts = json.loads(json.dumps(gathered.to_json()))
     assert HostFacts.from_json(facts).to_json() == facts
@@ -77,7 +77,7 @@ def test_a_bare_host_without_any_program(tmp_path: Path) -> None:
     assert abs(facts["epoch"] - time.time()) < 60
 
 
-def test_a_host_that_cannot_be_judged_is_never_taken_for_a_fresh_one(
+def test_a_host_with_unknown_state_is_never_mistaken_for_a_fresh_one(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(gather, "kubernetes_facts", lambda *_unused: 1 / 0)
@@ -116,7 +116,7 @@ def test_a_control_plane_whose_api_is_down_stays_complete(tmp_path: Path) -> Non
 
 
 @pytest.mark.parametrize(("patience", "together"), [(0.0, True), (0.1, False)])
-def test_etcd_is_asked_beside_a_silent_api_server_unless_both_may_be_starting(
+def test_etcd_is_queried_if_the_api_server_is_down_unless_both_may_be_starting(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, patience: float, together: bool
 ) -> None:
     asked = threading.Event()
@@ -138,7 +138,7 @@ def test_a_running_long_command_is_named(tmp_path: Path) -> None:
     assert gather.host(runner, Host(tmp_path).disk, PARAMS).running_commands == ["quorum-kubeadm.service"]
 
 
-def test_a_systemd_that_does_not_answer_in_time_may_still_run_it(tmp_path: Path) -> None:
+def test_the_command_may_still_run_if_systemd_times_out(tmp_path: Path) -> None:
     runner = FakeRunner().on("systemctl show quorum-kubeadm.service", Result(RC_TIMEOUT, "", "no answer"))
     assert gather.host(runner, Host(tmp_path).disk, PARAMS).running_commands == ["quorum-kubeadm.service"]
 
@@ -154,7 +154,7 @@ def test_a_member_that_serves_is_not_outdated_any_more(tmp_path: Path) -> None:
         assert gather.observed_with_cluster(observed, ClusterFacts(uid=uid), "cp1").data_loss == left
 
 
-def test_the_cluster_completes_what_the_disk_says(tmp_path: Path) -> None:
+def test_cluster_facts_complete_the_disk_facts(tmp_path: Path) -> None:
     on_disk = disk_facts.read(Host(tmp_path).control_plane().disk)
     cluster: dict[str, Any] = {"nodes": [{"name": "cp2"}], "etcd": {"members": list(MEMBERS)}}
     assert host_state.classify(
@@ -188,7 +188,7 @@ def test_a_query_that_a_ready_api_server_refuses_has_its_reason(
     assert all("Unauthorized" in reason for reason in failed.values())
 
 
-def test_a_probe_of_the_host_that_fails_has_its_reason(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_failed_host_probe_has_its_reason(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(gather, "configuration", lambda *_unused: 1 / 0)
     facts = gather.host(FakeRunner().on("ss"), Host(tmp_path).disk, PARAMS)
     assert list(facts.failed) == ["configuration"]

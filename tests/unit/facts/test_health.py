@@ -55,7 +55,7 @@ def no_sockets(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(socket, "create_connection", refuse)
 
 
-def test_services_that_ended_by_themselves_have_their_last_log_lines() -> None:
+def test_exited_services_have_their_last_log_lines() -> None:
     runner = FakeRunner().on("systemctl show", Result(0, SHOWN.format(containerd="active", kubelet="exit-code")))
     runner.on(
         "journalctl _SYSTEMD_UNIT=kubelet.service",
@@ -70,7 +70,7 @@ def test_services_that_ended_by_themselves_have_their_last_log_lines() -> None:
     assert health.units(stopped, CONTAINERD)["kubelet"].last_log == ""
 
 
-def test_a_host_without_anything_answers_too(tmp_path: Path) -> None:
+def test_a_bare_host_returns_facts_too(tmp_path: Path) -> None:
     facts = health.collect(FakeRunner(), Host(tmp_path).disk, Options(["/"])).to_json()
     assert (facts["services"], facts["addresses"], facts["certificates"], facts["timed_out"]) == (None, None, [], [])
     assert set(facts["failed"]) == {"services", "addresses"}, "a missing systemctl is not a missing kubelet"
@@ -109,7 +109,7 @@ def test_a_dead_api_is_a_fact(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -
         ("cp2.example.com", "", True),
     ],
 )
-def test_one_control_plane_tells_for_all_what_is_the_same_on_each(
+def test_one_control_plane_gathers_the_cluster_wide_facts(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, delegate_address: str, message: str, tells: bool
 ) -> None:
     monkeypatch.setattr(health.cluster_facts, "readyz", lambda *_unused: message)
@@ -124,7 +124,7 @@ def test_one_control_plane_tells_for_all_what_is_the_same_on_each(
     assert (cluster.pod_problems is not NOT_REPORTED, cluster.objects is not NOT_REPORTED) == (tells, True)
 
 
-def test_only_a_question_that_hangs_is_named(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_only_a_hanging_probe_is_named(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     end = threading.Event()
     monkeypatch.setattr(health, "seconds_left", lambda _timeout: 0.2)
     monkeypatch.setattr(health, "units", lambda *_arguments: end.wait(60))
@@ -135,7 +135,7 @@ def test_only_a_question_that_hangs_is_named(tmp_path: Path, monkeypatch: pytest
     assert facts["failed"]["memory"].startswith("ZeroDivisionError")
 
 
-def test_the_start_of_a_slow_program_takes_from_the_time_for_questions(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_slow_startup_counts_against_the_probe_deadline(monkeypatch: pytest.MonkeyPatch) -> None:
     now = time.clock_gettime(time.CLOCK_BOOTTIME)
     ticks = int((now - 5) * os.sysconf("SC_CLK_TCK"))
     stat = f"1 (python (3)) S {' '.join('0' * 18)} {ticks} 0"
@@ -146,7 +146,7 @@ def test_the_start_of_a_slow_program_takes_from_the_time_for_questions(monkeypat
     assert health.seconds_left(25) == health.MIN_PROBE_SECONDS
 
 
-def test_the_clusters_dns_is_asked_as_the_kubelet_tells_pods(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_cluster_dns_is_queried_at_the_address_from_the_kubelet(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(health.dns, "lookup_error", lambda server, name: f"{server} {name}")
     configuration = 'clusterDNS:\n- 10.96.0.10\nclusterDomain: "cluster.local"\n'
     assert (
@@ -169,13 +169,13 @@ def test_memory() -> None:
     assert health.memory(meminfo) == Memory(8000, 1000)
 
 
-def test_what_the_kubelet_says_about_a_manifest_that_it_cannot_read() -> None:
+def test_the_kubelet_error_for_an_invalid_manifest() -> None:
     line = r'file.go:186] "Could not process manifest file" err="/m/a.yaml: couldn\'t parse" path="/m/a"'
     runner = FakeRunner().on("journalctl _SYSTEMD_UNIT=kubelet.service --since=-25s", Result(0, f"{line}\n{line}\nx\n"))
     assert health.manifest_errors(runner) == [r"/m/a.yaml: couldn\'t parse"]
 
 
-def test_name_servers_that_say_anything_are_good(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_any_response_shows_that_a_name_server_works(monkeypatch: pytest.MonkeyPatch) -> None:
     message = {"10.96.0.10": "server failure", "10.0.0.1": "no such name", "10.0.0.2": "no answer"}
     monkeypatch.setattr(health.dns, "lookup_error", lambda server, _name: message[server])
     configuration = "clusterDNS:\n- 10.96.0.10\nclusterDomain: cluster.local\n"
@@ -188,7 +188,7 @@ def test_name_servers_that_say_anything_are_good(monkeypatch: pytest.MonkeyPatch
     )
 
 
-def test_a_node_tells_whom_it_does_not_reach_in_the_pod_network(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_node_reports_unreachable_peers_in_the_pod_network(monkeypatch: pytest.MonkeyPatch) -> None:
     state = {"address": "10.244.0.0", "mtu": 1450, "down": [], "routes": ["10.244.1.0", "10.244.2.0", "10.244.3.0"]}
     monkeypatch.setattr(health.overlay, "is_reachable", lambda _runner, address: address != "10.244.1.0")
     monkeypatch.setattr(health.overlay, "passes_full_mtu", lambda _runner, address, _mtu: address != "10.244.2.0")
@@ -196,7 +196,7 @@ def test_a_node_tells_whom_it_does_not_reach_in_the_pod_network(monkeypatch: pyt
     assert (found["unreachable"], found["mtu_too_large"]) == (["10.244.1.0"], ["10.244.2.0"])
 
 
-def test_kubelets_that_say_they_are_well_and_do_not_answer(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_kubelets_that_are_ready_but_unreachable(monkeypatch: pytest.MonkeyPatch) -> None:
     def node(name: str, ready: str = "True") -> dict[str, object]:
         status = {
             "addresses": [{"type": "InternalIP", "address": name}],
@@ -212,7 +212,7 @@ def test_kubelets_that_say_they_are_well_and_do_not_answer(monkeypatch: pytest.M
     ) == ["w1"]
 
 
-def test_the_kubelet_says_why_it_does_not_start_a_component(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
+def test_the_kubelet_reports_why_it_does_not_start_a_component(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
     waits = {"containerStatuses": [{"state": {"waiting": {"reason": "ErrImagePull", "message": "not found"}}}]}
     static = {"annotations": {"kubernetes.io/config.source": "file"}}
     pods = [

@@ -42,7 +42,7 @@ def test_nodes_and_dns_as_the_api_server_knows_them() -> None:
     assert (found.scaled_to_zero, found.stale_leases, found.unavailable_apis) == ([], [], [])
 
 
-def test_apis_that_the_wanted_version_no_longer_serves() -> None:
+def test_apis_that_the_target_version_no_longer_serves() -> None:
     def used(group: str, removed: str, times: int = 1) -> str:
         labels = f'group="{group}",removed_release="{removed}",resource="b",subresource="",version="v1"'
         return f"apiserver_requested_deprecated_apis{{{labels}}} {times}"
@@ -52,7 +52,7 @@ def test_apis_that_the_wanted_version_no_longer_serves() -> None:
     assert health_api.removed_apis("\n".join(metrics), Version(1, 35, 0)) == []
 
 
-def test_needed_workloads_of_which_no_pod_is_wanted() -> None:
+def test_required_workloads_with_no_desired_pods() -> None:
     workloads = [
         named("Deployment", "coredns", spec={"replicas": 0}),
         named("Deployment", "other", spec={"replicas": 0}),
@@ -67,7 +67,7 @@ def test_needed_workloads_of_which_no_pod_is_wanted() -> None:
     assert health_api.scaled_to_zero(workloads) == []
 
 
-def test_a_controller_whose_lease_nobody_renews_does_not_work() -> None:
+def test_a_controller_with_a_stale_lease_is_down() -> None:
     def lease(name: str, time: str) -> dict[str, object]:
         return named("Lease", name, spec={"renewTime": f"2026-12-23T{time}.123456Z"})
 
@@ -80,7 +80,7 @@ def test_a_long_lease_is_not_stale_before_it_expires():
     assert health_api.stale_leases([named("Lease", "kube-scheduler", spec=spec)], NOW) == []
 
 
-def test_a_deleted_namespace_says_what_keeps_it() -> None:
+def test_a_terminating_namespace_has_its_blocker() -> None:
     def namespace(name: str, deleted: str) -> dict[str, object]:
         kept = {"status": "True", "message": "finalizers remaining: a.b/c"}
         metadata = {"name": name, "deletionTimestamp": deleted} if deleted else {"name": name}
@@ -90,7 +90,7 @@ def test_a_deleted_namespace_says_what_keeps_it() -> None:
     assert health_api.stuck_namespaces(known, NOW) == [FailingObject("old", "finalizers remaining: a.b/c")]
 
 
-def test_an_api_whose_own_server_does_not_answer() -> None:
+def test_an_unavailable_aggregated_api() -> None:
     def service(name: str, status: str) -> dict[str, object]:
         said = {"type": "Available", "status": status, "message": "no endpoints"}
         return named("APIService", name, status={"conditions": [said]})
@@ -99,7 +99,7 @@ def test_an_api_whose_own_server_does_not_answer() -> None:
     assert found == [FailingObject("v1beta1.metrics.k8s.io", "no endpoints")]
 
 
-def test_a_webhook_that_must_be_asked_has_a_service_that_answers(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_required_webhook_needs_a_working_service(monkeypatch: pytest.MonkeyPatch) -> None:
     def webhook(name: str, **more: object) -> dict[str, object]:
         return {"name": name, "clientConfig": {"service": {"namespace": "a", "name": name}}, **more}
 
@@ -119,7 +119,7 @@ def test_a_webhook_that_must_be_asked_has_a_service_that_answers(monkeypatch: py
     assert health_api.unreachable_webhooks(Kubectl(FakeRunner()), []) == [], "no service is asked for"
 
 
-def test_a_webhook_without_whose_answer_no_pod_is_taken() -> None:
+def test_a_failing_webhook_that_blocks_all_pods() -> None:
     said = (
         'Error from server (InternalError): Internal error occurred: failed calling webhook "a.b.c": failed to call '
         'webhook: Post "https://a.b.svc:443/?timeout=10s": service "a" not found'

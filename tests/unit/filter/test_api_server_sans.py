@@ -18,6 +18,6 @@ def test_api_server_sans() -> None:
 
 
 @pytest.mark.parametrize("value", ["cp1", ["cp1"], None])
-def test_api_server_sans_names_itself_when_refusing(value: object) -> None:
+def test_api_server_sans_names_itself_in_errors(value: object) -> None:
     with pytest.raises(AnsibleFilterError, match=r"quorum.kubernetes.api_server_sans"):
         api_server_sans.api_server_sans(value)

@@ -17,6 +17,6 @@ def test_ca_cert_hash(pem: str, pin: str) -> None:
 
 
 @pytest.mark.parametrize("value", [None, 3, b"pem", "no certificate"])
-def test_ca_cert_hash_names_itself_when_refusing(value: object) -> None:
+def test_ca_cert_hash_names_itself_in_errors(value: object) -> None:
     with pytest.raises(AnsibleFilterError, match=r"quorum.kubernetes.ca_cert_hash"):
         ca_cert_hash.ca_cert_hash(value)

@@ -19,6 +19,6 @@ def test_containerd_hosts_files() -> None:
 
 
 @pytest.mark.parametrize("value", [None, ["ghcr.io"], {"ghcr.io": "http://mirror:5000"}])
-def test_containerd_hosts_files_names_itself_when_refusing(value: object) -> None:
+def test_containerd_hosts_files_names_itself_in_errors(value: object) -> None:
     with pytest.raises(AnsibleFilterError, match=r"quorum.kubernetes.containerd_hosts_files"):
         containerd_hosts_files.containerd_hosts_files(value)

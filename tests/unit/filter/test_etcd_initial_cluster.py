@@ -25,11 +25,11 @@ initial_cluster = InitialCluster().filters()["etcd_initial_cluster"]
         ),
     ],
 )
-def test_members_are_written_as_etcd_wants_them(members: list[dict[str, str]], expected: str) -> None:
+def test_members_are_formatted_for_etcd(members: list[dict[str, str]], expected: str) -> None:
     assert initial_cluster(members) == expected
 
 
 @pytest.mark.parametrize("members", ["etcd1", ["etcd1"], None, [{"name": "etcd1"}], [{"address": "10.0.0.1"}]])
-def test_what_is_no_list_of_members_is_refused_by_name(members: Any) -> None:
+def test_an_invalid_member_list_is_refused_with_the_filter_name(members: Any) -> None:
     with pytest.raises(AnsibleFilterError, match=r"quorum\.kubernetes\.etcd_initial_cluster"):
         initial_cluster(members)

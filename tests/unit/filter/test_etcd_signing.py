@@ -14,7 +14,7 @@ from ansible_collections.quorum.kubernetes.plugins.filter.etcd_signing import Fi
 signing = Signing().filters()["etcd_signing"]
 
 
-def test_the_first_candidate_makes_the_ca() -> None:
+def test_the_first_candidate_creates_the_ca() -> None:
     report = {"ca": "", "has_ca_key": False, "requests": [{"name": "server"}]}
     plan = signing({"etcd1": report, "etcd2": report}, ["etcd2", "etcd1"])
     assert (plan["host"], plan["new_ca"]) == ("etcd2", True)
@@ -22,7 +22,7 @@ def test_the_first_candidate_makes_the_ca() -> None:
 
 
 @pytest.mark.parametrize(("reports", "candidates"), [([], []), ({"a": 1}, []), ({}, "etcd1")])
-def test_what_are_no_reports_is_refused_by_name(reports: Any, candidates: Any) -> None:
+def test_invalid_reports_are_refused_with_the_filter_name(reports: Any, candidates: Any) -> None:
     with pytest.raises(AnsibleFilterError, match=r"quorum\.kubernetes\.etcd_signing"):
         signing(reports, candidates)
 

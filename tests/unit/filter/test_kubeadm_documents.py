@@ -30,6 +30,6 @@ def test_kubeadm_documents() -> None:
         ({"version": "1.37.1", "node": {"name": "a"}}, "upgrade"),
     ],
 )
-def test_kubeadm_documents_names_itself_when_refusing(settings: object, kind: str) -> None:
+def test_kubeadm_documents_names_itself_in_errors(settings: object, kind: str) -> None:
     with pytest.raises(AnsibleFilterError, match=r"quorum.kubernetes.kubeadm_documents"):
         kubeadm_documents.kubeadm_documents(settings, kind)

@@ -15,6 +15,6 @@ def test_to_toml() -> None:
 
 
 @pytest.mark.parametrize("value", [None, "version = 3", {"a": None}])
-def test_to_toml_names_itself_when_refusing(value: object) -> None:
+def test_to_toml_names_itself_in_errors(value: object) -> None:
     with pytest.raises(AnsibleFilterError, match=r"quorum.kubernetes.to_toml"):
         to_toml.to_toml(value)

@@ -20,7 +20,7 @@ from ansible_collections.quorum.kubernetes.plugins.filter.upgrade_path import Fi
         ("1.33.0", "1.37.0", ["1.34", "1.35", "1.36", "1.37.0"]),
     ],
 )
-def test_the_filter_lists_the_stops(current: str, target: str, stops: list[str]) -> None:
+def test_the_filter_lists_the_intermediate_versions(current: str, target: str, stops: list[str]) -> None:
     assert FilterModule().filters()["upgrade_path"](current, target) == stops
 
 
@@ -33,6 +33,6 @@ def test_the_filter_lists_the_stops(current: str, target: str, stops: list[str])
         ("1.37.1", None, "got None"),
     ],
 )
-def test_the_filter_names_itself_when_it_cannot(current: object, target: object, text: str) -> None:
+def test_the_filter_names_itself_in_errors(current: object, target: object, text: str) -> None:
     with pytest.raises(AnsibleFilterError, match=text):
         FilterModule().filters()["upgrade_path"](current, target)

@@ -30,7 +30,7 @@ def test_each_release_has_the_changes_of_those_before() -> None:
     assert "later" in accepted.replay(CHANGES, "1.37")["flags"]
 
 
-def test_nothing_is_known_of_other_releases() -> None:
+def test_other_releases_have_no_data() -> None:
     assert accepted.accepted("1.99") == {}
 
 
@@ -55,7 +55,7 @@ def test_each_supported_release_is_known(line: str) -> None:
         ("threshold", ["10%", "500Mi"], [10, "ten"]),
     ],
 )
-def test_values_are_told_apart_as_go_does(kind: str, right: list[object], wrong: list[object]) -> None:
+def test_values_are_parsed_as_in_go(kind: str, right: list[object], wrong: list[object]) -> None:
     assert [value for value in right if not accepted.is_of_type(kind, value)] == []
     assert [value for value in wrong if accepted.is_of_type(kind, value)] == []
 

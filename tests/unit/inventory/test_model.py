@@ -29,7 +29,7 @@ def test_every_host_counts_once_in_the_order_of_the_groups() -> None:
     assert [inventory.takes_pods(host) for host in inventory.nodes] == [True, False, True]
 
 
-def test_the_first_host_that_has_a_value_decides_for_the_cluster() -> None:
+def test_the_first_host_with_a_value_sets_it_for_the_cluster() -> None:
     values = {"cp2": {"kube_api_port": 7443}, "w1": {"kube_api_port": 8443}, "db1": {"kube_dns_domain": "db"}}
     inventory = Inventory(GROUPS, values, {"cp2": {"kube_api_port": "cp2.yml"}})
     assert (inventory.number("kube_api_port"), inventory.origin("kube_api_port")) == (7443, "cp2.yml")
@@ -48,7 +48,7 @@ def test_the_first_host_that_has_a_value_decides_for_the_cluster() -> None:
         ("w1", "", None, []),
     ],
 )
-def test_a_node_address_is_the_one_that_is_named_or_that_ansible_connects_to(
+def test_a_node_address_is_explicit_or_the_connection_address(
     host: str, node_ip: str, ansible_host: str | None, addresses: list[str]
 ) -> None:
     plain = {host: {"ansible_host": ansible_host}}
@@ -71,7 +71,7 @@ def test_neighbours_are_in_one_subnet(address: str, neighbour: str, prefix: int,
     assert in_subnet(address, neighbour, prefix) is inside
 
 
-def test_what_is_no_address_or_no_range_is_none() -> None:
+def test_an_invalid_address_or_cidr_is_none() -> None:
     assert [parse_address(text) for text in ("fe80::1%eth0", "10.0.0.01", "10.0.0.1/24", "")] == [None] * 4
     assert [str(network) for network in parse_networks("10.1.2.3/16, x, 10.2.0.0, fd00::/56")] == [
         "10.1.0.0/16",

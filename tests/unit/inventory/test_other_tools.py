@@ -31,7 +31,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.project.project import ROL
         ("kube_oidc_auth", ""),
     ],
 )
-def test_what_a_variable_is_called_here(name: str, ours: str) -> None:
+def test_a_variable_is_translated(name: str, ours: str) -> None:
     assert "".join(equivalents(name)) == ours
 
 
@@ -64,7 +64,7 @@ def test_the_tables_name_variables_of_this_collection_and_none_of_its_own() -> N
         ("cluster_name", "prod", {"kube_cluster_name": "prod"}),
     ],
 )
-def test_what_a_variable_sets(name: str, value: object, found: dict[str, object]) -> None:
+def test_settings_are_translated_with_their_values(name: str, value: object, found: dict[str, object]) -> None:
     assert {setting.ours: setting.value for setting in settings({name: value})} == found
 
 

@@ -11,7 +11,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.model 
 from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.reading import inventory_of
 
 
-def test_a_value_that_cannot_be_used_reads_as_the_default() -> None:
+def test_an_invalid_value_reads_as_the_default() -> None:
     values: dict[str, object] = {
         "kube_api_port": "many",
         "kube_proxy_mode": "iptable",
@@ -23,7 +23,7 @@ def test_a_value_that_cannot_be_used_reads_as_the_default() -> None:
     assert (inventory.number("kube_api_port"), inventory.text("kube_proxy_mode")) == (6443, "iptables")
 
 
-def test_hosts_of_a_misspelt_group_count_as_in_the_one_that_was_meant() -> None:
+def test_hosts_of_a_misspelled_group_count_in_the_intended_group() -> None:
     groups = {"kube_node": ["w1"], "kube-node": ["w1", "w2"], "kube_nodes": ["w3"]}
     values: dict[str, dict[str, object]] = {"w1": {"kube_own_groups": ["kube_nodes"]}}
     assert inventory_of(RawInventory(groups, values), date.min).nodes == ("w1", "w2")

@@ -34,7 +34,7 @@ def test_a_variable_of_the_control_planes_is_for_the_whole_cluster() -> None:
     assert made.check().lines == []
 
 
-def test_a_variable_of_a_role_is_for_its_hosts_alone() -> None:
+def test_a_role_variable_applies_only_to_its_hosts() -> None:
     made = world().set("worker_kubelet_extra_args", [MAX_PODS]).set("worker_timeouts", {"discovery": "9m"})
     read(made.set("kube_timeouts", {"discovery": "1m"}))
     worker, control_plane = first_document(made, "w1"), first_document(made, "cp2")

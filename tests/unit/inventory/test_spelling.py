@@ -23,7 +23,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory import
         ("ungrouped", ""),
     ],
 )
-def test_what_a_group_was_meant_to_be(name: str, meant: str) -> None:
+def test_the_intended_group_is_suggested(name: str, meant: str) -> None:
     assert spelling.misspelt_groups({name: ["a"]}, frozenset()).get(name, "") == meant
     assert spelling.misspelt_groups({name: ["a"]}, frozenset([name])) == {}, "the user's own"
 
@@ -33,7 +33,7 @@ def test_what_a_group_was_meant_to_be(name: str, meant: str) -> None:
     [("kube_nodes", ["w1"], False), ("kube_nodes", ["w1", "w2"], True), ("workers", ["w1", "w2"], False)],
     ids=["a child of the right one", "a host more", "a word of habit beside the right one"],
 )
-def test_a_group_beside_the_right_one_is_misspelt_when_its_hosts_would_be_left_out(
+def test_a_similar_group_is_a_typo_if_its_hosts_would_be_left_out(
     name: str, members: list[str], is_misspelt: bool
 ) -> None:
     found = spelling.misspelt_groups({"kube_node": ["w1"], name: members}, frozenset())
@@ -46,7 +46,7 @@ def test_masters_that_also_run_etcd_are_control_planes() -> None:
     }
 
 
-def test_a_name_for_all_machines_is_no_group_of_workers() -> None:
+def test_a_name_for_all_machines_is_not_a_worker_group() -> None:
     assert spelling.misspelt_groups({"kube_control_plane": ["m1"], "nodes": ["m1"]}, frozenset()) == {}
 
 
@@ -61,10 +61,12 @@ def test_a_name_for_all_machines_is_no_group_of_workers() -> None:
         ({"all": ["kube_node"], "ungrouped": ["kube_node"]}, {}),
     ],
 )
-def test_a_group_among_hosts_is_meant_to_be_a_child(groups: dict[str, list[str]], meant: dict[str, str]) -> None:
+def test_a_group_listed_among_hosts_is_meant_as_a_child_group(
+    groups: dict[str, list[str]], meant: dict[str, str]
+) -> None:
     assert spelling.groups_as_hosts(groups) == meant
 
 
-def test_a_name_that_is_like_no_other_is_nobodys() -> None:
+def test_a_dissimilar_name_gets_no_suggestion() -> None:
     names = ["kube_pod_subnet", "kube_service_subnet"]
     assert [spelling.closest(name, names) for name in ("kube_pod_subent", "kube_rack")] == ["kube_pod_subnet", ""]

@@ -50,7 +50,7 @@ def test_a_value_is_read_in_the_type_of_its_variable(kind: str, written: object,
     ],
     ids=str,
 )
-def test_a_value_of_another_type_is_refused_with_what_to_write(kind: str, written: object) -> None:
+def test_a_value_of_another_type_is_refused_with_a_suggestion(kind: str, written: object) -> None:
     with pytest.raises(values.WrongType) as refused:
         values.typed(Variable("x", kind, None, ""), written)
     assert refused.value.message and refused.value.fix
@@ -66,11 +66,11 @@ def test_a_value_of_another_type_is_refused_with_what_to_write(kind: str, writte
         ("x" * 59, f"'{'x' * 56}..."),
     ],
 )
-def test_a_message_shows_a_value_on_one_line_and_cuts_it(value: object, shown: str) -> None:
+def test_a_message_shows_a_value_on_one_truncated_line(value: object, shown: str) -> None:
     assert values.show(value) == shown
 
 
-def test_a_version_may_have_a_v_in_front() -> None:
+def test_a_version_may_have_a_v_prefix() -> None:
     assert values.typed(VARIABLES["kube_version"], "v1.37.1") == "1.37.1"
     assert values.typed(VARIABLES["kube_cluster_name"], "v1") == "v1"
 
@@ -85,7 +85,7 @@ def test_a_value_with_a_clear_meaning_is_proposed_as_it_is_read(kind: str, writt
     assert refused.value.fix == f"write {instead}"
 
 
-def test_what_is_read_as_something_else_is_found_in_all_parts() -> None:
+def test_coerced_values_are_found_at_any_depth() -> None:
     written = values.Misread("06443", 3363)
     assert list(values.misread({"a": [1, "06443", {"b": written}]})) == [("b", written)]
 
@@ -107,7 +107,7 @@ def test_what_is_read_as_something_else_is_found_in_all_parts() -> None:
         ("kube_cluster_name", values.Misread("1.30", 1.3), False),
     ],
 )
-def test_another_spelling_of_a_number_is_that_number_unless_text_is_wanted(
+def test_another_notation_of_a_number_is_that_number_unless_a_string_is_expected(
     name: str, given: object, is_number: bool
 ) -> None:
     assert (not list(values.misread(values.as_numbers(VARIABLES[name], given)))) == is_number

@@ -53,7 +53,7 @@ def certificate(name: str, holder: str, days: float, written: float = 0.0) -> Ce
     return Certificate(name, f"/etc/{name}", holder, days * DAY, written)
 
 
-def test_what_ends_soon_is_renewed_but_neither_cas_nor_the_kubelets() -> None:
+def test_expiring_certificates_are_renewed_except_those_of_cas_and_the_kubelet() -> None:
     found = [
         certificate("apiserver", "kube-apiserver", 89.9),
         certificate("etcd-server", "etcd", 90),
@@ -63,13 +63,13 @@ def test_what_ends_soon_is_renewed_but_neither_cas_nor_the_kubelets() -> None:
     assert kubeadm_certificates.to_renew(found, 90, 0.0) == ["apiserver"]
 
 
-def test_what_has_ended_is_told() -> None:
+def test_expired_certificates_are_reported() -> None:
     found = [certificate("apiserver", "kube-apiserver", -0.5), certificate("ca", kubeadm_certificates.AUTHORITY, 1)]
     assert kubeadm_certificates.expired(found, 0.0) == ["apiserver"]
     assert [one.days_left(0.0) for one in found] == [-1, 1]
 
 
-def test_who_works_with_older_certificates_starts_again_the_dependent_ones_first() -> None:
+def test_components_with_old_certificates_restart_dependents_first() -> None:
     found = [
         certificate("etcd-server", "etcd", 300, written=100.0),
         certificate("apiserver", "kube-apiserver", 300, written=100.0),
@@ -82,7 +82,7 @@ def test_who_works_with_older_certificates_starts_again_the_dependent_ones_first
     assert kubeadm_certificates.missing_components(found, {"etcd": 150.0}) == ["kube-scheduler", "kube-apiserver"]
 
 
-def test_the_report_begins_with_what_ends_first() -> None:
+def test_the_report_is_sorted_by_expiry() -> None:
     found = [certificate("ca", kubeadm_certificates.AUTHORITY, 3650), certificate("apiserver", "kube-apiserver", -3)]
     assert kubeadm_certificates.lines(found, 0.0) == [
         "apiserver  expired          /etc/apiserver",

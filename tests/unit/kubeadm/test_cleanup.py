@@ -65,7 +65,7 @@ def clean(runner: FakeRunner, disk: Disk, command: FakeLongCommand | None = None
     return found.describe()
 
 
-def test_a_reset_leaves_what_belongs_to_others(tmp_path: Path) -> None:
+def test_a_reset_keeps_unmanaged_files(tmp_path: Path) -> None:
     host, runner, command = used_host(tmp_path), programs(), FakeLongCommand()
     assert clean(runner, host.disk, command)
     assert command.started == [cleanup.command(CONTAINERD)]
@@ -76,7 +76,7 @@ def test_a_reset_leaves_what_belongs_to_others(tmp_path: Path) -> None:
     assert not [line for line in lines if "veth9" in line or "mine" in line or "etcd" in line]
 
 
-def test_kubeadm_is_kept_away_from_the_cluster_and_from_etcd() -> None:
+def test_kubeadm_contacts_neither_the_cluster_nor_etcd() -> None:
     assert "--skip-phases=remove-etcd-member" in cleanup.command(CONTAINERD)
     assert "--kubeconfig=/nonexistent" in cleanup.command(CONTAINERD)
 
@@ -89,7 +89,7 @@ def test_it_works_without_kubeadm(tmp_path: Path) -> None:
     assert any(line.endswith("rmp --all --force") for line in runner.lines())
 
 
-def test_mounts_go_before_their_directories_and_deepest_first(tmp_path: Path) -> None:
+def test_mounts_are_removed_before_their_directories_and_deepest_first(tmp_path: Path) -> None:
     host = used_host(tmp_path)
     points = ["/x", "/var/lib/kubelet/a", "/var/lib/kubelet/a/b c"]
 
@@ -114,7 +114,7 @@ def test_volumes_are_unmounted_too_where_the_directory_is_a_link(tmp_path: Path)
         clean(FakeRunner().on("umount", Result(1, "", "target is busy")), host.disk)
 
 
-def test_what_is_mounted_elsewhere_in_a_directory_is_not_emptied(tmp_path: Path) -> None:
+def test_other_mounts_in_a_directory_are_not_emptied(tmp_path: Path) -> None:
     host = used_host(tmp_path).write("/var/log/pods/archive/2026.log")
     mounted(host, ["/var/log/pods/archive"])
     with pytest.raises(QuorumError, match=r"E2117 .* /var/log/pods/archive is a mount point"):
@@ -122,7 +122,7 @@ def test_what_is_mounted_elsewhere_in_a_directory_is_not_emptied(tmp_path: Path)
     assert "/var/log/pods/archive/2026.log" in host.files()
 
 
-def test_control_groups_of_pods_go_from_every_hierarchy(tmp_path: Path) -> None:
+def test_pod_cgroups_are_removed_from_every_hierarchy(tmp_path: Path) -> None:
     groups = tmp_path / "sys/fs/cgroup"
     for path in ("kubepods.slice/a.slice", "memory/kubepods.slice/a.slice/b.scope", "memory/system.slice"):
         (groups / path).mkdir(parents=True)
@@ -133,13 +133,13 @@ def test_control_groups_of_pods_go_from_every_hierarchy(tmp_path: Path) -> None:
     assert sorted(str(path.relative_to(groups)) for path in groups.rglob("*")) == ["memory", "memory/system.slice"]
 
 
-def test_logs_of_pods_go(tmp_path: Path) -> None:
+def test_pod_logs_are_removed(tmp_path: Path) -> None:
     host = used_host(tmp_path).write("/var/log/pods/kube-system_etcd/etcd/0.log")
     clean(programs(), host.disk)
     assert "/var/log/pods/kube-system_etcd/etcd/0.log" not in host.files()
 
 
-def test_a_failed_kubeadm_reset_stops_before_anything_else_goes(tmp_path: Path) -> None:
+def test_a_failed_kubeadm_reset_stops_before_anything_else_is_removed(tmp_path: Path) -> None:
     host = used_host(tmp_path)
     before = host.files()
     with pytest.raises(QuorumError, match="E2115 kubeadm reset failed: boom"):
@@ -147,7 +147,7 @@ def test_a_failed_kubeadm_reset_stops_before_anything_else_goes(tmp_path: Path) 
     assert host.files() == before
 
 
-def test_the_data_of_etcd_goes_before_what_tells_whose_it_is(tmp_path: Path) -> None:
+def test_etcd_data_is_removed_before_the_files_that_identify_its_owner(tmp_path: Path) -> None:
     host = used_host(tmp_path).write(f"{paths.ETCD_DATA}/member/wal/0.wal")
     runner = programs().on("crictl pods --label component=etcd", Result(0, "abc\n"))
     with pytest.raises(QuorumError, match="E2115"):
@@ -163,7 +163,7 @@ def test_data_of_an_etcd_service_stays(tmp_path: Path) -> None:
     assert f"{paths.ETCD_DATA}/member/wal/0.wal" in host.files()
 
 
-def test_what_others_have_beside_etcds_data_and_kubeconfigs_stays(tmp_path: Path) -> None:
+def test_unmanaged_files_next_to_etcd_data_and_kubeconfigs_stay(tmp_path: Path) -> None:
     unowned = {f"{paths.ETCD_DATA}/lost+found/x", f"{paths.ETCD_DATA}/notes", f"{paths.KUBERNETES}/cloud.conf"}
     host = used_host(tmp_path).write(f"{paths.ETCD_DATA}/member/wal/0.wal").write(paths.ADMIN_CONF)
     for path in unowned:
@@ -216,7 +216,7 @@ def test_containers_of_other_networks_keep_their_addresses(tmp_path: Path) -> No
     assert cleanup.find(FakeRunner(), host.disk).describe() == []
 
 
-def test_pods_with_a_network_of_their_own_end_while_that_of_the_node_still_runs(tmp_path: Path) -> None:
+def test_pods_stop_before_host_network_pods(tmp_path: Path) -> None:
     modes = {"agent": "NODE", "web": "POD"}
     runner = programs().on("crictl pods --quiet", Result(0, "agent\nweb\n")).on("crictl rmp")
     for pod, mode in modes.items():
@@ -239,7 +239,7 @@ COMMIT
 """
 
 
-def test_nothing_of_other_pod_networks_stays_and_nothing_of_others_goes(tmp_path: Path) -> None:
+def test_leftovers_of_other_cnis_are_removed_and_unrelated_state_stays(tmp_path: Path) -> None:
     host = Host(tmp_path)
     foreign = {"/etc/cni/net.d/87-podman.conflist", "/opt/cni/bin/bridge", "/sys/fs/bpf/tc/globals/mine", "/run/mine"}
     for path in (*foreign, "/run/cilium/state/a", "/sys/fs/bpf/cilium/x", "/sys/fs/bpf/tc/globals/cilium_ct4_global"):

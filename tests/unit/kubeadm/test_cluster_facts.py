@@ -32,18 +32,18 @@ def test_this_hosts_member(name: str, address: str, member: str) -> None:
     assert cluster_facts.local_membership(list(MEMBERS), name, address) == member
 
 
-def test_without_an_answer_the_member_is_unknown() -> None:
+def test_without_a_response_the_member_is_unknown() -> None:
     assert cluster_facts.local_membership([], "cp1", "10.0.0.11") == host_state.MEMBER_UNKNOWN
 
 
-def test_an_api_server_that_starts_is_awaited_and_no_longer() -> None:
+def test_the_wait_for_a_starting_api_server_is_bounded() -> None:
     clock, answers = FakeClock(), iter(["refused", "refused", ""])
     assert cluster_facts.await_api(lambda: next(answers), 10, clock, clock.sleep)
     assert not cluster_facts.await_api(lambda: "refused", 2, clock, clock.sleep)
     assert sum(clock.slept) == pytest.approx(3.0)
 
 
-def test_nobody_at_the_other_end_is_a_reason(tmp_path: Path) -> None:
+def test_a_refused_connection_is_a_reason(tmp_path: Path) -> None:
     path = tmp_path / "ca.crt"
     path.write_text(EC)
     assert "refused" in cluster_facts.readyz("127.0.0.1", "1", str(path))

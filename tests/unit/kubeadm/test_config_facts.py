@@ -21,7 +21,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import (
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner, read_yaml
 
 
-def test_what_the_cluster_keeps_is_read_by_kubectl() -> None:
+def test_the_stored_configuration_is_read_with_kubectl() -> None:
     data = {"kubeadm-config": {"ClusterConfiguration": "clusterName: a\n"}, "kubelet-config": {"kubelet": "b: 1\n"}}
     data["kube-proxy"] = {"config.conf": "c: 2\n", "kubeconfig.conf": KUBELET_CONF}
     items = [{"metadata": {"name": name}, "data": kept} for name, kept in data.items()]
@@ -32,7 +32,7 @@ def test_what_the_cluster_keeps_is_read_by_kubectl() -> None:
     assert found.servers == {"cluster-info": "https://10.0.0.11:6443", "kube-proxy": "https://10.0.0.100:6443"}
 
 
-def test_a_kubelet_may_ask_the_api_server_beside_it_and_an_administrator_the_endpoint(tmp_path: Path) -> None:
+def test_a_kubelet_may_use_the_local_api_server_and_an_administrator_the_endpoint(tmp_path: Path) -> None:
     host = Host(tmp_path).write(paths.API_SERVER_MANIFEST, API_SERVER).write(paths.KUBELET_CONFIG, "a: 1\n")
     host.write(paths.KUBELET_CONF, FIRST_KUBELET_CONF).write(paths.ADMIN_CONF, FIRST_KUBELET_CONF)
     kubectl = Kubectl(FakeRunner().on("patch --local", read_yaml))
@@ -41,12 +41,12 @@ def test_a_kubelet_may_ask_the_api_server_beside_it_and_an_administrator_the_end
     assert config_facts.running(kubectl, host.disk).servers["kubelet.conf"] == "https://10.0.0.100:6443"
 
 
-def test_the_texts_of_what_the_cluster_keeps() -> None:
+def test_the_text_of_the_stored_configuration() -> None:
     maps = [{"metadata": {"name": "kubeadm-config"}, "data": {"ClusterConfiguration": "a: 1\n"}}]
     assert config_facts.yaml_texts(maps) == {"kubeadm-config": "a: 1\n", "kubelet-config": "", "kube-proxy": ""}
 
 
-def test_the_drop_in_of_logind_that_wins_over_the_kubelets(tmp_path: Path) -> None:
+def test_the_logind_drop_in_that_overrides_the_kubelets(tmp_path: Path) -> None:
     host, name = Host(tmp_path), "systemd/logind.conf.d/unattended-upgrades-logind-maxdelay.conf"
     host.write("/etc/systemd/logind.conf.d/10-early.conf", "InhibitDelayMaxSec=5\n")
     assert config_facts.shutdown_limit(host.disk) == {}

@@ -41,7 +41,7 @@ def life(name: str, attempt: int, age: float, running: bool = False, namespace: 
         ([{**life("etcd", 3, 50), "state": "CONTAINER_CREATED"}], []),
     ],
 )
-def test_the_last_life_counts_unless_it_has_just_begun_again(lives: list[dict[str, Any]], ended: list[str]) -> None:
+def test_the_last_attempt_counts_unless_it_has_just_restarted(lives: list[dict[str, Any]], ended: list[str]) -> None:
     assert [one["id"] for one in crashes.last_exits(lives, NOW)] == ended
 
 
@@ -62,17 +62,17 @@ def test_the_exit_reason_comes_from_the_log(tmp_path: Path) -> None:
     assert killed["message"] == "OOMKilled"
 
 
-def test_a_container_that_has_done_its_work_is_no_trouble(tmp_path: Path) -> None:
+def test_a_completed_container_is_not_a_problem(tmp_path: Path) -> None:
     for runner in (answers(reason="Completed"), answers(5, 999, reason="Completed")):
         assert crashes.read(runner, Host(tmp_path).disk, NOW) == {"running": [], "exited": []}
 
 
-def test_a_container_that_ends_again_and_again_is_one_even_without_an_error(tmp_path: Path) -> None:
+def test_a_crash_loop_is_a_problem_even_without_an_error(tmp_path: Path) -> None:
     (found,) = crashes.read(answers(5, 200, reason="Completed"), Host(tmp_path).disk, NOW)["exited"]
     assert (found["restarts"], found["exit_code"]) == (5, 0)
 
 
-def test_all_containers_are_asked_at_once_and_one_that_is_gone_meanwhile_is_left_out(tmp_path: Path) -> None:
+def test_all_containers_are_inspected_at_once_and_a_removed_one_is_skipped(tmp_path: Path) -> None:
     both = {"containers": [life("etcd", 3, 50), life("web", 9, 50)]}
     two = [{"status": {"id": name, "exitCode": 1}} for name in ("etcd3", "web9")]
     runner = FakeRunner().on("crictl ps", Result(0, json.dumps(both))).on("crictl inspect", Result(0, json.dumps(two)))
@@ -83,7 +83,7 @@ def test_all_containers_are_asked_at_once_and_one_that_is_gone_meanwhile_is_left
     assert crashes.read(runner, Host(tmp_path).disk, NOW)["exited"] == []
 
 
-def test_a_silent_runtime_is_an_error(tmp_path: Path) -> None:
+def test_an_unresponsive_runtime_is_an_error(tmp_path: Path) -> None:
     with pytest.raises(QuorumError, match="E2541"):
         crashes.read(FakeRunner(), Host(tmp_path).disk, NOW)
 

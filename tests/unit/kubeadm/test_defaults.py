@@ -13,11 +13,11 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import d
     ("services", "address"),
     [("10.96.0.0/12", "10.96.0.10"), ("fd00:96::/112,10.96.0.0/16", "fd00:96::a"), ("192.168.8.0/24", "192.168.8.10")],
 )
-def test_kubelets_are_given_the_tenth_address_of_services_for_dns(services: str, address: str) -> None:
+def test_cluster_dns_is_the_tenth_address_of_the_service_cidr(services: str, address: str) -> None:
     assert defaults.kubelet_defaults({"serviceSubnet": services, "dnsDomain": "a"})["clusterDNS"] == [address]
 
 
-def test_some_settings_are_on_until_somebody_writes_false() -> None:
+def test_some_settings_default_to_true() -> None:
     written = {"failSwapOn": False, "maxPods": 50}
     values = [
         defaults.value_of(written, path) for path in ("failSwapOn", "maxPods", "enableServer", "protectKernelDefaults")

@@ -13,11 +13,11 @@ from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import Host
 from ansible_collections.quorum.kubernetes.tests.unit.kubeadm.test_repair import Cluster
 
 
-def test_what_the_files_do_not_tell_is_left_out(tmp_path: Path) -> None:
+def test_settings_that_the_files_lack_are_omitted(tmp_path: Path) -> None:
     assert derived_config.read(Host(tmp_path).disk) == {}
 
 
-def test_the_manifests_tell_the_node_mask_and_external_etcd(tmp_path: Path) -> None:
+def test_node_mask_and_external_etcd_are_read_from_the_manifests(tmp_path: Path) -> None:
     disk = Cluster(tmp_path).host.disk
     assert "etcd" not in derived_config.read(disk)
     Path(disk.path(paths.manifest("etcd"))).unlink()

@@ -41,7 +41,7 @@ def test_the_runtime_is_read_wherever_kubeadm_has_written_it(tmp_path: Path) -> 
     assert disk_facts.read(host.disk).cri_socket == "unix:///c.sock"
 
 
-def test_an_init_that_did_not_end_names_its_node(tmp_path: Path) -> None:
+def test_an_interrupted_init_has_its_node_name(tmp_path: Path) -> None:
     found = disk_facts.read(Host(tmp_path).control_plane().write(paths.KUBELET_CONF, FIRST_KUBELET_CONF).disk)
     assert host_state.classify(found.observed).state == host_state.PARTIAL
     assert found.node_name == "cp1"
@@ -77,7 +77,7 @@ def test_external_etcd_is_read_from_the_manifest(tmp_path: Path) -> None:
     assert found.api == ("fd00::1", "6443")
 
 
-def test_a_bare_host_and_a_host_of_garbage(tmp_path: Path) -> None:
+def test_a_bare_host_and_a_host_with_corrupt_files(tmp_path: Path) -> None:
     assert host_state.classify(disk_facts.read(Host(tmp_path).disk).observed) == host_state.State(host_state.NONE)
     host = Host(tmp_path)
     for path in paths.ALL_FILES:

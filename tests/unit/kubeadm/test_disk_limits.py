@@ -16,7 +16,7 @@ def test_limits_of_the_kubelets_file_are_read_and_no_others():
     assert disk_limits.configured_thresholds(WRITTEN) == {"imagefs.available": "1Gi", "nodefs.available": "5%"}
 
 
-def test_without_limits_the_kubelet_has_its_own():
+def test_without_limits_the_kubelet_uses_its_defaults():
     assert disk_limits.configured_thresholds("enableServer: true\n") == disk_limits.DEFAULTS
 
 
@@ -24,12 +24,12 @@ def test_a_host_without_a_kubelet_has_none():
     assert disk_limits.configured_thresholds("") == {}
 
 
-def test_who_sets_one_limit_has_no_other():
+def test_setting_one_limit_drops_the_other_defaults():
     limits = disk_limits.configured_thresholds("evictionHard:\n  memory.available: 100Mi\n")
     assert disk_limits.threshold_mib(limits, KUBELET, 10000) == 0
 
 
-def test_limits_are_shares_or_sizes():
+def test_limits_are_percentages_or_quantities():
     limits = disk_limits.configured_thresholds(WRITTEN)
     assert disk_limits.threshold_mib(limits, KUBELET, 10000) == 500
     assert disk_limits.threshold_mib(limits, CONTAINERD, 10000) == 1024

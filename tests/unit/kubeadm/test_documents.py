@@ -108,7 +108,7 @@ def test_the_users_dicts_are_merged_last() -> None:
     }
 
 
-def test_an_empty_key_of_the_user_leaves_what_the_collection_writes() -> None:
+def test_an_empty_user_key_keeps_the_generated_value() -> None:
     found = by_kind(dict(SETTINGS, api_server_sans=["a"], cluster_configuration={"apiServer": None, "dns": None}))
     assert found["ClusterConfiguration"]["apiServer"]["certSANs"] == ["a"]
     assert found["ClusterConfiguration"]["dns"] is None
@@ -147,7 +147,7 @@ def test_the_users_kubelet_arguments_win_over_node_ip_and_keep_their_order() -> 
         ("fd00:10::/56, 10.244.0.0/16", {"node-cidr-mask-size-ipv6": "72", "node-cidr-mask-size-ipv4": "25"}),
     ],
 )
-def test_node_masks_follow_the_families_of_the_pod_range(pods: str, arguments: dict[str, str]) -> None:
+def test_node_masks_follow_the_families_of_the_pod_cidr(pods: str, arguments: dict[str, str]) -> None:
     settings = dict(SETTINGS, pod_subnet=pods, node_cidr_mask=25, node_cidr_mask_ipv6=72)
     found = by_kind(settings)["ClusterConfiguration"]["controllerManager"]["extraArgs"]
     assert {argument["name"]: argument["value"] for argument in found} == arguments
@@ -197,7 +197,7 @@ def test_an_unknown_kind_is_refused() -> None:
         documents.kubeadm_documents(SETTINGS, "upgrade")
 
 
-def test_the_text_is_one_json_document_after_the_other() -> None:
+def test_the_text_is_a_stream_of_json_documents() -> None:
     assert documents.to_text([{"b": 1, "a": 2}, {"c": "ü"}]) == '{"a": 2, "b": 1}\n---\n{"c": "\\u00fc"}\n'
 
 
@@ -243,7 +243,7 @@ class TestDiscovery:
         (30, None),
     ],
 )
-def test_a_duration_is_read_as_go_writes_it(text: object, seconds: float | None) -> None:
+def test_a_duration_is_parsed_in_go_format(text: object, seconds: float | None) -> None:
     assert documents.seconds(text) == (None if seconds is None else pytest.approx(seconds))
 
 
@@ -280,7 +280,7 @@ def test_a_list_flag_keeps_the_defaults_that_it_does_not_disable(
 
 
 @pytest.mark.parametrize("merge", [None, True, False])
-def test_one_eviction_threshold_keeps_the_others_unless_the_kubelet_is_told_what_to_do(merge: bool | None) -> None:
+def test_one_eviction_threshold_keeps_the_others_unless_merging_is_set_explicitly(merge: bool | None) -> None:
     given = {"memory.available": "500Mi", "imagefs.available": "0%"}
     config = {"evictionHard": given, "mergeDefaultEvictionSettings": merge}
     others = {"nodefs.available": "10%", "nodefs.inodesFree": "5%", "imagefs.inodesFree": "5%"} if merge is None else {}
@@ -288,6 +288,6 @@ def test_one_eviction_threshold_keeps_the_others_unless_the_kubelet_is_told_what
 
 
 @pytest.mark.parametrize(("given", "added"), [(["api.example.com", "cp1"], ["api.example.com"]), ([], [])])
-def test_cert_sans_are_added_behind_those_of_the_collection(given: list[str], added: list[str]) -> None:
+def test_cert_sans_are_appended_to_the_generated_ones(given: list[str], added: list[str]) -> None:
     more = {"api_server_sans": ["cp1", "localhost"], "cluster_configuration": {"apiServer": {"certSANs": given}}}
     assert by_kind(SETTINGS | more)["ClusterConfiguration"]["apiServer"]["certSANs"] == ["cp1", "localhost", *added]

@@ -61,13 +61,13 @@ def wanting(kubelet: Json | None = None, **parts: Any) -> Configuration:
     return replace(STORED, cluster={**STORED.cluster, **parts}, kubelet={**STORED.kubelet, **(kubelet or {})})
 
 
-def test_what_is_as_it_is_wanted_has_no_changes() -> None:
+def test_the_desired_state_has_no_changes() -> None:
     assert drift.host_changes(HOST, STORED, STORED) == {}
     assert drift.stored_changes(STORED, STORED) == {}
     assert drift.to_store(STORED, STORED) == STORED
 
 
-def test_an_argument_that_comes_and_one_that_goes_are_named() -> None:
+def test_added_and_removed_arguments_are_named() -> None:
     wanted = wanting(apiServer={**STORED.cluster["apiServer"], "extraArgs": arguments(audit_log_path="-")})
     assert drift.host_changes(HOST, STORED, wanted) == {
         "kube-apiserver": ["- --profiling=false", "+ --audit-log-path=-"]
@@ -94,32 +94,32 @@ def test_a_member_that_could_start_without_its_data_is_changed() -> None:
     assert drift.host_changes(unprotected, STORED, STORED) == {"etcd": [f"+ {data_guard.MOUNT}"]}
 
 
-def test_what_counts_at_the_first_start_of_a_member_is_kept_and_restarts_none() -> None:
+def test_bootstrap_settings_of_a_member_are_kept_and_cause_no_restart() -> None:
     wanted = wanting(etcd={"local": {"dataDir": "/var/lib/etcd", "extraArgs": [data_guard.EXISTING]}})
     assert drift.host_changes(HOST, STORED, wanted) == {}
     assert drift.stored_changes(STORED, wanted) == {"kubeadm-config": ["+ etcd --initial-cluster-state=existing"]}
 
 
-def test_a_host_on_which_an_interrupted_run_was_done_is_left_alone() -> None:
+def test_a_host_that_an_interrupted_run_finished_is_left_alone() -> None:
     wanted = wanting(scheduler={"extraArgs": arguments(v="3")})
     done = replace(HOST, components={**HOST.components, "kube-scheduler": ["--leader-elect=true", "--v=3"]})
     assert drift.host_changes(done, STORED, wanted) == {}
     assert drift.host_changes(HOST, STORED, wanted) == {"kube-scheduler": ["+ --v=3"]}
 
 
-def test_a_host_that_was_left_out_is_found_when_the_cluster_keeps_what_is_wanted_already() -> None:
+def test_a_skipped_host_is_found_when_the_stored_configuration_is_current() -> None:
     wanted = wanting(scheduler={"extraArgs": arguments(v="3")})
     assert drift.host_changes(HOST, wanted, wanted) == {"kube-scheduler": ["+ --v=3"]}
 
 
-def test_kubeadms_own_arguments_are_nobodys_to_remove() -> None:
+def test_kubeadms_own_arguments_are_never_removed() -> None:
     assert (
         drift.host_changes(replace(HOST, components={"kube-apiserver": ["--a=b", "--profiling=false"]}), STORED, STORED)
         == {}
     )
 
 
-def test_names_of_the_certificate_come_and_go_in_any_form() -> None:
+def test_sans_are_added_and_removed_in_any_notation() -> None:
     wanted = wanting(apiServer={**STORED.cluster["apiServer"], "certSANs": ["CP1", "fd00:0::1", "10.96.0.1"]})
     assert drift.host_changes(HOST, STORED, wanted) == {"apiserver.crt": ["- api.example.com", "+ fd00::1"]}
 
@@ -145,19 +145,19 @@ def test_a_worker_has_nothing_but_its_kubelet() -> None:
         ),
     ],
 )
-def test_settings_of_the_kubelet_are_compared_by_what_they_mean(kubelet: Json, changes: list[str]) -> None:
+def test_kubelet_settings_are_compared_semantically(kubelet: Json, changes: list[str]) -> None:
     expected = {"kubelet": changes} if changes else {}
     assert drift.host_changes(HOST, STORED, wanting(kubelet)) == expected
     assert drift.stored_changes(STORED, wanting(kubelet)) == ({"kubelet-config": changes} if changes else {})
 
 
-def test_what_kubeadm_writes_by_itself_is_as_it_is_wanted() -> None:
+def test_kubeadm_defaults_are_not_drift() -> None:
     kubelet, proxy = yaml.safe_load_all(Path(__file__).with_name("kubeadm_defaults.yml").read_text())
     assert kubelet["kind"] == "KubeletConfiguration"
     assert drift.stored_changes(Configuration(DEFAULTS.cluster, kubelet, proxy), DEFAULTS) == {}
 
 
-def test_what_kubeadm_does_not_let_anybody_decide_is_no_change() -> None:
+def test_settings_that_kubeadm_enforces_are_not_drift() -> None:
     kubelet = {"kind": "KubeletConfiguration", "cgroupDriver": "systemd", "rotateCertificates": False}
     written = replace(DEFAULTS, kubelet={**DEFAULTS.kubelet, "rotateCertificates": True})
     assert drift.stored_changes(written, drift.desired_configuration([DEFAULTS.cluster, kubelet])) == {}
@@ -176,9 +176,7 @@ def test_what_kubeadm_does_not_let_anybody_decide_is_no_change() -> None:
         ({"imageMaximumGCAge": "0s", "logging": {"flushFrequency": 0}, "registerWithTaints": []}, []),
     ],
 )
-def test_a_setting_of_the_kubelet_that_is_no_longer_asked_for_goes_back_to_the_default(
-    stored: Json, changes: list[str]
-) -> None:
+def test_a_removed_kubelet_setting_reverts_to_the_default(stored: Json, changes: list[str]) -> None:
     before = replace(STORED, kubelet={**STORED.kubelet, **stored})
     expected = {"kubelet": changes} if changes else {}
     assert drift.host_changes(replace(HOST, kubelet=before.kubelet), before, STORED) == expected
@@ -186,7 +184,7 @@ def test_a_setting_of_the_kubelet_that_is_no_longer_asked_for_goes_back_to_the_d
     assert drift.to_store(before, STORED).kubelet == STORED.kubelet
 
 
-def test_a_setting_of_kube_proxy_that_is_no_longer_asked_for_goes_back_to_the_default() -> None:
+def test_a_removed_kube_proxy_setting_reverts_to_the_default() -> None:
     stored = replace(STORED, proxy={**STORED.proxy, "ipvs": {"strictARP": True, "scheduler": "rr"}})
     assert drift.stored_changes(stored, STORED) == {"kube-proxy": ['- ipvs.scheduler: "rr"', "+ ipvs.strictARP: false"]}
     assert drift.to_store(stored, STORED).proxy == STORED.proxy
@@ -196,7 +194,7 @@ def test_a_setting_of_kube_proxy_that_is_no_longer_asked_for_goes_back_to_the_de
 FLAGS_FILE = 'KUBELET_KUBEADM_ARGS="--hostname-override=cp1 --node-ip=10.0.0.11 --v=2"\n'
 
 
-def test_flags_of_the_kubelet_come_and_go_and_those_that_it_joined_with_stay() -> None:
+def test_kubelet_flags_are_added_and_removed_and_join_flags_stay() -> None:
     wanted = replace(STORED, kubelet_args=arguments(v="4", max_pods="50", register_with_taints="a:NoSchedule"))
     host = replace(HOST, kubelet_flags=drift.kubelet_flags(FLAGS_FILE))
     assert drift.host_changes(host, STORED, wanted) == {"kubeadm-flags.env": ["- --v=2", "+ --v=4", "+ --max-pods=50"]}
@@ -206,12 +204,12 @@ def test_flags_of_the_kubelet_come_and_go_and_those_that_it_joined_with_stay() -
 
 
 @pytest.mark.parametrize("text", ["", "SOMETHING_ELSE=1\n", 'KUBELET_KUBEADM_ARGS=""\n'])
-def test_a_file_without_flags_gets_those_that_are_asked_for(text: str) -> None:
+def test_a_file_without_flags_gets_the_desired_ones(text: str) -> None:
     assert drift.kubelet_flags(text) == []
     assert drift.kubelet_flags(drift.flags_text(text, arguments(v="2"))) == ["--v=2"]
 
 
-def test_only_what_can_change_is_laid_on_what_the_cluster_keeps() -> None:
+def test_only_mutable_settings_are_merged_into_the_stored_configuration() -> None:
     wanted = Configuration(
         cluster(
             kubernetesVersion="v1.38.0",
@@ -235,12 +233,12 @@ def test_only_what_can_change_is_laid_on_what_the_cluster_keeps() -> None:
     assert STORED.cluster["scheduler"] == {}
 
 
-def test_an_etcd_of_its_own_gets_no_local_one_beside_it() -> None:
+def test_external_etcd_gets_no_local_section() -> None:
     stored = replace(STORED, cluster=cluster(etcd={"external": {"endpoints": ["https://e:2379"]}}))
     assert drift.to_store(stored, stored) == stored
 
 
-def test_nothing_is_said_of_a_cluster_that_does_not_say_what_it_keeps() -> None:
+def test_no_drift_is_reported_without_the_stored_configuration() -> None:
     assert drift.stored_changes(Configuration(), STORED) == {}
 
 
@@ -253,7 +251,7 @@ def test_settings_of_a_pod_are_its_arguments_and_mounts() -> None:
     assert drift.pod_settings({}) == []
 
 
-def test_a_mount_that_is_wanted_is_compared_with_that_of_the_pod() -> None:
+def test_a_desired_mount_is_compared_with_that_of_the_pod() -> None:
     volume = {"name": "a", "hostPath": "/etc/a", "mountPath": "/a", "readOnly": True, "pathType": "File"}
     wanted = wanting(scheduler={"extraVolumes": [volume]})
     assert drift.host_changes(HOST, STORED, wanted) == {"kube-scheduler": ["+ mount /etc/a at /a read-only"]}

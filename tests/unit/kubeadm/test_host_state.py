@@ -40,7 +40,7 @@ def test_a_host_that_kubeadm_never_saw_is_none() -> None:
     assert classify(Observed()) == host_state.State(host_state.NONE)
 
 
-def test_a_manifest_of_somebody_else_alone_is_none() -> None:
+def test_an_unrelated_manifest_alone_is_none() -> None:
     assert classify(Observed(manifests=("my-proxy.yaml",))).state == host_state.NONE
 
 
@@ -73,7 +73,7 @@ def test_a_worker_without_any_one_of_its_files_is_partial(path: str) -> None:
     assert classify(replace(WORKER, files=WORKER.files - {path})).state == host_state.PARTIAL
 
 
-def test_the_keys_of_the_authorities_may_be_elsewhere() -> None:
+def test_the_ca_keys_may_be_external() -> None:
     keys = {f"{paths.PKI}/{name}.key" for name in ("ca", "front-proxy-ca", "etcd/ca")}
     assert classify(replace(CONTROL_PLANE, files=CONTROL_PLANE.files - keys)).state == host_state.COMPLETE
 
@@ -116,7 +116,7 @@ def test_the_member_does_not_matter_with_external_etcd() -> None:
     assert classify(replace(EXTERNAL_ETCD, member=host_state.MEMBER_ABSENT)).state == host_state.COMPLETE
 
 
-def test_a_cluster_that_cannot_be_asked_makes_no_host_partial() -> None:
+def test_an_unreachable_cluster_makes_no_host_partial() -> None:
     seen = replace(CONTROL_PLANE, node_exists=None, member=host_state.MEMBER_UNKNOWN)
     assert classify(seen).state == host_state.COMPLETE
 
@@ -127,7 +127,7 @@ def test_a_host_without_its_node_object_is_partial() -> None:
     )
 
 
-def test_data_of_etcd_alone_is_partial_and_a_control_planes() -> None:
+def test_etcd_data_alone_is_a_partial_control_plane() -> None:
     current = classify(Observed(etcd_data=True))
     assert (current.state, current.role) == (host_state.PARTIAL, host_state.CONTROL_PLANE)
 
@@ -139,7 +139,7 @@ def test_many_missing_files_make_a_short_sentence() -> None:
     assert current.reasons[0].count(",") == host_state.MAX_LISTED_FILES - 1
 
 
-def test_manifests_are_told_apart() -> None:
+def test_manifests_are_distinguished() -> None:
     names = ("etcd.yaml", "kube-apiserver.yaml.bak", ".hidden", "my-proxy.yaml")
     assert host_state.known_manifests(names) == ("etcd.yaml",)
     assert host_state.unknown_manifests(names) == ("kube-apiserver.yaml.bak", "my-proxy.yaml")

@@ -38,7 +38,7 @@ def test_a_fresh_host_is_initialised_without_removing_anything() -> None:
     assert plan(Observed(), clean=False, local=False) == kubeadm_init.InitPlan(run=True)
 
 
-def test_no_empty_cluster_begins_where_one_has_lost_its_data() -> None:
+def test_no_empty_cluster_is_bootstrapped_after_data_loss() -> None:
     with pytest.raises(QuorumError, match=r"^E2121 .* restore.yml"):
         plan(replace(UNFINISHED, kubelet_conf_embedded=False, data_loss="has no data"))
 
@@ -47,12 +47,12 @@ def test_a_complete_host_is_left_alone() -> None:
     assert plan(replace(UNFINISHED, kubelet_conf_embedded=False)) == kubeadm_init.InitPlan(run=False)
 
 
-def test_going_on_must_be_allowed() -> None:
+def test_resuming_must_be_allowed() -> None:
     with pytest.raises(QuorumError, match=r"E2110 .*kubeadm init did not finish"):
         plan(UNFINISHED, clean=False)
 
 
-def test_going_on_keeps_authorities_manifests_and_data() -> None:
+def test_resuming_keeps_cas_manifests_and_data() -> None:
     decided = plan(UNFINISHED)
     assert decided.run
     assert not AUTHORITIES & set(decided.remove)
@@ -66,7 +66,7 @@ def test_going_on_keeps_authorities_manifests_and_data() -> None:
     } <= set(decided.remove)
 
 
-def test_only_what_the_interrupted_init_left_is_not_objected_to() -> None:
+def test_only_leftovers_of_the_interrupted_init_are_tolerated() -> None:
     ports = {
         "6443": {"process": "kube-apiserver"},
         "2379": {"process": "etcd"},
@@ -83,7 +83,7 @@ def test_only_what_the_interrupted_init_left_is_not_objected_to() -> None:
 
 
 @pytest.mark.parametrize("path", sorted(AUTHORITIES))
-def test_data_without_any_one_part_of_its_authorities_is_refused(path: str) -> None:
+def test_data_without_any_one_ca_file_is_refused(path: str) -> None:
     with pytest.raises(QuorumError, match=r"E2112 /var/lib/etcd "):
         plan(replace(UNFINISHED, files=UNFINISHED.files - {path}))
 
@@ -93,7 +93,7 @@ def test_data_alone_is_refused() -> None:
         plan(Observed(etcd_data=True))
 
 
-def test_half_an_authority_without_data_is_made_anew() -> None:
+def test_an_incomplete_ca_without_data_is_recreated() -> None:
     seen = Observed(files=frozenset({f"{paths.PKI}/ca.crt", f"{paths.PKI}/ca.key", f"{paths.PKI}/front-proxy-ca.key"}))
     removed = set(plan(seen).remove)
     assert f"{paths.PKI}/front-proxy-ca.key" in removed
@@ -106,12 +106,12 @@ def test_a_certificate_whose_key_is_elsewhere_stays() -> None:
     assert f"{paths.PKI}/ca.crt" not in plan(seen).remove
 
 
-def test_the_clients_of_external_etcd_stay() -> None:
+def test_client_certificates_for_external_etcd_stay() -> None:
     removed = plan(replace(UNFINISHED, local_etcd=False, etcd_data=False), local=False).remove
     assert not [path for path in removed if "etcd" in path]
 
 
-def test_the_phase_that_tells_that_it_ended_comes_after_all_others() -> None:
+def test_the_phase_that_marks_completion_runs_last() -> None:
     first = kubeadm_init.command("/run/quorum/run-1.json", ["Swap", "Port-6443"])
     assert " ".join(first) == (
         "kubeadm init --config=/run/quorum/run-1.json --skip-token-print --skip-certificate-key-print "

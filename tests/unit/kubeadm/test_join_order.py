@@ -31,13 +31,13 @@ class Etcd:
 
 
 @pytest.mark.parametrize(("second", "third", "waited"), [(0, 0, 5), (10, 25, 25), (250, 500, 500)])
-def test_each_member_before_has_its_own_time_and_need_not_serve_clients_yet(second, third, waited):
+def test_each_earlier_member_has_its_own_timeout_and_need_not_serve_clients_yet(second, third, waited):
     etcd = Etcd({"10.0.0.12": second, "[fd00::13]": third})
     etcd.wait_for("10.0.0.12", "fd00::13")
     assert sum(etcd.clock.slept) == waited
 
 
-def test_nobody_asks_for_a_second_learner_when_the_time_is_over():
+def test_no_second_learner_is_added_after_a_timeout():
     etcd = Etcd({"10.0.0.120": 0, "10.0.0.12": 1000})
     with pytest.raises(QuorumError, match=r"E2125 .* 10\.0\.0\.12,"):
         etcd.wait_for("10.0.0.12", "10.0.0.13")

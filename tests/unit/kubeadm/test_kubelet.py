@@ -43,9 +43,10 @@ OTHERS = {**OLD_ETCD, "labels": {**OLD_ETCD["labels"], "io.kubernetes.pod.name":
         ([], [OLD_API], ["kube-apiserver manifest", "etcd manifest"]),
     ],
 )
-def test_what_does_not_run_as_the_kubelet_wants_it(wanted: list[Json], running: list[Json], lacking: list[str]) -> None:
+def test_static_pods_that_are_not_running_as_specified(
+    wanted: list[Json], running: list[Json], lacking: list[str]
+) -> None:
     found = kubelet.pending_restarts(wanted, running, MANIFESTS)
-    assert len(found) == len(lacking)
     assert len(found) == len(lacking)
     assert all(words in line for words, line in zip(lacking, found))
 
@@ -93,7 +94,7 @@ class Answer(BaseHTTPRequestHandler):
         ("/livez", {"running": {}}, ["etcd is not ready with its new settings"]),
     ],
 )
-def test_a_new_container_is_asked_before_the_kubelet_asks_it(path: str, state: Json, lacking: list[str]) -> None:
+def test_a_new_container_is_probed_before_the_kubelet_probes_it(path: str, state: Json, lacking: list[str]) -> None:
     with HTTPServer(("127.0.0.1", 0), Answer) as server:
         threading.Thread(target=server.serve_forever, daemon=True).start()
         ports = [{"name": "probe-port", "containerPort": server.server_port}]
@@ -105,14 +106,14 @@ def test_a_new_container_is_asked_before_the_kubelet_asks_it(path: str, state: J
         server.shutdown()
 
 
-def test_a_kubelet_that_nobody_answers_for_is_not_healthy(tmp_path: Path) -> None:
+def test_an_unresponsive_kubelet_is_not_healthy(tmp_path: Path) -> None:
     host = Host(tmp_path).write(paths.KUBELET_CONFIG, "healthzBindAddress: 127.0.0.1\nhealthzPort: 1\n")
     assert "refused" in kubelet.health_error(host.disk)
     host.write(paths.KUBELET_CONFIG, "healthzPort: 0\n")
     assert kubelet.health_error(host.disk) == ""
 
 
-def test_a_pod_without_such_a_container_does_not_answer() -> None:
+def test_a_pod_without_such_a_container_does_not_respond() -> None:
     assert kubelet.passes_probe({"spec": {"containers": [{"name": "other"}]}}, "coredns") is False
 
 
@@ -130,7 +131,9 @@ BACK_OFF = {"waiting": {"reason": "CrashLoopBackOff"}}
         ("etcd", BACK_OFF, False, True, False),
     ],
 )
-def test_what_ended_without_its_api_server_need_not_wait(monkeypatch, name, state, runs, api_ready, paused):
+def test_a_component_that_exited_without_its_api_server_skips_the_backoff(
+    monkeypatch, name, state, runs, api_ready, paused
+):
     monkeypatch.setattr(kubelet, "passes_probe", lambda _pod, asked: api_ready and asked == "kube-apiserver")
     ended = {**pod("7", name), "status": {"containerStatuses": [{"name": name, "state": state}]}}
     running = [API, *[container(name, uid="7")] * runs]

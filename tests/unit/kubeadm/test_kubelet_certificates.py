@@ -61,7 +61,7 @@ def test_its_own_name_and_addresses_are_approved(spec: Spec) -> None:
         ("", "it is not a valid kubelet CSR"),
     ],
 )
-def test_names_of_others_are_refused(spec: Spec, names: str, reason: str) -> None:
+def test_names_of_other_hosts_are_refused(spec: Spec, names: str, reason: str) -> None:
     assert reason in refusal(spec(names), NODES)
 
 
@@ -80,7 +80,7 @@ def test_another_subject_or_another_purpose_is_refused(spec: Spec) -> None:
     )
 
 
-def test_who_is_no_kubelet_or_not_known_is_refused(spec: Spec) -> None:
+def test_an_unknown_requester_or_one_that_is_not_a_kubelet_is_refused(spec: Spec) -> None:
     for who in ({"username": "system:serviceaccount:default:w1"}, {"groups": ["system:authenticated"]}):
         assert refusal({**spec(), **who}, NODES) == "only kubelets may request a serving certificate"
     assert refusal(spec(), {"cp1": ["10.0.0.11"]}) == "the node is unknown; add it to the inventory and run cluster.yml"
@@ -94,7 +94,7 @@ def test_a_damaged_request_is_refused(spec: Spec, text: str) -> None:
     assert refusal(damaged, NODES).startswith("it is not a valid kubelet CSR")
 
 
-def test_a_cut_request_is_refused_wherever_it_ends(spec: Spec) -> None:
+def test_a_request_truncated_at_any_point_is_refused(spec: Spec) -> None:
     asked = spec()
     whole = der_of(asked)
     for length in range(0, len(whole), 7):
@@ -187,7 +187,7 @@ def test_an_approval_is_for_the_object_that_was_read(
     assert [(one["type"], one["status"]) for one in sent["status"]["conditions"]] == [("Approved", "True")]
 
 
-def test_what_is_decided_or_wrong_is_left_alone(spec: Spec) -> None:
+def test_decided_and_invalid_requests_are_left_alone(spec: Spec) -> None:
     request = {"metadata": {"name": "csr-1"}, "spec": spec("DNS:cp1"), "status": {}}
     assert (
         consider(request, NODES) == "did not approve CSR csr-1 from system:node:w1: its SANs do not match the node: cp1"

@@ -83,7 +83,7 @@ class Kubelet:
         (ETCD, ["kube-apiserver ends", "etcd ends", "etcd starts", "kube-apiserver starts"], 9),
     ],
 )
-def test_the_new_pod_starts_without_the_kubelets_pause_and_other_manifests_stay(tmp_path, name, events, seconds):
+def test_the_new_pod_starts_without_the_kubelets_delay_and_other_manifests_stay(tmp_path, name, events, seconds):
     kubelet = Kubelet(tmp_path)
     begun = kubelet.clock()
     kubelet.change(name)
@@ -135,7 +135,7 @@ def test_a_stand_in_differs_in_one_field_or_not_at_all(text, has_one):
     assert yaml.safe_load(manifests.stand_in_manifest(text, 7)) == expected
 
 
-def test_without_a_stand_in_the_manifest_is_written_at_once_and_the_old_api_server_is_ended(tmp_path):
+def test_without_a_stand_in_the_manifest_is_written_at_once_and_the_old_api_server_is_stopped(tmp_path):
     texts = {name: json.dumps({"metadata": {"name": name}}) for name in NAMES}
     kubelet, written = Kubelet(tmp_path, texts), []
     begun = kubelet.clock()
@@ -153,7 +153,7 @@ def test_a_manifest_that_is_a_link_stays_one(tmp_path):
     assert (kubelet.text(ETCD), kubelet.text(API)) == (manifest(ETCD, "--v=4"), manifest(API))
 
 
-def test_an_api_server_that_starts_while_etcd_is_away_is_ended_again(tmp_path):
+def test_an_api_server_that_starts_while_etcd_is_down_is_stopped_again(tmp_path):
     kubelet = Kubelet(tmp_path, ends_in=6.0)
     kubelet.change(ETCD)
     assert kubelet.events[1:5] == [
@@ -164,7 +164,7 @@ def test_an_api_server_that_starts_while_etcd_is_away_is_ended_again(tmp_path):
     ]
 
 
-def test_without_the_container_runtime_the_manifest_is_written_all_the_same(tmp_path):
+def test_the_manifest_is_written_even_without_the_container_runtime(tmp_path):
     kubelet = Kubelet(tmp_path)
     kubelet.runner.on("crictl ps --output", Result(1, "", "connection refused"))
     kubelet.change(ETCD)

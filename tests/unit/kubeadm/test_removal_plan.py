@@ -41,11 +41,11 @@ class Cluster:
         return {"name": name, "roles": roles, "ready": name not in self.dead}
 
 
-def test_a_worker_is_drained_reset_and_forgotten() -> None:
+def test_a_worker_is_drained_reset_and_deleted() -> None:
     assert Cluster().plan("w1") == [removal_plan.Removal("w1", removal_plan.WORKER, True, False, True, True)]
 
 
-def test_a_dead_worker_is_only_forgotten() -> None:
+def test_a_dead_worker_is_only_deleted() -> None:
     assert Cluster(dead=("w2",)).plan("w2") == [
         removal_plan.Removal("w2", removal_plan.WORKER, False, False, False, True)
     ]
@@ -84,13 +84,13 @@ def test_the_dead_one_may_leave_and_the_healthy_one_after_it() -> None:
     assert [one.host for one in Cluster(3, dead=("cp2",)).plan("cp3", "cp2")] == ["cp2", "cp3"]
 
 
-def test_what_is_gone_already_takes_nothing() -> None:
+def test_an_already_removed_host_needs_no_step() -> None:
     assert Cluster().plan(HostToRemove("w9", "w9", installed=False)) == [
         removal_plan.Removal("w9", removal_plan.NOTHING, False, False, False, False)
     ]
 
 
-def test_a_removal_that_was_interrupted_goes_on_with_what_is_left() -> None:
+def test_an_interrupted_removal_resumes() -> None:
     cluster = Cluster()
     cluster.members.pop()
     assert cluster.plan("cp3") == [removal_plan.Removal("cp3", removal_plan.CONTROL_PLANE, True, False, True, True)]
@@ -118,5 +118,5 @@ def test_a_member_that_never_started_is_found_by_its_address() -> None:
     assert planned == [removal_plan.Removal("cp3", removal_plan.DEAD_CONTROL_PLANE, False, True, True, False)]
 
 
-def test_addresses_of_ipv6_are_in_brackets() -> None:
+def test_ipv6_addresses_are_in_brackets() -> None:
     assert HostToRemove("a", "a", "fd00::1").peer_url == "https://[fd00::1]:2380"

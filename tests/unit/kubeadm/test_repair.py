@@ -97,7 +97,7 @@ class Cluster:
         return Result(0)
 
 
-def test_everything_comes_back_and_a_second_run_changes_nothing(tmp_path: Path) -> None:
+def test_everything_is_restored_and_a_second_run_changes_nothing(tmp_path: Path) -> None:
     every = [BINDING, *map(str, OBJECTS)]
     cluster = Cluster(tmp_path, *every)
     assert (cluster.repair()["restored"], cluster.deleted) == (every, set())

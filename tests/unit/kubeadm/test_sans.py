@@ -16,7 +16,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.sans imp
 CONTROL_PLANES = [{"name": "cp1", "address": "10.0.0.11"}, {"name": "cp2", "address": "10.0.0.12"}]
 
 
-def test_every_way_to_the_api_is_named_once_and_in_a_stable_order() -> None:
+def test_every_api_address_is_listed_once_in_a_stable_order() -> None:
     assert api_server_sans(
         CONTROL_PLANES,
         endpoint="10.0.0.100:6443",
@@ -57,7 +57,7 @@ def test_addresses_are_compared_by_value() -> None:
     assert api_server_sans([], endpoint="[FD00::0:1]:6443", vip="fd00::1") == ["fd00::1", "localhost", "127.0.0.1"]
 
 
-def test_names_of_earlier_endpoints_stay_and_those_of_the_inventory_go_with_it() -> None:
+def test_sans_of_earlier_endpoints_stay_and_inventory_sans_follow_the_inventory() -> None:
     stored = api_server_sans([], endpoint="10.0.0.100:6443", extra=["old.example.com"])
     moved = api_server_sans([], endpoint="api.example.com:6443", previous_sans=endpoint_sans(stored))
     assert moved == ["api.example.com", "10.0.0.100", "localhost", "127.0.0.1"]

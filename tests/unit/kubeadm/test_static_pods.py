@@ -24,12 +24,12 @@ CONTAINERS = [
 ]
 
 
-def test_the_youngest_container_of_kube_system_counts() -> None:
+def test_the_newest_container_in_kube_system_counts() -> None:
     found = static_pods.start_times([*CONTAINERS, container("etcd", 150, identifier="e")], ["etcd", "kube-apiserver"])
     assert found == {"etcd": 150.0, "kube-apiserver": 200.0}
 
 
-def test_they_are_stopped_in_order_and_gently() -> None:
+def test_they_are_stopped_in_order_and_gracefully() -> None:
     runner = FakeRunner().on("crictl ps", Result(0, json.dumps({"containers": CONTAINERS}))).on("crictl stop")
     static_pods.Containers(runner).stop(["kube-apiserver", "etcd"], 30)
     stopped = [line for line in runner.lines() if " stop " in line]
@@ -45,7 +45,7 @@ def ended(runner: FakeRunner) -> list[list[str]]:
     ("changed", "stops"),
     [("kube-apiserver", [["5", "b"]]), ("etcd", [["1", "b"], ["1", "again"]]), ("kube-scheduler", [])],
 )
-def test_the_old_api_server_ends_sooner_than_the_kubelet_ends_it(changed: str, stops: list[list[str]]) -> None:
+def test_the_old_api_server_is_stopped_before_the_kubelet_would_stop_it(changed: str, stops: list[list[str]]) -> None:
     again = [container("kube-apiserver", 500, identifier="again")]
     lists = [Result(0, json.dumps({"containers": found})) for found in (CONTAINERS, [], [], again)]
     runner, sleeps = FakeRunner().on("crictl ps", *lists).on("crictl stop"), []
@@ -54,25 +54,25 @@ def test_the_old_api_server_ends_sooner_than_the_kubelet_ends_it(changed: str, s
     assert len(sleeps) == (2 if changed == "etcd" else 0)
 
 
-def test_without_an_answer_of_the_runtime_it_is_left_to_the_kubelet() -> None:
+def test_an_unresponsive_runtime_leaves_it_to_the_kubelet() -> None:
     unreachable = static_pods.Containers(FakeRunner().on("crictl ps", Result(1, "", "connection refused")))
     unreachable.stop_api_server_for("etcd")
     unreachable.drain_api_server()
 
 
 @pytest.mark.parametrize("text", ["", "{}", "[]", "no JSON"])
-def test_an_answer_that_cannot_be_read_is_said(text: str) -> None:
+def test_malformed_output_is_reported(text: str) -> None:
     with pytest.raises(QuorumError, match="E2541"):
         static_pods.parse(text, CONTAINERD)
 
 
-def test_a_runtime_that_does_not_answer_is_said() -> None:
+def test_an_unresponsive_runtime_is_reported() -> None:
     runner = FakeRunner().on("crictl ps", Result(1, "", "connection refused"))
     with pytest.raises(QuorumError, match="E2541 crictl failed: connection refused"):
         static_pods.Containers(runner).running()
 
 
-def test_a_pod_is_hurried_once_so_that_one_that_is_broken_keeps_its_pauses() -> None:
+def test_the_backoff_is_skipped_only_once_so_that_a_broken_pod_keeps_it() -> None:
     runner = FakeRunner().on("crictl pods --label=io.kubernetes.pod.uid=7", Result(0, "new\nold\n")).on("crictl pods")
     containers = static_pods.Containers(runner)
     containers.reset_backoff(["7", "gone"])

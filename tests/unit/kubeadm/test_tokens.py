@@ -9,7 +9,7 @@ import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import tokens
 
 
-def test_tokens_are_random_and_of_kubeadms_form() -> None:
+def test_tokens_are_random_and_in_kubeadms_format() -> None:
     made = {tokens.new_token() for _number in range(50)}
     assert len(made) == 50
     assert all(len(a) == 6 and len(b) == 16 and set(a + b) <= set(tokens.ALPHABET) for a, b in made)
@@ -26,5 +26,5 @@ def test_tokens_are_random_and_of_kubeadms_form() -> None:
         ("", False),
     ],
 )
-def test_a_token_is_known_by_its_description(description: str, is_ours: bool) -> None:
+def test_a_token_is_identified_by_its_description(description: str, is_ours: bool) -> None:
     assert tokens.is_managed(description) is is_ours

@@ -25,12 +25,12 @@ KUBEADMS = Running(
 )
 
 
-def test_a_cluster_with_kubeadms_defaults_has_no_settings_of_anybody() -> None:
+def test_kubeadm_defaults_are_not_unmanaged_settings() -> None:
     stored = Configuration({"networking": DEFAULTS.cluster["networking"]}, DEFAULTS.kubelet, DEFAULTS.proxy)
     assert unmanaged_settings.settings(KUBEADMS, stored, DOCUMENTS, []) == {}
 
 
-def test_what_somebody_set_is_named_with_its_variable() -> None:
+def test_an_unmanaged_setting_is_reported_with_its_variable() -> None:
     edited = {**KUBEADMS.components, "etcd": [*KUBEADMS.components["etcd"], "--quota-backend-bytes=8589934592"]}
     running = replace(KUBEADMS, components=edited, kubelet_flags=["--node-ip=10.0.0.11", "--v=2", "--max-pods=50"])
     volume = {"name": "a", "hostPath": "/etc/audit", "mountPath": "/etc/audit", "readOnly": True}

@@ -40,7 +40,7 @@ def test_the_configuration_has_both_commands_and_pulls_nothing() -> None:
     [("1.36.3", (), "apply"), ("1.37.1", ("1.36.3", "1.36.3"), "apply"), ("1.37.1", ("1.37.1", "1.36.3"), "node")],
     ids=["the first", "the first, interrupted", "after the first"],
 )
-def test_what_was_interrupted_on_the_first_control_plane_is_done_whole(
+def test_an_interrupted_upgrade_of_the_first_control_plane_is_repeated_in_full(
     configured: str, kubelets: tuple[str, ...], command: str
 ) -> None:
     """kubeadm stores the new version in the cluster's configuration before its other cluster-wide steps."""

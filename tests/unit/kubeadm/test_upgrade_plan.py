@@ -81,7 +81,7 @@ def test_control_planes_come_first_and_every_change_is_named() -> None:
     assert planned[2].changes == ("kubelet 1.36.3 -> 1.37.1",)
 
 
-def test_an_interrupted_upgrade_goes_on_where_it_stopped() -> None:
+def test_an_interrupted_upgrade_resumes() -> None:
     nodes = [control_plane("cp1", "1.37.1"), control_plane("cp2"), node("w1", version="v1.36.3")]
     planned = upgrade_plan.steps(HOSTS, nodes, {"cp1": NEW, "cp2": NEW}, "1.37.1", TARGET)
     assert [(step.host, step.kind, step.changes) for step in planned] == [
@@ -91,7 +91,7 @@ def test_an_interrupted_upgrade_goes_on_where_it_stopped() -> None:
     ]
 
 
-def test_nothing_is_left_of_a_finished_one() -> None:
+def test_a_finished_upgrade_has_no_steps() -> None:
     nodes = [control_plane("cp1", "1.37.1"), node("w1")]
     planned = upgrade_plan.steps(HOSTS, nodes, {"cp1": NEW}, "1.37.1", TARGET)
     assert [step.kind for step in planned] == ["done", "done"]
@@ -108,20 +108,20 @@ def test_a_node_that_an_interrupted_run_left_cordoned_is_not_done() -> None:
     ]
 
 
-def test_a_node_in_maintenance_and_one_that_was_given_back_by_hand_are_done() -> None:
+def test_a_node_in_maintenance_and_a_manually_uncordoned_one_are_done() -> None:
     in_maintenance = node("w1", unschedulable=True, annotations={CORDONED: MAINTENANCE})
     given_back = node("w2", annotations={CORDONED: RUN})
     planned = upgrade_plan.steps(HOSTS, [in_maintenance, given_back], {}, "1.37.1", TARGET)
     assert [(step.host, step.kind) for step in planned] == [("w1", "done"), ("w2", "done")]
 
 
-def test_the_clusters_own_configuration_is_not_forgotten() -> None:
+def test_the_stored_cluster_configuration_is_upgraded_too() -> None:
     nodes = [control_plane("cp1", "1.37.1"), control_plane("cp2", "1.37.1")]
     planned = upgrade_plan.steps(HOSTS, nodes, {"cp1": NEW, "cp2": NEW}, "1.36.3", TARGET)
     assert [(step.host, step.kind) for step in planned] == [("cp1", "control_plane"), ("cp2", "done")]
 
 
-def test_another_etcd_alone_is_no_reason() -> None:
+def test_a_different_etcd_version_alone_causes_no_upgrade() -> None:
     planned = upgrade_plan.steps(
         {"cp1": "cp1"}, [control_plane("cp1", "1.37.1")], {"cp1": {**NEW, "etcd": "3.7.1-0"}}, "1.37.1", TARGET
     )
@@ -160,7 +160,7 @@ def test_addons_are_part_of_the_plan() -> None:
     assert upgrade_plan.addon_changes(workloads, TARGET) == ["coredns 1.14.2 -> 1.14.6"]
 
 
-def test_the_plan_reads_host_by_host() -> None:
+def test_the_plan_is_shown_per_host() -> None:
     nodes = [control_plane("cp1", "1.37.1"), node("w1", version="v1.36.3"), node("w2")]
     planned = upgrade_plan.steps(HOSTS, nodes, {"cp1": NEW}, "1.37.1", TARGET)
     blocker = Blocker(("default/web-1",), "kept by PodDisruptionBudget default/web")

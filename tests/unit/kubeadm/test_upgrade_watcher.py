@@ -17,7 +17,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRu
 from ansible_collections.quorum.kubernetes.tests.unit.kubeadm.test_static_pods import CONTAINERS, ended
 
 
-def test_each_change_makes_way_once_and_restarts_the_kubelet_when_the_api_is_back(tmp_path: Path) -> None:
+def test_each_change_stops_the_api_server_once_and_restarts_the_kubelet_when_it_is_back(tmp_path: Path) -> None:
     gone = Result(0, json.dumps({"containers": []}))
     there = Result(0, json.dumps({"containers": CONTAINERS}))
     runner = FakeRunner().on("crictl ps", there, *[gone] * static_pods.RESTART_POLLS, there).on("crictl stop")

@@ -18,7 +18,7 @@ from lab.sources import RELEASES
 from lab.topology import TOPOLOGIES
 
 
-def test_what_follows_the_dashes_is_passed_on() -> None:
+def test_arguments_after_the_dashes_are_passed_on() -> None:
     ours, passed_on = split_command(["exec", "--topology", "ha", "cp1", "--", "sh", "-c", "exit 3", "--", "x"])
     assert ours == ["exec", "--topology", "ha", "cp1"]
     assert passed_on == ["sh", "-c", "exit 3", "--", "x"]
@@ -34,7 +34,7 @@ def test_name_defaults_to_the_topology() -> None:
 
 
 @pytest.mark.parametrize("name", ["UPPER", "-x", "a/b", "a" * 40])
-def test_names_that_podman_would_not_take(name: str) -> None:
+def test_names_that_podman_would_reject(name: str) -> None:
     with pytest.raises(LabError):
         cluster_name(parser().parse_args(["down", f"--name={name}"]))
 
@@ -50,7 +50,7 @@ def test_kubernetes_version_is_one_the_lab_can_build() -> None:
         parser().parse_args(["mirror", "--kubernetes", "1.2.3"])
 
 
-def test_operating_system_is_one_the_lab_can_make() -> None:
+def test_operating_system_is_one_the_lab_can_build() -> None:
     assert parser().parse_args(["up", "--topology", "ha"]).os == "debian12"
     assert parser().parse_args(["up", "--topology", "ha", "--os", "mixed"]).os == "mixed"
     with pytest.raises(SystemExit):
@@ -79,7 +79,7 @@ def test_power_takes_an_action_and_a_node() -> None:
     assert (options.action, options.node) == ("kill", "cp1")
 
 
-def test_a_failure_always_says_what_to_do(monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]) -> None:
+def test_a_failure_always_has_a_fix(monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]) -> None:
     def fail() -> None:
         raise LabError("something broke")
 

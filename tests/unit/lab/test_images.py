@@ -18,7 +18,7 @@ def program(folder: Path) -> Path:
     return path
 
 
-def test_archive_has_parents_and_programs(tmp_path: Path) -> None:
+def test_archive_has_parent_directories_and_binaries(tmp_path: Path) -> None:
     archive = tar_of({"usr/local/bin/tool": program(tmp_path)})
     with tarfile.open(fileobj=io.BytesIO(archive)) as tar:
         assert tar.getnames() == ["usr", "usr/local", "usr/local/bin", "usr/local/bin/tool"]
@@ -40,6 +40,6 @@ def test_manifest_describes_configuration_and_layers() -> None:
     assert config["config"]["Entrypoint"] == ["/tool"]
 
 
-def test_a_program_can_be_setuid_root(tmp_path: Path) -> None:
+def test_a_binary_can_be_setuid_root(tmp_path: Path) -> None:
     with tarfile.open(fileobj=io.BytesIO(tar_of({"tool": program(tmp_path)}, setuid=True))) as tar:
         assert [(member.mode, member.uid) for member in tar] == [(0o4755, 0)]

@@ -60,7 +60,7 @@ def test_downloads_come_from_the_gateway() -> None:
 
 
 @pytest.mark.parametrize("topology", ["external-etcd", "ha"])
-def test_etcd_archive_is_there_for_members_and_for_the_proof_of_snapshots(topology: str) -> None:
+def test_etcd_archive_is_set_for_members_and_for_snapshot_verification(topology: str) -> None:
     found = variables_of(topology)
     assert found["kube_etcd_version"] == "3.7.0"
     assert found["kube_etcd_archive_url"] == (
@@ -69,21 +69,21 @@ def test_etcd_archive_is_there_for_members_and_for_the_proof_of_snapshots(topolo
     assert found["kube_etcd_archive_checksum"] == "sha256:" + "c" * 64
 
 
-def test_virtual_address_is_for_two_load_balancers_only() -> None:
+def test_virtual_ip_is_only_for_two_load_balancers() -> None:
     assert variables_of("ha")["kube_api_vip"] == "10.77.4.10"
     assert "kube_api_vip" not in variables_of("local-lb")
 
 
-def test_sudo_password_is_for_the_topology_that_asks() -> None:
+def test_sudo_password_is_set_only_if_the_topology_needs_it() -> None:
     assert "ansible_become_password" in variables_of("small")
     assert "ansible_become_password" not in variables_of("ha")
 
 
 @pytest.mark.parametrize("topology", TOPOLOGIES)
-def test_written_variables_are_read_back_the_same(topology: str) -> None:
+def test_variables_round_trip(topology: str) -> None:
     assert pyyaml.safe_load(yaml.dump(variables_of(topology))) == variables_of(topology)
 
 
-def test_yaml_keeps_types_and_words_with_a_meaning() -> None:
+def test_yaml_keeps_types_and_reserved_words() -> None:
     value = {"version": "1.37", "on": "yes", "number": 0, "none": [], "list": [{"a": 1, "b": ["x: y", True]}], "t": ""}
     assert pyyaml.safe_load(yaml.dump(value)) == value

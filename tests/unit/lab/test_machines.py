@@ -40,7 +40,7 @@ def settings(value: object, path: tuple[str, ...] = ()) -> Iterator[tuple[str, .
 
 
 @pytest.mark.parametrize("emulated", [False, True])
-def test_no_tolerance_of_containers_reaches_a_machine(emulated: bool) -> None:
+def test_container_workarounds_do_not_apply_to_machines(emulated: bool) -> None:
     tolerances = set(settings(what_containers_force()))
     assert ("kube_kubelet_config", "failCgroupV1") in tolerances
     assert ("kube_ignore_preflight_errors", "- SystemVerification") in tolerances
@@ -62,14 +62,14 @@ def test_a_machine_with_kvm_gets_the_mirror_and_nothing_else() -> None:
     assert {"kube_timeouts", "kube_leader_election"} <= slow.keys() - machine.keys()
 
 
-def test_page_tells_what_emulated_machines_get() -> None:
+def test_settings_of_emulated_machines_are_documented() -> None:
     page = (vagrant.PROJECT / "docs" / "slow-machines.md").read_text(encoding="utf-8")
     told = pyyaml.safe_load(page.split("```yaml\n")[1].split("```")[0])
     machine, slow = (variables(NETWORK, RELEASE, MIRROR, emulated=emulated) for emulated in (False, True))
     assert told == {name: value for name, value in slow.items() if name not in machine}
 
 
-def test_written_variables_are_read_back_the_same() -> None:
+def test_variables_round_trip() -> None:
     slow = variables(NETWORK, RELEASE, MIRROR, emulated=True)
     assert pyyaml.safe_load(yaml.dump(slow)) == slow
 
@@ -96,7 +96,7 @@ def test_vagrantfile_is_given_what_it_reads(tmp_path: Path) -> None:
     assert [name for name in sorted(own) if f'"{name}"' not in read] == []
 
 
-def test_machines_come_and_go_one_after_the_other(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_machines_are_created_and_destroyed_sequentially(monkeypatch: pytest.MonkeyPatch) -> None:
     called: list[list[str]] = []
     monkeypatch.setattr(vagrant, "run", lambda argv, **_given: called.append(list(argv)))
     vagrant.up({})
@@ -111,11 +111,11 @@ def test_machines_come_and_go_one_after_the_other(monkeypatch: pytest.MonkeyPatc
     ("device", "flags", "answer"),
     [(True, "fpu vmx sse", True), (True, "fpu svm", True), (True, "fpu sse", False), (False, "fpu vmx", False)],
 )
-def test_kvm_wants_its_device_and_a_processor_that_helps(device: bool, flags: str, answer: bool) -> None:
+def test_kvm_needs_its_device_and_cpu_support(device: bool, flags: str, answer: bool) -> None:
     assert vagrant.is_kvm(device, f"model name\t: x\nflags\t\t: {flags}\nbugs\t\t: none\n") is answer
 
 
-def test_partitions_lie_one_behind_the_other() -> None:
+def test_partitions_are_contiguous() -> None:
     layout = Layout(size_mib=100, swap_mib=20)
     assert layout.table().splitlines()[1:] == [
         "start=1MiB, size=78MiB, type=83",
@@ -140,14 +140,14 @@ def test_disk_has_a_root_and_swap(tmp_path: Path) -> None:
     assert b"there" in content
 
 
-def test_box_has_the_images_that_a_cluster_asks_for() -> None:
+def test_box_has_the_images_that_a_cluster_needs() -> None:
     names = images(RELEASE)
     assert "registry.k8s.io/kube-apiserver:v1.37.1" in names
     assert "registry.k8s.io/pause:3.10.2" in names
     assert len(names) == len(set(names)) == 10
 
 
-def test_machines_are_removed_with_the_box_they_were_made_of(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_machines_are_destroyed_with_their_original_box(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     removed: list[Mapping[str, str]] = []
     monkeypatch.setattr(machines, "CLUSTERS", tmp_path)
     monkeypatch.setattr(machines, "locked", lambda name: contextlib.nullcontext())
@@ -169,6 +169,6 @@ def test_command_line() -> None:
     assert (options.verb, options.name, options.os) == ("up", "demo", "debian13")
 
 
-def test_what_is_not_there_is_named(capsys: pytest.CaptureFixture[str]) -> None:
+def test_missing_machines_are_reported(capsys: pytest.CaptureFixture[str]) -> None:
     assert main(["inventory", "--name", "no-such-machines"]) == 1
     assert "there are no machines no-such-machines" in capsys.readouterr().err

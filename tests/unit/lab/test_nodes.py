@@ -11,7 +11,7 @@ import pytest
 from lab import nodes
 
 
-def test_a_node_whose_programs_take_long_to_end_is_removed(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_node_whose_processes_exit_slowly_is_removed(monkeypatch: pytest.MonkeyPatch) -> None:
     answers = [125, 125, 0]
     monkeypatch.setattr(nodes, "states", lambda _cluster: {"quorum-demo-cp1": "running"})
     monkeypatch.setattr(

@@ -80,7 +80,7 @@ def test_release_file_lists_its_indexes() -> None:
     assert text == f"Origin: lab\nDate: Sun, 29 Nov 2026 01:00:00 UTC\nSHA256:\n {checksum} 1 Packages\n"
 
 
-def test_repository_path_is_the_communitys() -> None:
+def test_repository_path_matches_upstream() -> None:
     assert kubernetes_path("1.37") == "core:/stable:/v1.37/deb"
 
 

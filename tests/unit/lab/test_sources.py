@@ -53,7 +53,7 @@ def test_kubernetes_gets_its_version_from_the_linker() -> None:
     assert "-X k8s.io/component-base/version.gitMinor=37" in flags
 
 
-def test_programs_with_c_are_linked_statically() -> None:
+def test_cgo_binaries_are_linked_statically() -> None:
     assert "-extldflags -static" in sources.flannel().linker_flags
     assert "-extldflags" not in sources.containerd().linker_flags
 
@@ -76,18 +76,18 @@ def test_go_version_is_read(text: str, version: tuple[int, int, int]) -> None:
     assert parse_go_version(text) == version
 
 
-def test_the_pod_network_that_users_get_is_the_one_that_runs_here() -> None:
+def test_the_lab_runs_the_default_cni_version() -> None:
     assert default_of("kube_flannel_version") == sources.FLANNEL
     assert default_of("kube_cilium_version") == sources.CILIUM
     assert default_of("kube_helm_version") == sources.HELM
     assert str(default_of("kube_flannel_cni_plugin_image")).endswith(f":{sources.FLANNEL_CNI_PLUGIN_TAG}")
 
 
-def test_the_containerd_that_users_get_is_the_one_that_runs_here() -> None:
+def test_the_lab_runs_the_default_containerd() -> None:
     assert fnmatchcase(sources.CONTAINERD, str(default_of("kube_containerd_version")))
 
 
-def test_all_add_ons_that_users_get_run_here() -> None:
+def test_the_lab_runs_all_add_ons() -> None:
     assert addons.ORIGINS.keys() == sources.ADDONS.keys()
     for name, addon in sources.ADDONS.items():
         assert ("manifest" in addon) is bool(addons.ORIGINS[name].manifest)

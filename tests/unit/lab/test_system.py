@@ -67,7 +67,7 @@ def test_node_is_started_with_cgroups_of_its_own(monkeypatch: pytest.MonkeyPatch
         (DEBIAN_13, True, ()),
     ],
 )
-def test_systemd_of_debian_13_is_told_to_start_on_cgroup_v1(
+def test_systemd_of_debian_13_is_forced_to_start_on_cgroup_v1(
     monkeypatch: pytest.MonkeyPatch,
     tmp_path: Path,
     release: debian.Debian,
@@ -84,7 +84,7 @@ def test_packages_of_a_node_are_those_of_its_release(release: debian.Debian, cod
     assert suites == [codename, f"{codename}-updates", f"{codename}-security"]
 
 
-def test_registry_configuration_names_folder_and_port() -> None:
+def test_registry_configuration_has_directory_and_port() -> None:
     text = registry_configuration(Path("/somewhere"), 5680)
     assert '"rootdirectory": "/somewhere"' in text
     assert '"addr": "0.0.0.0:5680"' in text

@@ -38,7 +38,7 @@ def test_groups_have_their_members(name: str, counts: dict[str, int]) -> None:
 
 
 @pytest.mark.parametrize("name", EXPECTED)
-def test_addresses_differ_and_leave_the_gateway_and_the_virtual_address_alone(name: str) -> None:
+def test_addresses_are_unique_and_avoid_the_gateway_and_the_virtual_ip(name: str) -> None:
     numbers = [node.host_number for node in TOPOLOGIES[name].nodes]
     assert len({*numbers, GATEWAY_HOST, VIRTUAL_IP_HOST}) == len(numbers) + 2
 
@@ -47,7 +47,7 @@ def test_the_single_machine_is_control_plane_and_worker() -> None:
     assert TOPOLOGIES["single"].nodes[0].groups == (CONTROL_PLANE, WORKER)
 
 
-def test_only_small_asks_for_a_sudo_password_and_only_ha_has_a_virtual_address() -> None:
+def test_only_small_needs_a_sudo_password_and_only_ha_has_a_virtual_ip() -> None:
     assert [name for name, topology in TOPOLOGIES.items() if topology.sudo_password] == ["small"]
     assert [name for name, topology in TOPOLOGIES.items() if topology.virtual_ip] == ["balanced", "ha", "life"]
 

@@ -40,7 +40,7 @@ def test_check_mode_predicts_the_changes(tmp_path: Path) -> None:
         converge(SimpleNamespace(params={**HELM, "helm_url": ""}, check_mode=True), Host(tmp_path).disk)
 
 
-def test_tools_are_verified_and_come_and_go_one_by_one(tmp_path: Path) -> None:
+def test_tools_are_verified_and_installed_or_removed_individually(tmp_path: Path) -> None:
     host, binary, archive = Host(tmp_path / "host").write(tools.LINKS["helm"]), tmp_path / "tool", tmp_path / "all.tgz"
     binary.write_text("program")
     with tarfile.open(archive, "w:gz") as tar:

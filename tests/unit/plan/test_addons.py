@@ -18,7 +18,7 @@ def groups(made: World) -> dict[str, set[str]]:
     return {host: own for host, own in found.items() if own}
 
 
-def test_without_add_ons_no_host_is_asked_anything() -> None:
+def test_without_add_ons_no_host_is_selected() -> None:
     assert groups(world()) == groups(deployed()) == {}
     assert deployed().plan()["kubelets"] == {}
 
@@ -31,7 +31,7 @@ def test_one_host_installs_add_ons_and_removes_them() -> None:
     assert groups(made) == {"cp1": {"quorum_addons"}}
 
 
-def test_tools_are_for_control_planes_and_go_again() -> None:
+def test_tools_are_installed_on_control_planes_and_removed_again() -> None:
     tools = {host: {"quorum_tools"} for host in ("cp1", "cp2", "cp3")}
     assert groups(world().set("kube_tools", ["helm"])) == tools
     made = deployed()
@@ -61,14 +61,14 @@ def test_other_add_ons_change_no_kubelet() -> None:
     assert {one["action"] for one in plan["hosts"].values()} == {"none"}
 
 
-def test_what_approved_certificates_goes_when_nobody_checks_them() -> None:
+def test_the_approver_is_removed_when_nothing_verifies_kubelet_certificates() -> None:
     made = deployed()
     made.facts["cp2"]["kubelet_certificates"] = True
     assert groups(made) == {"cp2": {"quorum_kubelet_certificates"}}
     assert made.plan()["kubelets"] == {}
 
 
-def test_nodes_that_did_not_answer_or_are_not_in_the_inventory_keep_their_certificates() -> None:
+def test_unreachable_nodes_and_those_outside_the_inventory_keep_their_certificates() -> None:
     made = deployed().set("kube_addons", ["metrics-server"])
     made.unset("ansible_host", "w1")
     del made.facts["w1"]
@@ -120,6 +120,6 @@ def test_requests_are_approved_whenever_the_inventory_makes_kubelets_send_them(n
     assert made.plan()["kubelets"]["w1"] == ["10.0.0.21"]
 
 
-def test_control_planes_answer_for_services_only_where_they_take_pods() -> None:
+def test_only_schedulable_control_planes_announce_services() -> None:
     assert deployed().plan()["control_planes_take_pods"] is False
     assert deployed().group("kube_node", "cp2", "w1", "w2").plan()["control_planes_take_pods"] is True

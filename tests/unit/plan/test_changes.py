@@ -30,7 +30,7 @@ def test_one_worker_tries_new_kubelet_settings_unless_a_control_plane_is_broken(
     assert made.plan()["kubelet_canary"] == []
 
 
-def test_what_the_cluster_keeps_is_written_when_every_host_is_done() -> None:
+def test_the_configuration_is_stored_when_every_host_is_done() -> None:
     made = deployed().set("kube_scheduler_extra_args", [{"name": "v", "value": "3"}])
     for host in ("cp1", "cp2", "cp3"):
         made.facts[host]["configuration"]["components"]["kube-scheduler"].append("--v=3")
@@ -40,7 +40,7 @@ def test_what_the_cluster_keeps_is_written_when_every_host_is_done() -> None:
     assert change(made) == {}
 
 
-def test_a_lost_member_of_etcd_is_replaced_before_any_other_restarts() -> None:
+def test_a_lost_etcd_member_is_replaced_before_any_other_restarts() -> None:
     made = deployed().set("kube_scheduler_extra_args", [{"name": "v", "value": "3"}])
     made.facts["cp2"].update(cluster=None)
     made.facts["cp2"]["kubeadm"].update(state="none", role=None)
@@ -54,7 +54,7 @@ def test_a_lost_member_of_etcd_is_replaced_before_any_other_restarts() -> None:
     assert made.plan()["postponed"] == []
 
 
-def test_another_name_for_the_certificates_changes_every_control_plane() -> None:
+def test_a_new_san_changes_every_control_plane() -> None:
     made = deployed().set("kube_cert_extra_sans", ["new.example.com"])
     assert set(change(made)) == {"cp1", "cp2", "cp3"}
 
@@ -94,24 +94,24 @@ def test_a_flag_of_one_hosts_kubelet_changes_that_host_alone() -> None:
     assert change(made.unset("kube_kubelet_extra_args", "w1")) == {"w1": "change_worker"}
 
 
-def test_kube_proxy_is_changed_by_the_control_plane_that_speaks() -> None:
+def test_kube_proxy_is_changed_on_the_delegate_host() -> None:
     assert change(deployed().set("kube_proxy_mode", "nftables")) == {"cp1": "change_control_plane"}
 
 
-def test_nothing_is_changed_while_the_cluster_does_not_say_what_it_keeps() -> None:
+def test_nothing_is_changed_while_the_stored_configuration_is_unknown() -> None:
     made = deployed().set("kube_kubelet_config", {"maxPods": 50})
     for cluster in clusters(made):
         cluster["kubelet_configuration"] = None
     assert change(made) == {}
 
 
-def test_a_worker_that_was_not_asked_is_left_alone() -> None:
+def test_a_skipped_worker_is_left_alone() -> None:
     made = deployed().set("kube_kubelet_config", {"maxPods": 50})
     made.facts.pop("w1")
     assert "w1" not in change(made)
 
 
-def test_hosts_with_a_member_of_etcd_save_it_when_that_is_wanted_or_still_done() -> None:
+def test_etcd_hosts_are_selected_if_snapshots_are_enabled_or_still_scheduled() -> None:
     beside = external_etcd()
     assert beside.plan()["etcd"]["snapshot_hosts"] == []
     beside.facts["etcd2"]["snapshot_timer"] = True

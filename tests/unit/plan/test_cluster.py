@@ -51,7 +51,7 @@ def test_a_finished_cluster_has_nothing_to_do() -> None:
     assert plan["ca_cert_hash"] == CA
 
 
-def test_an_interrupted_build_goes_on() -> None:
+def test_an_interrupted_build_resumes() -> None:
     plan = partly_built().plan()
     assert plan["initialized"] is True
     assert actions(plan)["cp1"] == "none"
@@ -68,7 +68,7 @@ def test_an_interrupted_first_control_plane_is_initialised_again() -> None:
     assert plan["initialized"] is False
 
 
-def test_what_was_begun_is_finished_before_anything_new_is_begun() -> None:
+def test_interrupted_work_is_finished_before_new_work_starts() -> None:
     made = world()
     made.facts["cp2"]["kubeadm"].update(state="partial", role="control_plane")
     plan = made.plan()
@@ -76,13 +76,13 @@ def test_what_was_begun_is_finished_before_anything_new_is_begun() -> None:
     assert (actions(plan)["cp1"], actions(plan)["cp2"]) == ("join_control_plane", "init")
 
 
-def test_the_first_control_plane_is_one_that_answers() -> None:
+def test_the_first_control_plane_is_a_reachable_one() -> None:
     made = deployed()
     made.facts["cp1"]["cluster"]["api_ready"] = False
     assert made.plan()["first_control_plane"] == "cp2"
 
 
-def test_a_new_first_in_the_group_does_not_found_a_second_cluster() -> None:
+def test_a_new_first_host_in_the_group_does_not_bootstrap_a_second_cluster() -> None:
     made = deployed()
     made.add("cp0", "10.0.0.10")
     made.raw.groups["kube_control_plane"].insert(0, "cp0")
@@ -100,7 +100,7 @@ def test_a_node_whose_object_is_gone_joins_again() -> None:
     assert actions(plan)["w1"] == "none"
 
 
-def test_a_join_that_ended_after_the_others_were_looked_at_is_no_node_that_is_gone() -> None:
+def test_a_join_that_finished_during_fact_gathering_is_not_a_deleted_node() -> None:
     made = deployed()
     older = next(clusters(made))
     older["nodes"] = [node for node in older["nodes"] if node["name"] not in ("cp2", "w2")]
@@ -118,7 +118,7 @@ def without_member(made: World, gone: str, agreement: bool = True) -> None:
     made.facts[gone]["cluster"].update(api_ready=False, nodes=[], etcd={"members": [], "agreement": False})
 
 
-def test_a_control_plane_that_etcd_has_forgotten_joins_again() -> None:
+def test_a_control_plane_removed_from_etcd_joins_again() -> None:
     made = deployed()
     without_member(made, "cp2")
     hosts = made.plan()["hosts"]
@@ -156,7 +156,7 @@ def _no_agreement(made: World) -> None:
 
 
 @pytest.mark.parametrize("doubt", [_waited, _known_by_its_address, _sees_itself, _no_list, _other_etcd, _no_agreement])
-def test_in_doubt_a_control_plane_is_not_taken_for_forgotten(doubt: Callable[[World], None]) -> None:
+def test_unknown_etcd_membership_does_not_count_as_removed(doubt: Callable[[World], None]) -> None:
     made = deployed()
     without_member(made, "cp2")
     doubt(made)
@@ -165,7 +165,7 @@ def test_in_doubt_a_control_plane_is_not_taken_for_forgotten(doubt: Callable[[Wo
     assert not any(one["clean"] for one in plan["hosts"].values())
 
 
-def test_hosts_that_were_not_asked_do_nothing() -> None:
+def test_skipped_hosts_do_nothing() -> None:
     made = deployed()
     del made.facts["w2"]
     plan = made.plan()
@@ -173,7 +173,7 @@ def test_hosts_that_were_not_asked_do_nothing() -> None:
     assert plan["hosts"]["w2"]["action"] == "none"
 
 
-def test_certificates_name_every_way_but_not_single_control_planes() -> None:
+def test_sans_cover_every_endpoint_but_not_individual_control_planes() -> None:
     plan = behind_a_vip().set("kube_cert_extra_sans", ["api.example.com"]).plan()
     assert plan["api_server_sans"] == [
         "10.0.0.100",
@@ -227,7 +227,7 @@ def test_the_packages_of_a_node_follow_its_kubelet_while_that_is_older_than_the_
     assert {host: one["version"] for host, one in made.plan()["hosts"].items() if one["version"]} == {"w1": "1.36.3"}
 
 
-def test_external_etcd_of_somebody_else_is_used_as_it_is() -> None:
+def test_unmanaged_external_etcd_is_used_as_it_is() -> None:
     made = deployed()
     external = {"caFile": "/etc/kubernetes/pki/etcd/ca.crt", "endpoints": ["https://10.0.9.1:2379"]}
     for cluster in clusters(made):

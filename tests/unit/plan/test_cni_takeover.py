@@ -94,7 +94,7 @@ def test_a_cni_that_the_collection_has_applied_follows_the_inventory() -> None:
     assert fact("cilium", HELM_DEFAULTS, FIELD_MANAGER) is None
 
 
-def test_credentials_are_no_facts() -> None:
+def test_facts_contain_no_credentials() -> None:
     assert "hunter2" not in str([fact("cilium", {"kvstore-opt": "hunter2"}), flannel(Type="wireguard", PSK="hunter2")])
 
 

@@ -25,7 +25,7 @@ def test_running_hosts_get_them_only_for_a_change() -> None:
     assert found["w1"] == []
 
 
-def test_a_node_says_what_is_its_own() -> None:
+def test_a_node_has_its_own_settings() -> None:
     made = world().set("kube_kubelet_extra_args", [{"name": "v", "value": "3"}], "w1")
     (join,) = made.plan()["hosts"]["w1"]["documents"]
     registration = join["nodeRegistration"]

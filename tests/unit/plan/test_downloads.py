@@ -29,7 +29,7 @@ def test_images_of_some_nodes_are_there_too() -> None:
     assert names(made.set("kube_cilium_hubble", True)) - names(made.set("kube_cilium_hubble", False)) == hubble
 
 
-def test_images_of_add_ons_and_of_ones_own_network() -> None:
+def test_images_of_add_ons_and_of_a_custom_cni() -> None:
     made = world()
     before = names(made)
     manifest = 'containers:\n- name: a\n  image: "example.com/a:1"  # new\n- image: b\n  imagePullPolicy: Always\n'
@@ -47,7 +47,7 @@ def test_images_of_add_ons_and_of_ones_own_network() -> None:
         ("example.com/a/tool:v1@sha256:0a", "example.com/a/tool@sha256:0a"),
     ],
 )
-def test_names_are_read_as_containerd_does(name: str, read: str) -> None:
+def test_names_are_normalized_as_in_containerd(name: str, read: str) -> None:
     assert str(downloads.parse_reference(name)) == read
 
 
@@ -76,7 +76,7 @@ def test_the_pod_network_brings_its_manifest_or_chart() -> None:
     assert "helm-v4.3.0-linux-amd64.tar.gz" in cilium
 
 
-def test_what_is_not_known_is_said() -> None:
+def test_unknown_downloads_are_reported() -> None:
     made = world()
     assert images.lookup_hints(made.inventory) == []
     made.set("kube_version", "1.99.1").set("kube_network_plugin", "calico").set("kube_calico_version", "3.40.0")

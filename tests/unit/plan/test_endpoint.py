@@ -24,7 +24,7 @@ def test_the_administrators_kubeconfig_is_the_same_when_the_first_control_plane_
     assert replacing["admin_endpoint"] == whole["admin_endpoint"]
 
 
-def test_a_control_plane_that_was_not_asked_gives_no_kubeconfig() -> None:
+def test_a_skipped_control_plane_provides_no_kubeconfig() -> None:
     made = deployed()
     del made.facts["cp1"]
     assert made.plan()["admin_host"] == "cp2"
@@ -51,6 +51,6 @@ def test_kinds_of_endpoint(made: World, kind: str, cluster: str, administrator: 
     ("text", "parts"),
     [("a:1", ("a", 1)), ("10.0.0.1:65535", ("10.0.0.1", 65535)), ("[fd00::1]:6443", ("fd00::1", 6443))],
 )
-def test_an_endpoint_is_read_and_written_alike(text: str, parts: tuple[str, int]) -> None:
+def test_an_endpoint_round_trips(text: str, parts: tuple[str, int]) -> None:
     assert plan_endpoint.split_host_port(text) == parts
     assert join_host_port(*parts) == text

@@ -46,7 +46,7 @@ def move(made: World, endpoint: str, *places: str) -> None:
         cluster["cluster_configuration"]["controlPlaneEndpoint"] = endpoint
 
 
-def test_one_control_plane_alone_becomes_three_behind_load_balancers() -> None:
+def test_one_control_plane_is_scaled_to_three_behind_load_balancers() -> None:
     made = grown()
     assert made.check().errors == ()
     plan = made.plan()
@@ -59,7 +59,7 @@ def test_one_control_plane_alone_becomes_three_behind_load_balancers() -> None:
     assert {"10.0.0.100", "10.0.0.11"} < set(plan["api_server_sans"])
 
 
-def test_the_next_run_finishes_what_a_killed_one_began_and_needs_no_confirmation() -> None:
+def test_a_killed_run_is_resumed_without_a_confirmation() -> None:
     made = grown().unset("kube_confirm_endpoint")
     assert [one.code for one in made.check().errors] == ["E0412"]
     move(made, VIP, "kubeadm-config")
@@ -76,7 +76,7 @@ def test_the_next_run_finishes_what_a_killed_one_began_and_needs_no_confirmation
     assert after["api_server_sans"] == plan["api_server_sans"], "names of the old endpoint stay in the certificates"
 
 
-def test_load_balancers_serve_both_virtual_addresses_until_everybody_has_followed() -> None:
+def test_load_balancers_serve_both_virtual_ips_until_all_hosts_have_moved() -> None:
     made = deployed().set("kube_api_vip", "10.0.0.101").set("kube_load_balancer_port", 7443)
     plan = made.plan()
     old = {"binds": ["*:6443"], "addresses": ["10.0.0.100/24 dev eth0"]}
@@ -87,7 +87,7 @@ def test_load_balancers_serve_both_virtual_addresses_until_everybody_has_followe
     assert (plan["load_balancer"]["before"], in_group(plan, "old_endpoint")) == ({}, [])
 
 
-def test_the_load_balancer_of_every_node_goes_when_hosts_of_their_own_have_taken_over() -> None:
+def test_local_load_balancers_are_removed_when_dedicated_ones_take_over() -> None:
     made = balanced(deployed(world()))
     assert made.check().errors == ()
     nodes = ["cp1", "cp2", "cp3", "w1", "w2"]
@@ -98,7 +98,7 @@ def test_the_load_balancer_of_every_node_goes_when_hosts_of_their_own_have_taken
         assert in_group(plan, "old_endpoint") == nodes
 
 
-def test_keepalived_goes_with_the_last_virtual_address() -> None:
+def test_keepalived_is_removed_with_the_last_virtual_ip() -> None:
     made = behind_a_vip()
     plan = deployed(made).unset("kube_api_vip").set("kube_api_endpoint", "api.example.com:6443").plan()
     assert plan["load_balancer"]["unneeded"] == {"lb1": ["keepalived"], "lb2": ["keepalived"]}

@@ -17,7 +17,7 @@ def left(made: World) -> dict[str, Any]:
     return {**found, "nodes": [node["name"] for node in found["nodes"]]}
 
 
-def test_nothing_is_left_of_a_finished_cluster_but_to_compare_the_kubeconfig() -> None:
+def test_a_finished_cluster_only_needs_its_kubeconfig_compared() -> None:
     assert left(deployed()) == {"nodes": [], "tokens": False, "admin": "6f", "changed": []}
 
 
@@ -40,7 +40,7 @@ def test_a_restored_cluster_may_have_old_nodes_and_another_kubeconfig() -> None:
     assert left(made) == {"nodes": ["cp1", "cp2", "cp3", "w1", "w2"], "tokens": True, "admin": "", "changed": []}
 
 
-def test_tokens_that_a_killed_run_left_or_that_nobody_could_list() -> None:
+def test_tokens_that_a_killed_run_left_or_that_could_not_be_listed() -> None:
     for found in (["abcdef"], None):
         made = deployed()
         for cluster in clusters(made):

@@ -5,7 +5,7 @@ from __future__ import annotations
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import behind_a_vip, world
 
 
-def test_load_balancers_with_an_address_that_moves() -> None:
+def test_load_balancers_with_a_virtual_ip() -> None:
     balancer = behind_a_vip().plan()["load_balancer"]
     assert balancer["hosts"] == ["lb1", "lb2"]
     assert balancer["bind_port"] == 6443
@@ -26,7 +26,7 @@ def test_local_load_balancers_run_on_every_node() -> None:
     assert balancer["vip_hosts"] == {}
 
 
-def test_an_address_outside_the_subnet_stands_alone() -> None:
+def test_a_virtual_ip_outside_the_subnet_gets_a_host_prefix() -> None:
     balancer = behind_a_vip().set("kube_api_vip", "10.9.0.5").plan()["load_balancer"]
     assert balancer["vip_hosts"]["lb1"]["vip_prefix"] == 32
 

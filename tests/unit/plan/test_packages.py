@@ -15,7 +15,7 @@ def test_hosts_with_a_load_balancer_get_its_packages() -> None:
     assert world().plan()["hosts"]["w1"]["packages"] == [{"name": "haproxy"}]
 
 
-def test_nodes_have_what_removes_the_tables_of_kube_proxy() -> None:
+def test_nodes_get_the_tools_that_remove_kube_proxy_tables() -> None:
     hosts = behind_a_vip().set("kube_proxy_mode", "nftables").plan()["hosts"]
     assert hosts["cp1"]["packages"] == hosts["w1"]["packages"] == [{"name": "nftables"}]
     assert {"name": "nftables"} not in hosts["lb1"]["packages"]

@@ -49,7 +49,7 @@ def test_keepalived_changes_everywhere_at_once_while_the_virtual_ip_moves():
     assert [found[host]["step"] for host in ("lb1", "lb2", "w1")] == ["apply", "apply", "stage"]
 
 
-def test_so_it_does_for_another_router_id():
+def test_keepalived_changes_everywhere_at_once_for_another_router_id():
     made = deployed()
     for host in ("lb1", "lb2"):
         made.facts[host]["load_balancer"]["router_id"] = made.inventory.number("kube_api_vip_router_id")

@@ -40,7 +40,7 @@ def page(world: World, *accepted: str, name: str = "shop") -> Reader:
     return Reader(check_page.render(world.cluster, world.look(*accepted), accepted, name))
 
 
-def test_a_healthy_cluster_shows_who_leads_and_how_many_may_fail() -> None:
+def test_a_healthy_cluster_shows_its_leader_and_fault_tolerance() -> None:
     read = page(World(), "SwapIsOff")
     assert "shop: healthy" in read.text
     assert "3 of 3 etcd members respond, and 1 can fail" in read.text
@@ -49,7 +49,7 @@ def test_a_healthy_cluster_shows_who_leads_and_how_many_may_fail() -> None:
     assert "SwapIsOff accepted" in read.text
 
 
-def test_causes_and_effects_are_told() -> None:
+def test_causes_and_effects_are_shown() -> None:
     world = World()
     lose_quorum(world)
     read = page(world)
@@ -58,7 +58,7 @@ def test_causes_and_effects_are_told() -> None:
     assert "w1workeraffected" in read.text
 
 
-def test_certificates_are_sorted_by_their_end() -> None:
+def test_certificates_are_sorted_by_expiry() -> None:
     world = World()
     world.facts["w1"]["certificates"] = [
         {"name": "old", "not_after": NOW - 9 * DAY},
@@ -70,7 +70,7 @@ def test_certificates_are_sorted_by_their_end() -> None:
     )
 
 
-def test_what_hosts_say_stays_text() -> None:
+def test_host_output_is_escaped() -> None:
     world = World()
     stop("w1", "kubelet")(world)
     world.facts["w1"]["services"]["kubelet"]["last_log"] = BAD

@@ -10,12 +10,12 @@ from ansible import constants
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils import connection_variables
 
 
-def test_capitals_are_a_slip() -> None:
+def test_upper_case_is_a_typo() -> None:
     names = ["Ansible_Host", "ANSIBLE_USER", "Ansible_SSH_Host", "ANSIBLE_OWN_THING", "Admin", "ansible_ssh_host"]
     assert connection_variables.misspelt(names) == {name: name.lower() for name in names[:3]}
 
 
-def test_nothing_is_a_slip_if_ansible_does_not_say_what_it_reads(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_nothing_is_a_typo_if_ansible_does_not_list_its_variables(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.delattr(constants, "MAGIC_VARIABLE_MAPPING")
     connection_variables._known.cache_clear()
     assert connection_variables.misspelt(["ansible_hosts"]) == {}

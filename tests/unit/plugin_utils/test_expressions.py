@@ -20,21 +20,21 @@ def test_hosts_with_the_same_variables_share_a_result():
     assert asked({"rack": "r1"}, {"rack": "r1", "other": 1}, {"rack": "r2"}, value=RACK) == 2
 
 
-def test_variables_behind_variables_count_too():
+def test_indirectly_referenced_variables_count_too():
     one = {"site": "north", "stage": STAGE, "name": "a"}
     assert asked(one, dict(one), {**one, "name": "b"}, value=SITE) == 2
 
 
-def test_equal_numbers_may_have_been_written_otherwise():
+def test_equal_numbers_may_have_different_notations():
     assert asked({"rack": float("8")}, {"rack": float("8")}, value=RACK) == 2
 
 
 @pytest.mark.parametrize("value", ["{{ lookup('vars', 'ra' ~ 'ck') }}", "{{ vars['ra' ~ 'ck'] }}"])
-def test_what_may_use_any_variable_is_worked_out_for_each_host(value):
+def test_an_expression_that_may_use_any_variable_is_evaluated_per_host(value):
     assert asked({"rack": "r1"}, {"rack": "r1"}, value=value) == 2
 
 
-def test_an_error_is_an_answer_as_well():
+def test_an_error_is_a_result_too():
     expressions, times = Expressions(), []
 
     def fail():
@@ -47,6 +47,6 @@ def test_an_error_is_an_answer_as_well():
     assert times == [1]
 
 
-def test_a_circle_of_variables_ends():
+def test_circular_references_terminate():
     circle = {"a": "{{ b }}", "b": "{{ a }}"}
     assert Expressions().all_words(circle["a"], circle) == {"a", "b"}

@@ -322,7 +322,7 @@ RIGHT: dict[str, tuple[Files, tuple[str, ...]]] = {
 
 
 @pytest.mark.parametrize("name", RIGHT)
-def test_a_right_inventory_is_not_reported(name: str, tmp_path: Path) -> None:
+def test_a_valid_inventory_is_not_reported(name: str, tmp_path: Path) -> None:
     files, given = RIGHT[name]
     assert lines(tmp_path, files, *given) == []
 

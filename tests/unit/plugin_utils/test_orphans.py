@@ -56,7 +56,7 @@ def test_a_file_without_owner_is_found(tmp_path: Path, place: str, name: str) ->
         ("group_vars/web.yml", "kube_pod_subnet: [\n"),
     ],
 )
-def test_what_has_an_owner_or_says_nothing_about_a_cluster_is_left_alone(tmp_path: Path, name: str, text: str) -> None:
+def test_files_with_an_owner_or_without_cluster_variables_are_ignored(tmp_path: Path, name: str, text: str) -> None:
     write(tmp_path, {f"prod/{name}": text})
     assert found(tmp_path) == []
 
@@ -68,7 +68,7 @@ def test_names_of_an_encrypted_value_are_read(tmp_path: Path) -> None:
     assert found(tmp_path) == ["group_vars/k8s.yml"]
 
 
-def test_folders_may_be_shared_by_inventories(tmp_path: Path) -> None:
+def test_directories_may_be_shared_by_inventories(tmp_path: Path) -> None:
     """By sibling inventories, and by others through symlinks or the playbook's directory."""
     staging = "[staging]\ns1\n"
     write(tmp_path, {"prod/staging.ini": staging, "prod/group_vars/staging.yml": RANGE, "prod/host_vars/s1.yml": RANGE})
@@ -80,7 +80,7 @@ def test_folders_may_be_shared_by_inventories(tmp_path: Path) -> None:
     assert found(tmp_path) == ["host_vars/t1.yml"]
 
 
-def test_an_inventory_may_be_a_folder_or_a_list_of_hosts(tmp_path: Path) -> None:
+def test_an_inventory_may_be_a_directory_or_a_host_list(tmp_path: Path) -> None:
     write(tmp_path, {"prod/group_vars/k8s.yml": RANGE})
     assert found(tmp_path, "prod") == ["group_vars/k8s.yml"]
     assert found(tmp_path, "w1.example.com,") == []

@@ -54,16 +54,16 @@ def address() -> Iterator[str]:
         server.shutdown()
 
 
-def test_each_image_has_the_digest_of_the_first_place_that_says_it(address: str) -> None:
+def test_each_image_has_the_digest_from_the_first_registry_that_has_it(address: str) -> None:
     there, missing = f"{address}/a/manifests/1", f"{address}/a/manifests/2"
     assert registries.digests([[there], [missing, there], [missing]]) == [DIGEST, DIGEST, ""]
 
 
-def test_a_registry_that_sends_to_a_file_gets_nothing(address: str) -> None:
+def test_a_redirect_to_a_file_url_is_not_followed(address: str) -> None:
     assert registries.digests([[f"{address}/file/manifests/1"]]) == [""]
 
 
-def test_a_silent_registry_is_no_error(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_an_unreachable_registry_is_not_an_error(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(registries, "TIMEOUT", 0.2)
     with socket.create_server(("127.0.0.1", 0)) as silent:
         url = f"http://127.0.0.1:{silent.getsockname()[1]}/v2/a/manifests/1"

@@ -31,13 +31,13 @@ def test_a_file_with_a_name_that_ansible_does_not_read(tmp_path: Path, name: str
     assert said in found[0]
 
 
-def test_a_file_beside_a_folder_of_the_same_name(tmp_path: Path) -> None:
+def test_a_file_next_to_a_directory_of_the_same_name(tmp_path: Path) -> None:
     files = {"inventory.ini": GOOD, "group_vars/all.yml": RANGE, "group_vars/all/cluster.yml": "kube_version: 1.37.1\n"}
     [found] = lines(tmp_path, files)
     assert found.endswith(" group_vars/all/all.yml.")
 
 
-def test_a_file_below_the_folder_that_is_named(tmp_path: Path) -> None:
+def test_a_file_below_the_named_directory(tmp_path: Path) -> None:
     [found] = lines(tmp_path, {"inv/prod/hosts": GOOD, "inv/prod/group_vars/all.yml": RANGE})
     assert found.startswith("E0916 inv/prod/group_vars/all.yml: sets kube_pod_subnet")
     assert f"{tmp_path}/inv/prod with -i" in found
@@ -45,7 +45,7 @@ def test_a_file_below_the_folder_that_is_named(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize(("folder", "right"), [("groups_vars", "group_vars"), ("host-var", "host_vars")])
-def test_a_folder_with_a_misspelt_name(tmp_path: Path, folder: str, right: str) -> None:
+def test_a_directory_with_a_misspelled_name(tmp_path: Path, folder: str, right: str) -> None:
     owner = "kube_node" if right == "group_vars" else "w1"
     [found] = lines(tmp_path, {"inventory.ini": GOOD, f"{folder}/{owner}.yml": RANGE})
     assert found.startswith(f"E0916 {folder}/{owner}.yml: sets kube_pod_subnet")
@@ -63,16 +63,16 @@ def test_a_folder_with_a_misspelt_name(tmp_path: Path, folder: str, right: str) 
         "host_vars/w2.txt",
     ],
 )
-def test_what_is_read_or_only_a_copy_or_for_nobody(tmp_path: Path, name: str) -> None:
+def test_loaded_files_backup_copies_and_files_without_hosts_are_ignored(tmp_path: Path, name: str) -> None:
     assert lines(tmp_path, {"inventory.ini": GOOD, name: RANGE.replace("subnet: ", "subnet:   ")}) == []
 
 
-def test_a_setting_that_the_host_has_all_the_same(tmp_path: Path) -> None:
+def test_a_setting_that_the_host_gets_anyway(tmp_path: Path) -> None:
     files = {"inventory.ini": GOOD, "group_vars/all/cluster.yml": RANGE, "group_vars/all/notes.txt": RANGE}
     assert lines(tmp_path, files) == []
 
 
-def test_variables_a_folder_above_the_inventory(tmp_path: Path) -> None:
+def test_variables_one_directory_above_the_inventory(tmp_path: Path) -> None:
     files = {"inv/hosts.ini": GOOD, "group_vars/all/cluster.yml": "kube_version: 1.37.1\n"}
     for named in ("inv", "inv/hosts.ini"):
         [found] = lines(tmp_path, files, named)

@@ -23,7 +23,7 @@ def frozen() -> int:
     return int(answers.get())
 
 
-def test_only_workers_pass_over_what_is_there(monkeypatch) -> None:
+def test_only_workers_freeze_the_garbage_collector(monkeypatch) -> None:
     loaded = []
     monkeypatch.setattr(workers.filter_loader, "get", loaded.append)
     before = gc.get_freeze_count()

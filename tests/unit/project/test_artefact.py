@@ -23,11 +23,11 @@ from tools.artefact import dead_links, unexpected
         "playbooks/cluster.retry",
     ],
 )
-def test_what_no_user_needs_is_a_leak(name: str) -> None:
+def test_a_development_file_is_a_leak(name: str) -> None:
     assert unexpected(["README.md", name]) == [name]
 
 
-def test_what_users_need_is_none() -> None:
+def test_a_user_file_is_not_a_leak() -> None:
     needed = ["MANIFEST.json", "roles/node/tasks/main.yml", "meta/runtime.yml", "plugins/filter/to_toml.py"]
     assert unexpected([*needed, "inventory", "inventory/sample", "inventory/sample/inventory.ini"]) == []
     assert unexpected(["SECURITY.md", "inventory/sample/ansible.cfg", "inventory/examples/hardened"]) == []

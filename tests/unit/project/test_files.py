@@ -17,13 +17,13 @@ FORBIDDEN_KEYS = {"ignore_errors"}
 FORBIDDEN_ACTIONS = {"ansible.builtin.shell", "shell", "ansible.builtin.raw", "raw"}
 
 
-def test_what_runs_on_managed_hosts_is_python_3_9() -> None:
+def test_code_for_managed_hosts_is_python_3_9() -> None:
     for name, content in texts(".py"):
         if name.startswith(MANAGED):
             ast.parse(content, filename=name, feature_version=(3, 9))
 
 
-def test_what_runs_on_managed_hosts_needs_the_standard_library_alone() -> None:
+def test_code_for_managed_hosts_needs_only_the_standard_library() -> None:
     import sys  # here, because only this test needs the list
 
     foreign = []

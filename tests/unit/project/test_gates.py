@@ -70,7 +70,7 @@ def test_an_expensive_failure_does_not_stop_the_others(monkeypatch: pytest.Monke
     assert gates.ROOT.joinpath("ran").exists()
 
 
-def test_a_second_attempt_is_told_and_a_second_failure_fails(
+def test_a_second_attempt_is_reported_and_a_second_failure_fails(
     monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     once = "import pathlib; p = pathlib.Path('seen'); known = p.exists(); p.touch(); raise SystemExit(not known)"
@@ -85,7 +85,7 @@ def test_a_second_attempt_is_told_and_a_second_failure_fails(
     assert told.splitlines()[-1] == "1 passed, 1 failed"
 
 
-def test_what_failed_is_told_however_much_came_after_it(
+def test_a_failure_is_reported_regardless_of_later_output(
     monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str], logs: Path
 ) -> None:
     noise = "print('taken down\\n' * 500)"
@@ -97,7 +97,7 @@ def test_what_failed_is_told_however_much_came_after_it(
     assert all(reason in path.read_text(encoding="utf-8") for path in logs.glob("*.log"))
 
 
-def test_a_gate_that_hangs_is_ended_with_its_children(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
+def test_a_hanging_gate_is_killed_with_its_children(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
     code = (
         "import pathlib, subprocess, sys, time;"
         "child = subprocess.Popen([sys.executable, '-c', 'import time; time.sleep(60)']);"
@@ -117,13 +117,13 @@ def test_an_unknown_gate_is_named() -> None:
         gates.select(["tpyo"])
 
 
-def test_every_scenario_is_a_gate_and_has_its_folder() -> None:
+def test_every_scenario_is_a_gate_and_has_a_directory() -> None:
     assert {f"molecule-{name}" for name in SCENARIOS} == {one.name for one in GATES if one.group == "molecule"}
     folders = {path.parent.name for path in ROOT.glob("molecule/*/molecule.yml")}
     assert SCENARIOS.keys() | LONG.keys() | MACHINES.keys() | {"conformance"} == folders
 
 
-def test_what_takes_long_or_wants_other_machines_or_tools_runs_only_when_it_is_named() -> None:
+def test_long_and_optional_gates_run_only_when_named() -> None:
     usual = {one.name for one in gates.select([])}
     asked_for = {"control-plane", "controller", "dnf", "newest", "python39", "registries", "releases"}
     asked_for |= {f"molecule-{name}" for name in (*LONG, *MACHINES, "conformance")}
@@ -132,7 +132,7 @@ def test_what_takes_long_or_wants_other_machines_or_tools_runs_only_when_it_is_n
     assert [one.name for one in gates.select(["molecule-life"])] == ["molecule-life"]
 
 
-def test_the_budget_ends_all_gates_but_not_those_that_are_named(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_time_budget_stops_all_gates_except_named_ones(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(gates, "GATES", (gate("slow", "import time; time.sleep(1)"),))
     monkeypatch.setattr(gates, "BUDGET", 0.005)
     assert gates.main([]) == 1

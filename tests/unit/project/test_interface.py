@@ -34,12 +34,12 @@ def missing(promised: Any, now: Any, place: str = "") -> list[str]:
 
 
 @pytest.mark.parametrize("kind", PROMISED)
-def test_it_is_still_there(kind: str) -> None:
+def test_the_released_interface_still_exists(kind: str) -> None:
     broken = missing(PROMISED[kind], NOW[kind])
     assert [one for one in broken if not WITHOUT_EFFECT & set(one.split())] == []
 
 
-def test_a_promise_that_is_broken_is_noticed() -> None:
+def test_a_breaking_change_is_detected() -> None:
     promised = {"module": {"options": {"name": "str a b", "free": "int"}, "returns": ["x"]}}
     broken = {"module": {"options": {"name": "str a", "free": "int required", "new": "str required"}, "returns": []}}
     assert missing(promised, promised) == []

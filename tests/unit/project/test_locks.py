@@ -24,7 +24,7 @@ def test_a_lock_file_has_exact_versions_that_the_requirements_allow(python: str)
     assert wrong == [], "make lock writes the lock files again"
 
 
-def test_a_python_without_a_lock_file_is_told_in_one_line(
+def test_a_python_without_a_lock_file_is_reported_in_one_line(
     monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     monkeypatch.setattr(venv, "PYTHON", "3.99")
@@ -55,7 +55,7 @@ def test_the_readme_installs_ansible_in_a_tested_version() -> None:
     }
 
 
-def test_packages_that_differ_from_the_lock_file_are_told_with_both_versions() -> None:
+def test_packages_that_differ_from_the_lock_file_are_reported_with_both_versions() -> None:
     locked = "cffi==2.1.1     # via cryptography\njinja2==3.1.6\nold==1.0\n"
     assert differences(locked, "cffi==2.2\nJinja2==3.1.6\nnew==1.0\n") == [
         "cffi 2.2, locked 2.1.1",

@@ -62,12 +62,12 @@ def test_a_play_consists_of_roles(playbook: Path) -> None:
 
 
 @pytest.mark.parametrize("name", ["cluster.yml", "upgrade.yml", "renew_certs.yml", "defrag.yml"])
-def test_what_an_interrupted_run_left_out_of_a_load_balancer_comes_back(name: str) -> None:
+def test_servers_that_an_interrupted_run_drained_are_enabled_again(name: str) -> None:
     imported = [task.get("ansible.builtin.import_role", {}) for task in tasks_in(plays(ROOT / "playbooks" / name))]
     assert {"name": "quorum.kubernetes.load_balancer", "tasks_from": "balance"} in imported
 
 
-def test_a_play_is_written_once() -> None:
+def test_no_play_is_duplicated() -> None:
     """Plays that several playbooks share are in playbooks/steps."""
     names = [play["name"] for playbook in PLAYBOOKS + STEPS for play in load(playbook) if IMPORT not in play]
     assert [name for name in names if names.count(name) > 1] == []

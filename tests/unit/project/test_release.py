@@ -38,7 +38,7 @@ def tables() -> dict[str, Any]:
     return found
 
 
-def test_nobody_has_edited_the_tables() -> None:
+def test_the_tables_have_no_manual_edits() -> None:
     assert release.render({line: accepted(line) for line in releases.READ}) == release.TAKEN.read_text(encoding="utf-8")
     wanted = release.render_wanted(releases.READ, releases.END_OF_LIFE, releases.KUBEADM)
     assert wanted == release.WANTED.read_text(encoding="utf-8")
@@ -61,7 +61,7 @@ def test_a_version_needs_three_numbers(capsys: pytest.CaptureFixture[str]) -> No
     assert "three numbers" in capsys.readouterr().err
 
 
-def test_a_patch_only_has_a_line_if_its_kubeadm_wants_something_else() -> None:
+def test_a_patch_release_has_a_line_only_if_its_kubeadm_defaults_differ() -> None:
     old, new = ("1",), ("2",)
     assert release.with_wants({"1.9.0": old}, "1.9.4", old) == {"1.9.0": old}
     assert release.with_wants({"1.9.0": old}, "1.9.4", new) == {"1.9.0": old, "1.9.4": new}
@@ -102,7 +102,7 @@ def test_a_release_is_pinned_with_its_own_libraries(monkeypatch: pytest.MonkeyPa
     assert [folder.name for folder in tmp_path.glob("kubernetes-*")] == ["kubernetes-1.99.0"], "the candidate goes"
 
 
-def test_what_goes_with_a_release_is_pinned_like_its_other_versions(
+def test_companion_components_are_pinned_like_their_other_versions(
     monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:
     old = tmp_path / "etcd-3.7.0"

@@ -42,7 +42,7 @@ def test_defaults_and_argument_specs_have_the_same_keys(role: Path) -> None:
 
 
 @roles
-def test_every_option_is_the_roles_own(role: Path) -> None:
+def test_every_option_has_the_role_prefix(role: Path) -> None:
     assert [name for name in options(role) if not name.startswith(f"{role.name}_")] == []
 
 
@@ -63,7 +63,7 @@ def test_a_role_reads_only_its_own_variables(role: Path) -> None:
 
 
 @roles
-def test_a_decision_has_its_default_from_the_table_alone(role: Path) -> None:
+def test_a_setting_gets_its_default_only_from_the_table(role: Path) -> None:
     """Except paths on the controller, which begin with those of the inventory."""
     assert load(role / "meta" / "main.yml")["dependencies"] == [{"role": "quorum.kubernetes.decisions"}]
     own = [str(value) for value in (load(role / "defaults" / "main.yml") or {}).values()]
@@ -71,12 +71,12 @@ def test_a_decision_has_its_default_from_the_table_alone(role: Path) -> None:
     assert again == []
 
 
-def test_the_defaults_of_all_decisions_are_those_of_the_table() -> None:
+def test_the_defaults_of_all_settings_match_the_table() -> None:
     assert decisions.TARGET.read_text(encoding="utf-8") == decisions.render(), "run `make docs`"
 
 
 @roles
-def test_registered_names_and_facts_are_the_roles_own(role: Path) -> None:
+def test_registered_names_and_facts_have_the_role_prefix(role: Path) -> None:
     names = [
         name
         for path in role.glob("tasks/*.yml")
@@ -88,7 +88,7 @@ def test_registered_names_and_facts_are_the_roles_own(role: Path) -> None:
 
 
 @roles
-def test_a_failure_that_no_log_hides_is_told_by_the_rescue_of_its_block(role: Path) -> None:
+def test_a_failure_hidden_by_no_log_is_reported_by_the_rescue_block(role: Path) -> None:
     tasks = [task for path in role.glob("tasks/*.yml") for task in tasks_in(load(path))]
     blocks = [task for task in tasks if task.get("rescue") and "ansible_failed_result.msg" in str(task["rescue"])]
     told = [task["name"] for block in blocks for task in block["block"]]

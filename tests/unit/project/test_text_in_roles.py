@@ -72,7 +72,7 @@ FILES = sorted([*ROOT.glob("roles/*/tasks/*.yml"), *ROOT.glob("roles/*/vars/*.ym
 
 
 @pytest.mark.parametrize("path", FILES, ids=lambda path: str(path.relative_to(ROOT)))
-def test_text_is_read_before_it_is_judged(path: Path) -> None:
+def test_strings_are_converted_before_they_are_tested(path: Path) -> None:
     assert [name for text in texts(load(path)) for name in misused(text)] == []
 
 
@@ -93,11 +93,11 @@ def test_defaults_and_templates_too() -> None:
         ("{{ network_manifests + ['a'] }}", ["network_manifests"]),
     ],
 )
-def test_the_test_sees_what_it_looks_for(template: str, wrong: list[str]) -> None:
+def test_the_test_detects_violations(template: str, wrong: list[str]) -> None:
     assert list(misused(template)) == wrong
 
 
-def test_roles_take_versions_from_the_plan_which_has_none_with_a_v() -> None:
+def test_roles_take_normalized_versions_from_the_plan() -> None:
     versions = "|".join(VERSIONS)
     read = [text for role in ROLES for text in texts(load(role / "defaults" / "main.yml")) if re.search(versions, text)]
     assert len(read) >= 10

@@ -22,7 +22,7 @@ def test_the_page_is_up_to_date(path: Path) -> None:
 
 
 @pytest.mark.parametrize("path", PAGES, ids=lambda path: path.name)
-def test_every_row_is_whole(path: Path) -> None:
+def test_every_row_is_complete(path: Path) -> None:
     """A line break or an unescaped pipe in a cell would break the table."""
     tables = re.findall(r"(?:^\|.*\n)+", PAGES[path], re.MULTILINE)
     assert tables
@@ -71,7 +71,7 @@ def test_variables_of_roles_that_the_manual_names_are_easy_to_find() -> None:
 
 
 @pytest.mark.parametrize("name", VARIABLES)
-def test_a_variable_decides_something(name: str) -> None:
+def test_every_variable_has_an_effect(name: str) -> None:
     """It is read by a role's defaults, a playbook or the plan, and not only listed in the table."""
     table = ("plugins/module_utils/inventory/variables.py", "plugins/module_utils/inventory/codes.py")
     readers = [

@@ -43,13 +43,13 @@ def test_the_role_finds_the_variable_of_each_file() -> None:
 
 
 @pytest.mark.parametrize("text", ["a,b", "a, b", ["a", "b"]])
-def test_lists_may_be_text(text: object) -> None:
+def test_lists_may_be_strings(text: object) -> None:
     assert render("addons", "[__addons_names, __addons_addresses]", **dict.fromkeys(LISTS, text)) == [["a", "b"]] * 2
     assert render("addons", "__addons_names", kube_addons="") == []
 
 
 @pytest.mark.parametrize(("answer", "more"), [(False, []), (True, ["--ignore-exclude-lb"])])
-def test_control_planes_answer_for_services_where_they_take_pods(answer: bool, more: list[str]) -> None:
+def test_schedulable_control_planes_announce_services(answer: bool, more: list[str]) -> None:
     given = {"kube_load_balancer_addresses": "", "quorum_plan": {"control_planes_take_pods": answer}}
     speaker, _controller = render("addons", "__addons_load_balancer.patches", "known/load-balancer.yml", **given)
     assert speaker["spec"]["template"]["spec"]["containers"][0]["args"][2:] == more
@@ -64,7 +64,7 @@ def test_gateways_get_certificates_where_there_are_gateways(names: str) -> None:
 
 
 @pytest.mark.parametrize(("names", "ports", "surge"), [("gateway", {80, 443}, 0), ("gateway,load-balancer", set(), 1)])
-def test_the_gateway_takes_ports_of_hosts_only_without_a_load_balancer(names: str, ports: set[int], surge: int) -> None:
+def test_the_gateway_uses_host_ports_only_without_a_load_balancer(names: str, ports: set[int], surge: int) -> None:
     objects = render("addons", "__addons_gateway.objects", "known/gateway.yml", kube_addons=names)
     spec = objects[-1]["spec"]
     (container,) = spec["template"]["spec"]["containers"]
@@ -73,7 +73,7 @@ def test_the_gateway_takes_ports_of_hosts_only_without_a_load_balancer(names: st
 
 
 @each
-def test_it_says_how_it_is_recognised_and_which_images_it_needs(name: str) -> None:
+def test_it_declares_its_detection_and_its_images(name: str) -> None:
     addon = KNOWN[name]
     assert set(addon) <= KEYS | MANIFEST
     assert [
@@ -85,14 +85,14 @@ def test_it_says_how_it_is_recognised_and_which_images_it_needs(name: str) -> No
 
 
 @each
-def test_its_objects_are_whole_and_named_once(name: str) -> None:
+def test_its_objects_are_complete_and_unique(name: str) -> None:
     found = [reference(item) for item in KNOWN[name]["objects"]]
     assert len(set(found)) == len(found)
     assert found or "manifest" in KNOWN[name]
 
 
 @each
-def test_its_pods_ask_for_little_and_may_do_little(name: str) -> None:
+def test_its_pods_have_small_requests_and_few_privileges(name: str) -> None:
     for item in (item for item in KNOWN[name]["objects"] if item["kind"] in ("Deployment", "DaemonSet")):
         for container in item["spec"]["template"]["spec"]["containers"]:
             assert set(container["resources"]["requests"]) == {"cpu", "memory"}
@@ -101,7 +101,7 @@ def test_its_pods_ask_for_little_and_may_do_little(name: str) -> None:
             assert container["readinessProbe"]
 
 
-def test_the_role_reads_the_files_of_all_that_are_chosen(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_role_reads_the_files_of_all_selected_add_ons(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """Played in check mode without a cluster, where everything would be new."""
     monkeypatch.setenv("ANSIBLE_COLLECTIONS_PATH", str(ensure_link()))
     play = {

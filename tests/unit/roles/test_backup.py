@@ -40,14 +40,14 @@ def test_without_the_key_of_the_ca_nothing_is_backed_up(etcd1: list[str], etcd2:
     assert render("backup", asked["ansible.builtin.assert"]["that"], **scope) is enough
 
 
-def test_an_upgrade_saves_etcd_beside_what_a_timer_saves_and_not_among_it() -> None:
+def test_upgrade_snapshots_are_kept_apart_from_scheduled_ones() -> None:
     """The timer prunes its directory, and may take a snapshot at the same time."""
     given = {"kube_backup_directory": "/backups", "kube_version": "1.37.1"}
     timer = render("backup", "backup_directory", **given)
     assert render("upgrade", "upgrade_snapshot_directory", **given).startswith(f"{timer}/")
 
 
-def test_a_large_backup_is_not_read_into_memory_even_if_the_inventory_asks_for_root_everywhere(tmp_path: Path) -> None:
+def test_a_large_backup_is_not_read_into_memory_even_with_global_become(tmp_path: Path) -> None:
     """The inventory's `ansible_become` overrides a task's `become`."""
     backup, sudo, fetched = tmp_path / "host" / "kubernetes.tar", tmp_path / "sudo", tmp_path / "fetched"
     backup.parent.mkdir()

@@ -28,12 +28,12 @@ def _place(name: str) -> int:
     return [play["name"] for play in PLAYS].index(name)
 
 
-def test_nothing_goes_on_after_an_error() -> None:
+def test_errors_are_fatal() -> None:
     others = [play["name"] for play in PLAYS if play.get("any_errors_fatal") is not True]
     assert others == ["Re-enable API servers in the load balancers"], "one broken haproxy must not end an upgrade"
 
 
-def test_every_play_has_its_place() -> None:
+def test_plays_are_in_order() -> None:
     names = [
         "Validate the inventory",
         "Gather facts and plan",
@@ -60,7 +60,7 @@ def test_a_control_plane_whose_old_member_is_left_joins_first():
     assert render("control_plane", hosts, groups=groups) == ["cp3", "cp5", "cp2", "cp4"]
 
 
-def test_no_order_is_left_to_the_filters_for_sets():
+def test_no_order_depends_on_set_filters():
     by_chance = re.compile(r"\| (difference|intersect|union)\((?!.*\| (sort|length))")
     assert [name for name, text in texts(".yml") if by_chance.search(text)] == []
 
@@ -94,7 +94,7 @@ def test_every_join_is_pinned_to_the_ca(join: Any) -> None:
     assert "ca_cert_hash" in task["quorum.kubernetes.kubeadm_join"]["ca_cert_hashes"]
 
 
-def test_what_registers_a_secret_is_not_logged() -> None:
+def test_tasks_that_register_a_secret_are_not_logged() -> None:
     found = [
         task
         for path in ROOT.glob("roles/*/tasks/*.yml")
@@ -146,7 +146,7 @@ def test_a_member_is_removed_only_from_a_host_that_is_still_what_the_plan_said(
         (None, True, False),
     ],
 )
-def test_a_control_plane_is_forgotten_only_by_an_etcd_that_agrees(
+def test_a_control_plane_counts_as_removed_only_if_etcd_members_agree(
     members: list[dict[str, Any]] | None, agreement: bool, forgotten: bool
 ) -> None:
     (task,) = [task for task in tasks_in(load(JOINS[1])) if "quorum.kubernetes.kubeadm_join" in task]
@@ -202,7 +202,7 @@ def test_a_worker_of_a_new_cluster_keeps_its_settings_and_gets_no_key(action: st
     assert settings == {**expected, "after": []}, "without a plan nobody waits for a turn"
 
 
-def test_a_role_that_takes_settings_of_another_role_asks_for_them() -> None:
+def test_roles_whose_settings_are_shared_are_imported_as_public() -> None:
     """With private_role_vars nobody else sees them."""
     settings = [task for task in load(ROOT / "roles/host/tasks/main.yml") if ROLE in task]
     assert [task[ROLE]["public"] for task in settings] == [True] * 4

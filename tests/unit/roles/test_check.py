@@ -51,7 +51,7 @@ def check(folder: Path, *options: str) -> subprocess.CompletedProcess[str]:
     return subprocess.run(argv, cwd=ROOT, env=environment, capture_output=True, text=True, timeout=300, check=False)
 
 
-def test_dead_hosts_are_the_answer_and_not_a_failure_of_ansible(tmp_path: Path) -> None:
+def test_unreachable_hosts_are_a_finding_and_not_an_ansible_failure(tmp_path: Path) -> None:
     report, page = tmp_path / "report.json", tmp_path / "page.html"
     done = check(tmp_path, "-e", f"kube_check_json={report}", "-e", f"kube_check_page={page}")
     assert done.returncode == 2, done.stdout + done.stderr
@@ -87,7 +87,7 @@ def test_a_wrong_option_is_named(tmp_path: Path, option: str, error: str) -> Non
         ("w1", ["w1"], ""),
     ],
 )
-def test_one_of_the_asked_control_planes_tells_for_the_others(host: str, asked: list[str], speaker: str) -> None:
+def test_one_selected_control_plane_gathers_the_cluster_wide_facts(host: str, asked: list[str], speaker: str) -> None:
     hosts = {"cp1": {"ansible_host": "203.0.113.1"}, "cp2": {}}
     given = {"check_control_planes": ["cp1", "cp2"], "hostvars": hosts, "ansible_play_hosts": asked}
     assert render("check", "__check_delegate", inventory_hostname=host, **given) == speaker

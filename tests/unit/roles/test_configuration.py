@@ -33,7 +33,7 @@ SECRET_TASKS = {"quorum.kubernetes.kubeadm_token", "quorum.kubernetes.kubeadm_ce
 
 @pytest.mark.parametrize("settings", [{}, SETTINGS], ids=["defaults", "everything set"])
 @pytest.mark.parametrize(("host", "kind"), [("cp1", "init"), ("cp2", "join")])
-def test_a_role_without_a_plan_makes_the_documents_that_the_plan_has(
+def test_a_role_without_a_plan_builds_the_same_configuration_as_the_plan(
     settings: dict[str, Any], host: str, kind: str
 ) -> None:
     made = world()
@@ -52,7 +52,7 @@ def test_a_role_without_a_plan_makes_the_documents_that_the_plan_has(
     assert kubeadm_documents(written, kind) == own["documents"]
 
 
-def test_secrets_of_a_join_by_hand_are_never_logged() -> None:
+def test_secrets_of_a_manual_join_are_never_logged() -> None:
     files = [ROOT / "roles/control_plane/tasks" / name for name in ("secrets.yml", "join_secrets.yml")]
     tasks = [task for file in files for task in tasks_in(load(file))]
     secret = [task for task in tasks if SECRET_TASKS & task.keys()]
@@ -74,7 +74,7 @@ def test_the_role_passes_every_setting_of_the_builder() -> None:
     assert set(passed) == {*Settings._fields, "node"} - {"additions", "etcd_flags"}  # only the plan computes these
 
 
-def test_control_planes_that_join_by_hand_together_get_one_key() -> None:
+def test_control_planes_that_join_manually_together_share_one_key() -> None:
     tasks = tasks_in(load(ROOT / "roles/control_plane/tasks/secrets.yml"))
     (upload,) = [task for task in tasks if "quorum.kubernetes.kubeadm_certificate_key" in task]
     assert upload["run_once"] is True

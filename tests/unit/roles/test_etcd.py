@@ -35,7 +35,7 @@ def settings(**given: Any) -> dict[str, str]:
     return {name: value.strip('"') for name, _, value in (line.partition("=") for line in lines)}
 
 
-def test_it_listens_with_tls_on_its_own_address_and_for_the_host_itself() -> None:
+def test_it_listens_with_tls_on_its_own_address_and_on_loopback() -> None:
     found = settings()
     assert found["ETCD_LISTEN_CLIENT_URLS"] == "https://10.0.0.42:2379,https://127.0.0.1:2379"
     assert found["ETCD_ADVERTISE_CLIENT_URLS"] == "https://10.0.0.42:2379"
@@ -44,12 +44,12 @@ def test_it_listens_with_tls_on_its_own_address_and_for_the_host_itself() -> Non
     assert [found[name] for name in ("ETCD_CLIENT_CERT_AUTH", "ETCD_PEER_CLIENT_CERT_AUTH")] == ["true", "true"]
 
 
-def test_what_decides_the_first_start_is_not_among_the_settings() -> None:
+def test_bootstrap_options_are_not_among_the_settings() -> None:
     names = [name for name in settings() if name.startswith("ETCD_INITIAL_CLUSTER")]
     assert names == []
 
 
-def test_settings_are_the_same_whatever_members_there_are_besides() -> None:
+def test_settings_do_not_depend_on_other_members() -> None:
     assert settings() == settings(etcd_members=MEMBERS[:2])
 
 
@@ -68,7 +68,7 @@ def test_the_users_settings_win(given: dict[str, Any], name: str, value: str) ->
     assert settings(**given)[name] == value
 
 
-def test_the_unit_waits_for_the_others_and_may_write_its_data_alone() -> None:
+def test_the_unit_waits_for_peers_and_can_write_only_its_data() -> None:
     unit = _template("etcd.service.j2", etcd_data_directory="/data/etcd").splitlines()
     for line in (
         "Type=notify",
@@ -87,7 +87,7 @@ def test_the_unit_waits_for_the_others_and_may_write_its_data_alone() -> None:
 @pytest.mark.parametrize(
     ("data", "bootstrap", "starts"), [(True, False, True), (False, True, True), (False, False, False)]
 )
-def test_the_unit_starts_no_member_without_data_but_a_new_one(
+def test_the_unit_starts_only_a_new_member_without_data(
     tmp_path: Path, data: bool, bootstrap: bool, starts: bool
 ) -> None:
     unit = _template("etcd.service.j2", etcd_data_directory=str(tmp_path)).replace("\\\n", " ")
@@ -102,7 +102,7 @@ def test_the_unit_starts_no_member_without_data_but_a_new_one(
     assert starts or f"no data in {tmp_path}" in done.stdout
 
 
-def test_servers_certificates_are_clients_too_and_name_the_member() -> None:
+def test_server_certificates_allow_client_auth_and_name_the_member() -> None:
     wanted = render("etcd", "__etcd_member_certificates", etcd_name="etcd2", etcd_members=MEMBERS)
     by_name = {one["name"]: one for one in wanted}
     assert by_name["server"]["names"] == ["etcd2", "10.0.0.42", "localhost", "127.0.0.1"]
@@ -110,7 +110,7 @@ def test_servers_certificates_are_clients_too_and_name_the_member() -> None:
     assert [by_name[name].get("owner") for name in ("server", "peer", "client")] == ["etcd", "etcd", None]
 
 
-def test_a_host_that_was_not_asked_may_have_data() -> None:
+def test_a_skipped_host_may_have_data() -> None:
     def nobody(**reports: Any) -> Any:
         hostvars = {host: {"__etcd_release": {"has_data": value}} for host, value in reports.items()}
         scope: dict[str, Any] = {"etcd_hosts": ["etcd1", "etcd2"], "hostvars": {"etcd1": {}, "etcd2": {}} | hostvars}

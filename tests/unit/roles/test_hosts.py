@@ -50,7 +50,7 @@ def test_a_host_that_forwards_ipv6_keeps_the_routes_that_it_learned() -> None:
     assert render("node", "__node_router_sysctls", node_router_interfaces=["eth0"]) == {}
 
 
-def test_a_kubelet_that_changes_no_kernel_defaults_finds_its_own() -> None:
+def test_sysctls_are_set_for_protect_kernel_defaults() -> None:
     name = "vm.overcommit_memory"
     assert name not in render("node", "__node_all_sysctls")
     protected = render("node", "__node_all_sysctls", kube_kubelet_config={"protectKernelDefaults": True})
@@ -81,7 +81,7 @@ def test_the_users_containerd_settings_are_merged() -> None:
     assert runtime["containerd"]["default_runtime_name"] == "runc"
 
 
-def test_what_is_removed_of_mirrors_is_what_the_filter_writes() -> None:
+def test_the_purged_mirror_files_are_those_that_the_filter_writes() -> None:
     purge = render("container_runtime", "__container_runtime_settings.purge[0]")
     folder = purge["pattern"].removesuffix("/*/hosts.toml")
     (file,) = registry_mirrors.hosts_files({"docker.io": ["http://mirror"]}, folder)
@@ -131,12 +131,12 @@ def test_packages_are_installed_now_or_fetched_for_later(given, now, later):
     assert wanted["packages"][-1] == {"name": "haproxy"}
 
 
-def test_a_time_that_is_no_number_reaches_the_module_which_refuses_it():
+def test_a_non_numeric_timeout_reaches_the_module_which_refuses_it():
     given = {"kube_version": "1.37.1", "kube_packages_lock_timeout": "10m"}
     assert render("kube_packages", "__kube_packages_settings.lock_timeout", **given) == "10m"
 
 
-def test_the_proxy_for_https_addresses_may_be_another_one() -> None:
+def test_the_https_proxy_may_differ() -> None:
     given = {"kube_http_proxy": "http://a:1", "kube_https_proxy": "http://b:2"}
     plan = {"hosts": {"h1": {"no_proxy": "10.0.0.0/24"}}}
     expected = {"http_proxy": "http://a:1", "https_proxy": "http://b:2", "no_proxy": "10.0.0.0/24"}
@@ -157,7 +157,7 @@ def test_placeholders_of_the_repositories_are_filled_in() -> None:
     assert (containerd["suites"], containerd["components"]) == (["noble"], ["stable"])
 
 
-def test_packages_of_kubernetes_have_exactly_the_wanted_version() -> None:
+def test_kubernetes_packages_have_exactly_the_desired_version() -> None:
     packages = render("kube_packages", "__kube_packages_node_packages", kube_packages_version="1.37.1")
     versions = {package["name"]: package.get("version") for package in packages}
     assert versions["kubeadm"] == versions["kubelet"] == versions["kubectl"] == "1.37.1-*"

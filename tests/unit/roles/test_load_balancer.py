@@ -36,7 +36,7 @@ def test_every_api_server_is_there_from_the_start() -> None:
     assert "server cp2 [2001:db8::12]:6443 check verify none" in lines
 
 
-def test_readyz_is_asked_over_tls_and_sessions_live_long() -> None:
+def test_readyz_is_checked_over_tls_and_timeouts_are_long() -> None:
     lines = _lines("haproxy.cfg")
     start = lines.index("option httpchk")
     assert lines[start : start + 4] == [
@@ -49,12 +49,12 @@ def test_readyz_is_asked_over_tls_and_sessions_live_long() -> None:
     assert not [line for line in lines if "ssl-hello-chk" in line]
 
 
-def test_the_local_one_listens_on_the_loopback_alone() -> None:
+def test_the_local_one_listens_only_on_loopback() -> None:
     given = {"load_balancer_bind_addresses": ["127.0.0.1"], "load_balancer_port": 8443, "load_balancer_stats_port": 0}
     assert [line for line in _lines("haproxy.cfg", **given) if line.startswith("bind")] == ["bind 127.0.0.1:8443"]
 
 
-def test_it_listens_everywhere_and_statistics_are_for_the_host_itself() -> None:
+def test_it_listens_on_all_addresses_and_statistics_only_on_loopback() -> None:
     ipv4 = _lines("haproxy.cfg", load_balancer_backends=BACKENDS[:1])
     assert [line for line in ipv4 if line.startswith("bind")] == ["bind *:6443", "bind 127.0.0.1:8404"]
     assert "bind [::]:6443" in _lines("haproxy.cfg")
@@ -65,7 +65,9 @@ def test_it_listens_everywhere_and_statistics_are_for_the_host_itself() -> None:
     [(False, VIP, 8404), (False, {}, 8404), (True, VIP, 8404), (True, {}, 0)],
     ids=["hosts of their own", "one host of its own", "nodes that share an address", "a local one on every node"],
 )
-def test_keepalived_can_ask_haproxy_wherever_there_is_an_address(is_node: bool, vip: dict[str, Any], port: int) -> None:
+def test_keepalived_can_check_haproxy_whenever_there_is_a_virtual_ip(
+    is_node: bool, vip: dict[str, Any], port: int
+) -> None:
     plan = {"hosts": {"h1": {"is_node": is_node}}}
     assert render("load_balancer", "load_balancer_stats_port", quorum_plan=plan, **vip) == port
 
@@ -84,7 +86,7 @@ def test_a_new_configuration_is_validated_and_reloaded() -> None:
     assert services[0]["reload_on"] == ["/etc/haproxy/haproxy.cfg"]
 
 
-def test_peers_share_the_address() -> None:
+def test_peers_share_the_virtual_ip() -> None:
     lines = _lines("keepalived.conf", **VIP)
     assert "10.0.0.10/24 dev eth0" in lines
     assert lines[lines.index("unicast_peer {") + 1 :][:3] == ["10.0.0.6", "10.0.0.7", "}"]
@@ -94,7 +96,7 @@ def test_peers_share_the_address() -> None:
     assert 'script "/etc/keepalived/check-haproxy 8404"' in lines
 
 
-def test_keepalived_comes_only_with_an_address() -> None:
+def test_keepalived_is_installed_only_with_a_virtual_ip() -> None:
     services = render("load_balancer", "__load_balancer_services", **VIP)
     assert [service["name"] for service in services] == ["haproxy", "keepalived"]
     files = {file["path"]: file for file in render("load_balancer", "__load_balancer_files", **VIP)}
@@ -102,11 +104,11 @@ def test_keepalived_comes_only_with_an_address() -> None:
 
 
 @pytest.mark.parametrize(("given", "judged"), [({}, ["haproxy"]), (VIP, ["haproxy", "keepalived"])])
-def test_a_program_that_is_not_configured_may_serve_others(given: dict[str, Any], judged: list[str]) -> None:
+def test_a_service_that_is_not_configured_may_have_other_uses(given: dict[str, Any], judged: list[str]) -> None:
     theirs = render("load_balancer", "__load_balancer_unmanaged_patterns", **given)
     assert [each["path"].split("/")[2] for each in theirs] == judged
 
 
 @pytest.mark.parametrize(("given", "guarded"), [({}, True), ({"quorum_plan": {"hosts": {}}}, False)])
-def test_the_role_guards_what_serves_others_unless_the_checks_of_a_plan_did(given, guarded):
+def test_the_role_protects_unmanaged_configuration_unless_the_plan_checked_it(given, guarded):
     assert bool(render("load_balancer", "__load_balancer_settings.unmanaged_patterns", **given)) is guarded

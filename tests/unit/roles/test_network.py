@@ -45,7 +45,7 @@ def _pod(**given: Any) -> dict[str, Any]:
     ],
     ids=["IPv4", "MTU", "dual stack", "IPv6"],
 )
-def test_the_ranges_are_those_of_the_cluster(pod_subnet: str, mtu: int, expected: dict[str, Any]) -> None:
+def test_the_cidrs_are_those_of_the_cluster(pod_subnet: str, mtu: int, expected: dict[str, Any]) -> None:
     data = _objects(network_pod_subnet=pod_subnet, network_mtu=mtu)["ConfigMap"]["data"]
     assert json.loads(data["net-conf.json"]) == expected
 
@@ -55,14 +55,14 @@ def test_all_of_its_objects_are_there() -> None:
     assert list(_objects()) == kinds
 
 
-def test_the_images_are_those_that_are_fetched_beforehand() -> None:
+def test_the_images_are_the_prepulled_ones() -> None:
     pod = _pod(network_flannel_version="1.2.3")
     images = [container["image"] for container in pod["initContainers"] + pod["containers"]]
     flannel = "ghcr.io/flannel-io/flannel:v1.2.3"
     assert images == ["ghcr.io/flannel-io/flannel-cni-plugin:v1.9.1-flannel3", flannel, flannel]
 
 
-def test_a_new_configuration_starts_the_pods_anew() -> None:
+def test_a_new_configuration_restarts_the_pods() -> None:
     def annotation(subnet: str) -> dict[str, str]:
         template = _objects(network_pod_subnet=subnet)["DaemonSet"]["spec"]["template"]
         annotations: dict[str, str] = template["metadata"]["annotations"]
@@ -72,7 +72,7 @@ def test_a_new_configuration_starts_the_pods_anew() -> None:
     assert annotation("10.244.0.0/16") != annotation("10.245.0.0/16")
 
 
-def test_flannel_is_told_the_interface_that_was_chosen() -> None:
+def test_flannel_gets_the_selected_interface() -> None:
     chosen = _pod(network_flannel_interface="eth1")["containers"][0]["args"]
     assert chosen == [*_pod()["containers"][0]["args"], "--iface=eth1"]
 
@@ -103,7 +103,7 @@ def test_flannel_runs_on_nodes_with_any_taint() -> None:
     ],
     ids=str,
 )
-def test_flannel_is_ready_when_it_says_so_on_a_port_for_this_host_alone(given: dict[str, str], path: str) -> None:
+def test_flannel_has_a_readiness_probe_on_loopback(given: dict[str, str], path: str) -> None:
     """An image that is pinned need not be of the version that the variable names."""
     (flannel,) = _pod(**given)["containers"]
     asked = flannel["readinessProbe"]["httpGet"]
@@ -122,7 +122,7 @@ def _cilium(**given: Any) -> dict[str, Any]:
     return values
 
 
-def test_cilium_uses_the_ranges_of_the_cluster() -> None:
+def test_cilium_uses_the_cluster_cidrs() -> None:
     assert _cilium()["ipam"] == {"mode": "kubernetes"}
     found = {
         subnet: _cilium(kube_pod_subnet=subnet) for subnet in ("10.244.0.0/16", "fd00::/56", "10.1.0.0/16,fd00::/56")
@@ -146,7 +146,7 @@ def test_cilium_reaches_the_api_without_kube_proxy(endpoint: str, host: str, por
     assert (alone["kubeProxyReplacement"], alone["k8sServiceHost"], alone["k8sServicePort"]) == ("true", host, port)
 
 
-def test_a_second_run_makes_no_new_certificates_for_hubble() -> None:
+def test_a_second_run_creates_no_new_certificates_for_hubble() -> None:
     """The chart would generate new ones on each run."""
     hubble = _cilium(kube_cilium_hubble=True, kube_dns_domain="example.internal")["hubble"]
     assert (hubble["enabled"], hubble["relay"]["enabled"], hubble["tls"]["auto"]["method"]) == (True, True, "cronJob")
@@ -158,12 +158,12 @@ def test_ciliums_operator_has_a_second_pod_where_there_is_a_second_node() -> Non
     assert [_cilium(quorum_plan={"nodes": [{}] * nodes})["operator"]["replicas"] for nodes in (1, 2, 5)] == [1, 2, 2]
 
 
-def test_a_run_waits_for_the_pods_that_a_change_starts_anew() -> None:
+def test_a_run_waits_for_the_pods_that_a_change_restarts() -> None:
     awaited = render("handover", "__handover_cni_daemon_sets")
     assert awaited["flannel"] == "{namespace}/{name}".format(**_objects()["DaemonSet"]["metadata"])
 
 
-def test_calico_gets_the_ranges_and_the_encapsulation_of_the_inventory() -> None:
+def test_calico_gets_the_cidrs_and_the_encapsulation_of_the_inventory() -> None:
     given = {"kube_pod_subnet": "10.1.0.0/16", "kube_network_mtu": 1400, "kube_calico_vxlan": "CrossSubnet"}
     config, daemon_set = render("network", "__network_calico_patches", "calico.yml", **given)
     assert config["data"] == {"veth_mtu": "1400"}
@@ -180,7 +180,7 @@ def test_a_calico_that_runs_with_its_default_method_is_not_restarted() -> None:
     assert "IP_AUTODETECTION_METHOD" not in str(patches)
 
 
-def test_a_second_run_makes_no_new_certificates_for_cluster_mesh() -> None:
+def test_a_second_run_creates_no_new_certificates_for_cluster_mesh() -> None:
     assert _cilium()["clustermesh"]["apiserver"]["tls"]["auto"]["method"] == "cronJob"
 
 

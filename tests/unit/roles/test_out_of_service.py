@@ -138,7 +138,7 @@ def expected(name: str, between: Sequence[str]) -> list[str]:
 
 
 @work
-def test_it_leaves_is_worked_on_and_comes_back(run: Run, name: str) -> None:
+def test_it_is_taken_out_of_service_changed_and_returned(run: Run, name: str) -> None:
     calls, told = run(name)
     assert calls == expected(name, WORK[name][3])
     for balancer in BALANCERS:
@@ -146,7 +146,7 @@ def test_it_leaves_is_worked_on_and_comes_back(run: Run, name: str) -> None:
 
 
 @work
-def test_it_comes_back_after_a_failure(run: Run, name: str) -> None:
+def test_it_returns_to_service_after_a_failure(run: Run, name: str) -> None:
     first, *_ = WORK[name][3]
     calls, told = run(name, fails=first)
     assert calls == expected(name, [first])
@@ -162,19 +162,21 @@ def test_it_comes_back_after_a_failure(run: Run, name: str) -> None:
         ("etcd_member follower", LEAVE + BACK),
     ],
 )
-def test_nothing_is_done_to_it_where_it_cannot_leave(run: Run, name: str, fails: str, calls: list[str]) -> None:
+def test_it_is_not_changed_if_it_cannot_be_taken_out_of_service(
+    run: Run, name: str, fails: str, calls: list[str]
+) -> None:
     seen, told = run(name, fails=fails)
     assert [call for call in seen if call != "kube_drain schedulable"] == calls
     *_others, last = (line for line in told.splitlines() if line.startswith("fatal: "))
     assert f"E9999 {fails}" in last
 
 
-def test_nobody_answers_and_nothing_is_waited_for_where_certificates_have_ended(run: Run) -> None:
+def test_nothing_is_awaited_if_certificates_have_expired(run: Run) -> None:
     calls, _ = run("renewal", __renew_certs_report=EXPIRED)
     assert calls == [*["load_balancer_server drained"] * 2, "kubeadm_certs renewed", *BACK_AT_ONCE]
 
 
-def test_nothing_is_waited_for_either_where_it_cannot_leave(run: Run) -> None:
+def test_nothing_is_awaited_if_it_cannot_be_taken_out_of_service(run: Run) -> None:
     calls, _ = run("renewal", fails="load_balancer_server drained", __renew_certs_report=EXPIRED)
     assert calls == [*["load_balancer_server drained"] * 2, *BACK_AT_ONCE]
 
@@ -187,7 +189,7 @@ def test_nothing_is_waited_for_either_where_it_cannot_leave(run: Run) -> None:
         ("upgrade", {"upgrade_local_etcd": False}),
     ],
 )
-def test_external_etcd_does_not_notice(run: Run, name: str, other: dict[str, Any]) -> None:
+def test_external_etcd_is_not_affected(run: Run, name: str, other: dict[str, Any]) -> None:
     calls, _ = run(name, **other)
     assert calls == [call for call in expected(name, WORK[name][3]) if not call.startswith("etcd_")]
 
@@ -221,12 +223,12 @@ def test_only_a_change_asks_the_other_etcd_members_for_a_broken_control_plane(
     assert ("False all" in calls) is repairs
 
 
-def test_an_interrupted_change_is_settled_before_the_gates(run: Run) -> None:
+def test_an_interrupted_change_is_resolved_before_the_gates(run: Run) -> None:
     calls, _ = run("change", quorum_plan={"changes": {"cp1": ["unverified"]}})
     assert calls == ["kubeadm_config", *expected("change", WORK["change"][3])]
 
 
-def test_the_way_out_and_back_is_written_once() -> None:
+def test_the_out_of_service_sequence_is_not_duplicated() -> None:
     users = {
         f"{path.parts[-3]}/{path.name}"
         for path in ROOT.glob("roles/*/tasks/*.yml")

@@ -41,20 +41,20 @@ def goes_on(task: dict[str, Any], hosts: str, variables: dict[str, Any], folder:
 
 
 @pytest.mark.parametrize(("state", "held"), [("complete", True), ("unknown", False)])
-def test_a_lock_that_is_held_ends_the_run_on_every_host(state: str, held: bool, tmp_path: Path) -> None:
+def test_a_held_lock_stops_the_run_on_every_host(state: str, held: bool, tmp_path: Path) -> None:
     (task,) = [task for task in load(ROOT / "roles/preflight/tasks/main.yml") if LOCK in task]
     plan = {"first_control_plane": "cp1", "hosts": {"cp1": {"state": state}}}
     assert goes_on(task, "cp1,w1", {"quorum_plan": plan}, tmp_path) != held
     assert task["ignore_unreachable"] is False, "with run_once Ansible would stop there and report success"
 
 
-def test_a_lock_that_another_run_took_after_its_lease_ends_an_upgrade_on_every_worker(tmp_path: Path) -> None:
+def test_a_lock_taken_over_after_expiry_stops_an_upgrade_on_every_worker(tmp_path: Path) -> None:
     (task,) = [task for task in load(ROOT / "roles/upgrade/tasks/main.yml") if LOCK in task]
     assert not goes_on(task, "cp1,w1", {"upgrade_speaker": "cp1"}, tmp_path)
 
 
 @pytest.mark.parametrize(("state", "released"), [("complete", True), ("unknown", False)])
-def test_a_run_that_is_limited_to_a_worker_gives_the_lock_back(state: str, released: bool, tmp_path: Path) -> None:
+def test_a_run_limited_to_a_worker_releases_the_lock(state: str, released: bool, tmp_path: Path) -> None:
     (play,) = load(ROOT / "playbooks/steps/unlock.yml")
     (task,) = play["tasks"]
     del task["ansible.builtin.import_role"]
@@ -68,7 +68,7 @@ def test_a_run_that_is_limited_to_a_worker_gives_the_lock_back(state: str, relea
     assert done.stdout.count(" -> cp1]") == released, done.stdout
 
 
-def test_a_cluster_that_is_worked_on_is_not_taken_apart(tmp_path: Path) -> None:
+def test_a_locked_cluster_is_not_reset(tmp_path: Path) -> None:
     _check, play = load(ROOT / "playbooks/reset.yml")
     around = [task["ansible.builtin.import_role"]["tasks_from"] for task in play["pre_tasks"] + play["post_tasks"]]
     assert around == ["lock", "unlock"]
@@ -98,12 +98,12 @@ def balancers(asked: list[str], leaving: str = "h1", **hosts: dict[str, Any]) ->
     return render("remove_node", f"{SPOKEN_TO} | sort", **given)
 
 
-def test_a_balancer_that_did_not_answer_is_not_spoken_to() -> None:
+def test_an_unreachable_load_balancer_is_skipped() -> None:
     found = {"lb1": host("none", "load_balancer"), "lb2": host("unknown", "load_balancer")}
     assert balancers(["lb1", "lb2"], **found) == ["lb1"]
 
 
-def test_only_nodes_that_are_built_have_a_balancer_of_their_own() -> None:
+def test_only_joined_nodes_have_a_local_load_balancer() -> None:
     found = {
         "cp1": host("complete", "control_plane"),
         "cp2": host("unknown", "control_plane"),
@@ -118,7 +118,7 @@ def test_a_node_that_left_earlier_in_this_run_has_no_balancer_any_more() -> None
     assert balancers(["cp1", "cp2", "h1", "w1"], "w1,cp2,h1", **found, w1=host("complete", "worker")) == ["cp1", "h1"]
 
 
-def test_a_balancer_that_dies_meanwhile_does_not_end_a_removal_in_silence() -> None:
+def test_a_load_balancer_that_fails_meanwhile_does_not_silently_end_a_removal() -> None:
     tasks = load(ROOT / "roles/remove_node/tasks/main.yml")
     (task,) = [task for task in tasks if "quorum.kubernetes.load_balancer_server" in task]
     assert task["loop"] == f"{{{{ {SPOKEN_TO} }}}}"
@@ -126,7 +126,9 @@ def test_a_balancer_that_dies_meanwhile_does_not_end_a_removal_in_silence() -> N
 
 
 @pytest.mark.parametrize(("vip", "programs"), [("", ["haproxy"]), ("10.0.0.100", ["keepalived", "haproxy"])])
-def test_a_load_balancer_goes_program_by_program_unless_that_one_serves_others(vip: str, programs: list[str]) -> None:
+def test_load_balancer_services_are_removed_individually_unless_they_have_other_uses(
+    vip: str, programs: list[str]
+) -> None:
     """Without a VIP, keepalived is unmanaged."""
     given = {"kube_api_vip": vip} if vip else {}
     asked = [
@@ -144,7 +146,7 @@ def test_a_load_balancer_goes_program_by_program_unless_that_one_serves_others(v
         )
 
 
-def test_the_kubeconfig_goes_with_the_whole_cluster_only_and_never_a_folder(tmp_path: Path) -> None:
+def test_the_kubeconfig_is_removed_only_with_the_whole_cluster_and_never_a_directory(tmp_path: Path) -> None:
     assert render("reset", "reset_kubeconfig", reset_leave_cluster=False) is True
     assert render("reset", "reset_kubeconfig", reset_leave_cluster=True) is False
     (task,) = [task for task in load(ROOT / "roles/reset/tasks/main.yml") if "kubeconfig" in task["name"]]

@@ -37,7 +37,7 @@ OTHERS = {"expired_kubelet_certificate": "", "certificates": []}
     ],
     ids=["due", "all have ended", "some have ended", "interrupted", "one has ended", "a kubelet's has ended"],
 )
-def test_those_whose_certificates_have_ended_are_renewed_first(
+def test_hosts_with_expired_certificates_are_renewed_first(
     reports: dict[str, dict[str, list[str]]], order: list[str], tmp_path: Path
 ) -> None:
     grouping = [

@@ -29,7 +29,7 @@ def place(step: str) -> int:
     return found
 
 
-def test_it_is_refused_before_all_else_and_done_while_the_load_balancer_tells_whose_it_is() -> None:
+def test_it_is_checked_first_and_runs_while_the_load_balancer_configuration_exists() -> None:
     steps = ["removable", "quorum.kubernetes.kubeadm_reset", "absent", "load_balancer.yml"]
     assert [place(step) for step in steps] == sorted(place(step) for step in steps)
     assert [RESET[place(step)]["when"] for step in ("removable", "absent")] == ["reset_packages | bool"] * 2
@@ -38,12 +38,12 @@ def test_it_is_refused_before_all_else_and_done_while_the_load_balancer_tells_wh
     assert (judge["check_mode"], judge["any_errors_fatal"]) == (True, True)
 
 
-def test_packages_stay_unless_they_are_asked_for() -> None:
+def test_packages_are_removed_only_on_request() -> None:
     assert render("reset", "reset_packages") is False
     assert render("reset", "reset_packages", kube_reset_packages=True) is True
 
 
-def test_only_reset_takes_packages() -> None:
+def test_only_reset_removes_packages() -> None:
     (task,) = [
         task
         for task in load(ROOT / "roles/remove_node/tasks/main.yml")
@@ -52,7 +52,7 @@ def test_only_reset_takes_packages() -> None:
     assert task["vars"]["reset_packages"] is False
 
 
-def test_every_package_of_a_node_goes_with_the_repository_it_came_from() -> None:
+def test_every_node_package_is_removed_with_its_repository() -> None:
     given = {"kube_version": "1.37.1"}
     repositories = render("kube_packages", "__kube_packages_node_repositories", **given)
     absent = render("kube_packages", "__kube_packages_absent", **given)
@@ -65,7 +65,7 @@ def test_every_package_of_a_node_goes_with_the_repository_it_came_from() -> None
 
 
 @pytest.mark.parametrize(("vip", "names"), [("", ["haproxy"]), ("192.0.2.10", ["keepalived", "haproxy"])])
-def test_a_load_balancer_is_known_by_a_line_of_its_configuration(vip: str, names: list[str]) -> None:
+def test_a_load_balancer_is_recognized_by_a_line_of_its_configuration(vip: str, names: list[str]) -> None:
     packages = render("reset", "__reset_load_balancer_packages", kube_api_vip=vip)
     assert [package["name"] for package in packages] == names
     for package in packages:

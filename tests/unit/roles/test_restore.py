@@ -31,12 +31,12 @@ def told(play: str, tasks_from: str) -> dict[str, Any]:
 
 
 @pytest.mark.parametrize("given", [{}, {"kube_etcd_data_directory": "/data/etcd"}])
-def test_data_of_external_etcd_goes_where_its_members_look_for_it(given: dict[str, str]) -> None:
+def test_external_etcd_is_restored_to_its_data_directory(given: dict[str, str]) -> None:
     expression = told("Restore the data of external etcd", "data")["restore_data_directory"]
     assert render("restore", expression.strip("{} "), **given) == render("etcd", "etcd_data_directory", **given)
 
 
-def test_all_members_begin_with_the_same_revision_and_token_and_no_restore_with_those_of_another() -> None:
+def test_revision_and_token_are_shared_by_all_members_and_unique_per_restore() -> None:
     def begins(*bumps: int) -> set[tuple[Any, Any]]:
         opened = {"manifest": {"created": "20261129T013000Z"}}
         found = {
@@ -71,7 +71,7 @@ def test_snapshot_from_before_a_rotation_gets_the_backups_encryption_key(rotated
     assert render("restore", "__restore_data_may_be_newer", **given) is is_kept
 
 
-def test_a_file_that_is_not_there_is_named(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_missing_file_is_named(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(tmp_path)
     (tmp_path / "a.tar").write_text("")
     given = {"restore_backup": "a.tar", "restore_snapshot": "backups/b.tar"}
@@ -79,7 +79,7 @@ def test_a_file_that_is_not_there_is_named(tmp_path: Path, monkeypatch: pytest.M
     assert render("restore", "__restore_missing", restore_backup=str(tmp_path / "a.tar")) == []
 
 
-def test_a_backup_is_looked_for_where_the_command_was_given(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_backup_path_is_relative_to_the_working_directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     (copy,) = [task for task in tasks_in(load(ROOT / "roles/restore/tasks/open.yml")) if "ansible.builtin.copy" in task]
     monkeypatch.chdir(tmp_path)
     expression = copy["ansible.builtin.copy"]["src"].strip("{} ")
@@ -87,7 +87,7 @@ def test_a_backup_is_looked_for_where_the_command_was_given(tmp_path: Path, monk
     assert render("restore", expression, item="/backups/a.tar") == "/backups/a.tar"
 
 
-def test_what_a_killed_restore_of_the_first_release_left_goes_but_no_folder_with_files_of_others(
+def test_leftovers_of_a_first_release_restore_are_removed_but_no_unrelated_files(
     tmp_path: Path,
 ) -> None:
     left = ("left/restore/opened/secrets.sealed", "left/restore/a.tar", "left/b.tar")

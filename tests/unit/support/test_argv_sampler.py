@@ -45,7 +45,7 @@ def test_old_process_is_not_read_again(tmp_path: Path) -> None:
     assert json.loads(output.getvalue()) == ["sleep", "100"]
 
 
-def test_kernel_threads_and_ended_processes_are_passed_over(tmp_path: Path) -> None:
+def test_kernel_threads_and_exited_processes_are_skipped(tmp_path: Path) -> None:
     output = io.StringIO()
     _process(tmp_path, 2)
     (tmp_path / "3").mkdir()
@@ -53,7 +53,7 @@ def test_kernel_threads_and_ended_processes_are_passed_over(tmp_path: Path) -> N
     assert output.getvalue() == ""
 
 
-def test_started_sampler_writes_from_any_folder_until_it_is_stopped(
+def test_started_sampler_writes_from_any_directory_until_it_is_stopped(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.chdir(tmp_path)

@@ -23,12 +23,12 @@ def test_administrative_states_are_read_by_name() -> None:
     assert balancers.parse(STATES) == {"cp1": "8", "cp2": "0"}
 
 
-def test_an_answer_without_states_is_not_taken_for_one() -> None:
+def test_a_response_without_states_is_rejected() -> None:
     with pytest.raises(StopIteration):
         balancers.parse("Can't find backend.\n")
 
 
-def test_only_servers_that_somebody_took_out_count_as_drained(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_only_administratively_disabled_servers_count_as_drained(monkeypatch: pytest.MonkeyPatch) -> None:
     answers = {"lb1": STATES, "lb2": STATES.replace(" 2 8 1", " 2 0 1")}
     monkeypatch.setattr(balancers, "on_all", lambda hosts, _script: {host.name: answers[host.name] for host in hosts})
     hosts = {name: Host(name, name) for name in answers}

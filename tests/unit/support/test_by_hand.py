@@ -24,7 +24,7 @@ def test_the_documented_play_writes_the_file_that_the_documented_command_reads()
     assert command == "kubeadm join --config /root/kubeadm-join.yaml"
 
 
-def test_the_play_is_made_for_another_host() -> None:
+def test_the_play_is_adapted_to_another_host() -> None:
     (play,) = yaml.safe_load(by_hand.play_for("w1", control_plane_first="cp7"))
     variables = play["tasks"][0]["vars"]
     assert play["hosts"] == "w1"

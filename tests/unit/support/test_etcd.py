@@ -18,7 +18,7 @@ ANSWER = {
 }
 
 
-def test_view_sorts_members_and_names_learners_and_troubles() -> None:
+def test_view_sorts_members_and_lists_learners_and_problems() -> None:
     view = parse(json.dumps(ANSWER))
     assert view.members == (
         Member("cp1", ("https://192.0.2.1:2380",), False),
@@ -28,6 +28,6 @@ def test_view_sorts_members_and_names_learners_and_troubles() -> None:
     assert view.troubles == ("alarm NOSPACE", "NOSPACE")
 
 
-def test_member_without_a_leader_says_so() -> None:
+def test_member_without_a_leader_is_reported() -> None:
     status = {"header": {"member_id": "1"}, "version": "3.7.0"}
     assert parse(json.dumps({**ANSWER, "status": status})).leader == "0"

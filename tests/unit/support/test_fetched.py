@@ -32,7 +32,7 @@ def test_paths_are_those_of_the_cluster() -> None:
     assert {fetched.package(path) for path in found} == {"", "cri-tools"}
 
 
-def test_packages_that_others_brought_do_not_count() -> None:
+def test_packages_installed_as_dependencies_do_not_count() -> None:
     assert fetched.asked_for(HISTORY) == {"haproxy", "kubelet"}
 
 

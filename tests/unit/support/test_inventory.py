@@ -47,7 +47,7 @@ def test_members_of_child_groups_belong_to_the_parent() -> None:
     assert [host.name for host in parse_inventory(Path("x"), listing).group("kube_node")] == ["w1"]
 
 
-def test_kubeconfig_lies_beside_the_inventory() -> None:
+def test_kubeconfig_is_next_to_the_inventory() -> None:
     assert kubeconfig_path(_inventory(CONTROL_PLANES)) == Path("/inventories/lab/kubernetes.kubeconfig")
 
 

@@ -39,7 +39,7 @@ def test_kubeconfig_of_the_current_context_is_read(tmp_path: Path) -> None:
     assert "key" not in repr(config).replace("key=", "")
 
 
-def test_missing_and_unready_nodes_are_told_apart() -> None:
+def test_missing_and_unready_nodes_are_distinguished() -> None:
     def node(name: str, status: str) -> dict[str, object]:
         return {"metadata": {"name": name}, "status": {"conditions": [{"type": "Ready", "status": status}]}}
 
@@ -48,7 +48,7 @@ def test_missing_and_unready_nodes_are_told_apart() -> None:
     assert nodes_missing(nodes, ["cp1", "w1", "w2"]) == "w1 is not Ready, w2 has no Node object"
 
 
-def test_slow_machines_are_asked_for_longer(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_slow_machines_get_longer_timeouts(monkeypatch: pytest.MonkeyPatch) -> None:
     clock = [0.0]
 
     def wait(seconds: float) -> None:

@@ -44,7 +44,7 @@ def test_secret_is_found(text: str) -> None:
         base64.b64encode(b"-----BEGIN CERTIFICATE-----\nMIIE").decode(),
     ],
 )
-def test_what_is_no_secret_is_left_alone(text: str) -> None:
+def test_other_text_is_not_reported(text: str) -> None:
     assert list(in_text(text)) == []
 
 

@@ -23,18 +23,18 @@ def changed(kind: str, part: str, value: Any) -> bool:
     return fingerprint(kind, other) != fingerprint(kind, NODE)
 
 
-def test_what_was_asked_for_counts() -> None:
+def test_the_desired_state_counts() -> None:
     assert changed("nodes", "metadata", {"labels": {"a": "c"}})
     assert changed("nodes", "spec", {"taints": [{"key": "x"}]})
 
 
-def test_what_the_cluster_writes_by_itself_does_not() -> None:
+def test_fields_that_the_cluster_writes_do_not_count() -> None:
     assert not changed("nodes", "metadata", {"resourceVersion": "8", "managedFields": []})
     assert not changed("nodes", "status", {"conditions": ["t2"]})
     assert not changed("leases", "spec", {"renewTime": "now"})
 
 
-def test_objects_that_came_and_went_are_named() -> None:
+def test_added_and_removed_objects_are_named() -> None:
     assert differences({"nodes a": "1", "nodes b": "2"}, {"nodes b": "3", "nodes c": "4"}) == [
         "nodes a: 1 -> absent",
         "nodes b: 2 -> 3",

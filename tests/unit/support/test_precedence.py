@@ -54,7 +54,7 @@ def kernel(monkeypatch, tmp_path):
     return made
 
 
-def test_only_the_clients_and_the_servers_of_this_cluster_come_first(kernel):
+def test_only_clients_and_servers_of_this_cluster_get_priority(kernel):
     kernel.start(1, "etcd", NODE)
     kernel.start(2, "haproxy", NODE)
     kernel.start(3, "kubeadm", NODE)
@@ -64,7 +64,7 @@ def test_only_the_clients_and_the_servers_of_this_cluster_come_first(kernel):
     assert kernel.first() == {OWN, 1, 2}
 
 
-def test_an_api_server_comes_first_once_it_is_ready(kernel):
+def test_an_api_server_gets_priority_once_it_is_ready(kernel):
     ready = set()
     sorter = Precedence(["c0ffee"], ready.__contains__)
     kernel.start(1, "kube-apiserver", NODE, "--advertise-address=192.0.2.21", "--secure-port=6443")
@@ -75,7 +75,7 @@ def test_an_api_server_comes_first_once_it_is_ready(kernel):
     assert kernel.first() == {OWN, 1}
 
 
-def test_what_the_measurement_starts_goes_out_also_with_the_number_of_a_server_that_ended(kernel):
+def test_child_processes_lose_priority_even_with_the_pid_of_an_exited_server(kernel):
     sorter = Precedence(["c0ffee"], bool)
     kernel.start(1, "etcd", NODE)
     sorter.sort()
@@ -86,7 +86,7 @@ def test_what_the_measurement_starts_goes_out_also_with_the_number_of_a_server_t
     assert kernel.groups == {OWN: GROUP, 1: "session"}
 
 
-def test_at_the_end_every_process_is_where_it_was(kernel):
+def test_all_processes_return_to_their_cgroups(kernel):
     sorter = Precedence(["c0ffee"], bool)
     kernel.start(1, "etcd", NODE)
     sorter.sort()
@@ -96,7 +96,7 @@ def test_at_the_end_every_process_is_where_it_was(kernel):
     assert kernel.groups == {OWN: "session", 1: NODE, 2: "session"}
 
 
-def test_without_shares_the_measurement_is_told_so(monkeypatch, tmp_path):
+def test_missing_cpu_shares_are_reported(monkeypatch, tmp_path):
     monkeypatch.setattr(precedence, "CPU_GROUPS", tmp_path)
     with servers_first([], bool) as first:
         assert first is False

@@ -16,13 +16,13 @@ def _ticks(errors: dict[int, str], count: int = 20) -> list[Attempt]:
     return [Attempt(n / 10, n / 10 + 0.02, errors.get(n, "")) for n in range(count)]
 
 
-def test_everything_answered() -> None:
+def test_all_requests_succeeded() -> None:
     report = summarise(_ticks({}), 0.0, 1.9)
     assert (report.failed, report.sent) == (0, 20)
     assert report.longest_gap == pytest.approx(0.1)
 
 
-def test_gap_runs_from_answer_to_answer() -> None:
+def test_gap_runs_from_response_to_response() -> None:
     report = summarise(_ticks({5: "refused", 6: "refused", 7: "reset"}), 0.0, 1.9)
     assert (report.failed, report.sent) == (3, 20)
     assert report.longest_gap == pytest.approx(0.4)
@@ -33,7 +33,7 @@ def test_gap_runs_from_answer_to_answer() -> None:
     )
 
 
-def test_failures_of_a_second_are_one_moment_of_the_clock() -> None:
+def test_failures_within_a_second_share_one_timestamp() -> None:
     begin = time.monotonic()
     report = summarise([Attempt(begin, begin + 0.01, "reset"), Attempt(begin, begin + 0.02, "reset")], begin, begin + 1)
     earliest, latest = time.time() - 2, time.time()
@@ -41,21 +41,21 @@ def test_failures_of_a_second_are_one_moment_of_the_clock() -> None:
     assert len(report.moments) == 1
 
 
-def test_stretch_that_ends_unanswered_counts_to_its_end() -> None:
+def test_interval_that_ends_in_failures_counts_to_its_end() -> None:
     report = summarise(_ticks(dict.fromkeys(range(10, 20), "refused")), 0.0, 3.0)
     assert report.longest_gap == pytest.approx(3.0 - 0.92)
 
 
-def test_the_longest_gap_is_told_with_the_second_in_which_it_began(monkeypatch):
+def test_the_longest_gap_is_reported_with_its_start_time(monkeypatch):
     monkeypatch.setattr(time, "time", lambda: time.monotonic() + 3600.5)
     assert summarise([Attempt(at, at) for at in (1, 2, 9, 10)], 0, 10).gap_began == "01:00:02"
 
 
-def test_nothing_answered_is_one_gap() -> None:
+def test_no_response_at_all_is_one_gap() -> None:
     assert summarise([], 1.0, 4.0).longest_gap == pytest.approx(3.0)
 
 
-def test_attempts_outside_the_stretch_do_not_count() -> None:
+def test_attempts_outside_the_interval_do_not_count() -> None:
     report = summarise(_ticks({0: "refused", 19: "refused"}), 0.5, 1.5)
     assert (report.failed, report.sent) == (0, 11)
 

@@ -9,7 +9,7 @@ import pytest
 from tests.support.resume import ALL, POINTS, chosen
 
 
-def test_usual_points_cover_init_join_and_packages_with_every_kind_of_strike() -> None:
+def test_default_points_cover_init_join_and_packages_with_every_kind_of_interruption() -> None:
     usual = chosen("")
     assert len(usual) >= 6
     assert {point.strike for point in usual} == {"TERM", "KILL", "RESTART"}

@@ -9,10 +9,10 @@ from tests.support.traces import differences
 BEFORE = {"cp1": frozenset({"interface lo", "mount /"}), "w1": frozenset({"interface lo"})}
 
 
-def test_hosts_that_are_as_before_are_left_out() -> None:
+def test_unchanged_hosts_are_omitted() -> None:
     assert differences(BEFORE, {"cp1": frozenset({"mount /", "interface lo"})}) == {}
 
 
-def test_what_came_and_what_went_is_named() -> None:
+def test_additions_and_removals_are_named() -> None:
     after = {"cp1": frozenset({"interface lo", "interface cni0"}), "w1": frozenset({"interface lo"})}
     assert differences(BEFORE, after) == {"cp1": ["+ interface cni0", "- mount /"]}

@@ -17,7 +17,7 @@ def _seen(**reports: Report) -> Seen:
     return Seen(dict(reports), acknowledged=7, refused=1, lost=("write-3",))
 
 
-def test_the_kind_that_fared_worst_counts() -> None:
+def test_the_worst_client_kind_counts() -> None:
     seen = _seen(GET=Report(8000, 1, 0.11, ("reset",)), PUT=Report(8000, 3, 0.15, ("reset",)))
     assert seen.failed_of_4000 == pytest.approx(1.5)
     assert seen.longest_gap == pytest.approx(0.15)
@@ -34,12 +34,12 @@ def test_an_outage_of_four_seconds_weighs_the_same_for_slower_clients(sent: int,
     assert (quick.failed_of_4000, slow.failed_of_4000) == pytest.approx((expected, expected))
 
 
-def test_gaps_are_compared_with_those_at_rest() -> None:
+def test_gaps_are_compared_with_the_idle_baseline() -> None:
     seen, rest = _seen(GET=Report(8000, 0, 0.35, ())), _seen(GET=Report(600, 0, 0.15, ()))
     assert seen.gaps_above(rest) == {"GET": pytest.approx(0.2)}
 
 
-def test_figures_are_told_by_kind() -> None:
+def test_figures_are_reported_by_kind() -> None:
     assert str(_seen(GET=Report(8000, 0, 0.114, ()))) == (
         "GET: failed/sent 0/8000, longest gap 0.11 s; 7 writes acknowledged, 1 refused, 1 lost"
     )

@@ -59,7 +59,7 @@ def site(inventory: Inventory, scenario_folder: Path) -> Site:
 
 
 @pytest.mark.parametrize("change", CHANGES, ids=lambda change: change.name)
-def test_it_costs_one_host_at_most(change: BadChange, site: Site, lab: Lab, figure: Figure) -> None:
+def test_at_most_one_host_is_affected(change: BadChange, site: Site, lab: Lab, figure: Figure) -> None:
     damage = apply(site, lab, change)
     figure(f"{change.name}: {damage}")
     damage.assert_contained(change.code)
@@ -101,7 +101,7 @@ def test_a_cni_whose_pod_is_ready_on_the_wrong_interface_is_rolled_back(site: Si
     assert site.run("check.yml")[1] == ""
 
 
-def test_right_changes_pass_the_canaries(site: Site) -> None:
+def test_valid_changes_pass_the_canaries(site: Site) -> None:
     change = {
         "kube_kubelet_config": {"maxPods": 100},
         "kube_proxy_config": {"iptables": {"minSyncPeriod": "2s"}},
@@ -112,5 +112,5 @@ def test_right_changes_pass_the_canaries(site: Site) -> None:
     site.succeed("cluster.yml")
 
 
-def test_a_right_run_then_changes_nothing(site: Site) -> None:
+def test_a_run_with_valid_settings_then_changes_nothing(site: Site) -> None:
     assert site.succeed("cluster.yml").changed == {}

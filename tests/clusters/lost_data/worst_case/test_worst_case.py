@@ -14,7 +14,9 @@ from tests.support.losing import POWER_OFF, POWER_ON, STACKED, assert_unnoticed,
 from tests.support.site import Site
 
 
-def test_it_forms_no_empty_cluster_and_comes_back(inventory: Inventory, scenario_folder: Path, figure: Figure) -> None:
+def test_it_bootstraps_no_empty_cluster_and_recovers(
+    inventory: Inventory, scenario_folder: Path, figure: Figure
+) -> None:
     if inventory.group("etcd"):
         pytest.skip("etcd has hosts of its own")
     site = Site("worst-case", inventory, scenario_folder)
