@@ -21,7 +21,8 @@ PACKAGES = ("core", "host", "etcd", "api", "kubeadm", "rotation", "facts", "modu
 #: These tests import Ansible's controller or tomllib, which need a newer Python.
 EXCLUDED = (
     *("host/test_apparmor", "host/test_balancer_files", "host/test_containerd_edits", "host/test_toml"),
-    *("host/test_registry_access", "host/test_registry_mirrors", "kubeadm/test_kubelet_certificates"),
+    *("host/test_registry_access", "host/test_registry_mirrors", "host/test_runtime"),
+    "kubeadm/test_kubelet_certificates",
     *("modules/test_admin_kubeconfig", "modules/test_cluster_manifests", "modules/test_kube_health"),
 )
 #: These decode facts, which only the controller does.
