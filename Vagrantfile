@@ -6,7 +6,7 @@
 #   vagrant up
 #   ansible-playbook -i inventory/vagrant/inventory.ini playbooks/cluster.yml
 #
-# How many, how large, and of what are settings, which `vagrant` has to be given each time:
+# Environment variables set their number, size and box. Pass the same ones to every `vagrant` command:
 #
 #   QUORUM_CONTROL_PLANES=1 QUORUM_WORKERS=0 QUORUM_LOAD_BALANCERS=0 vagrant up
 require "fileutils"
@@ -88,7 +88,7 @@ Vagrant.configure("2") do |config|
     libvirt.default_prefix = "#{NAME}-"
     libvirt.machine_type = "q35"
     unless kvm?
-      warn "There is no KVM on this machine: its processor is emulated, and everything takes ten times as long."
+      warn "KVM is unavailable: the CPU is emulated, and everything takes ten times as long."
       libvirt.driver = "qemu"
       libvirt.cpu_mode = "custom"
       libvirt.cpu_model = "Westmere"
@@ -96,7 +96,7 @@ Vagrant.configure("2") do |config|
     end
   end
 
-  # All that Ansible wants of a host; most boxes have it.
+  # Ansible needs only Python on a host; most boxes have it.
   config.vm.provision "shell", inline: "command -v python3 >/dev/null || (apt-get update && apt-get install -y python3)"
 
   MACHINES.each do |name, last|

@@ -19,8 +19,8 @@ from pathlib import Path
 from bench.builds import (
     BuildError,
     Cost,
-    by_ansible_alone,
-    by_looking_alone,
+    by_empty_tasks,
+    by_planning_only,
     by_playbook,
     by_script,
     changed_settings,
@@ -62,8 +62,8 @@ def compare(pairs: int, folder: Path) -> list[str]:
         inventory = fresh()
         builds.append(by_playbook(inventory, folder, f"playbook-{number}"))
         second.append(by_playbook(inventory, folder, f"second-{number}"))
-        alone.append(by_ansible_alone(inventory, folder, f"alone-{number}", second[-1]))
-        looks.append(by_looking_alone(inventory, folder, f"look-{number}"))
+        alone.append(by_empty_tasks(inventory, folder, f"alone-{number}", second[-1]))
+        looks.append(by_planning_only(inventory, folder, f"look-{number}"))
         images.update(images or images_of_a_cluster(inventory))
         print(f"pair {number}: cluster.yml {builds[-1].seconds:.0f} s, again {second[-1].seconds:.0f} s", flush=True)
         if number == pairs:

@@ -51,7 +51,7 @@ def peaks(site: Site, playbook: str, *arguments: str) -> dict[str, float]:
         with Memory(run.pid) as controller, Memory(sshd(), ANONYMOUS) as host:
             outcome = run.wait(20 * MINUTE)
         assert outcome.rc == 0, run.tail()
-    site.wait_whole()
+    site.wait_healthy()
     return {f"{playbook} on the controller": controller.mib, f"{playbook} on the control plane": host.mib}
 
 

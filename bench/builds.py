@@ -25,7 +25,7 @@ BUILD_TIMEOUT = 900.0  # seconds for one build
 CLUSTER = ROOT / "playbooks" / "cluster.yml"
 FLANNEL = ROOT / "bench" / "kube-flannel.yml"
 PROC_STAT = Path("/proc/stat")
-LOOKING = ("inventory", "hosts", "unlock")
+PLANNING_STEPS = ("inventory", "hosts", "unlock")
 SETTINGS: dict[str, dict[str, object]] = {
     "etcd": {
         "kube_cluster_configuration": {"etcd": {"local": {"extraArgs": [{"name": "log-level", "value": "warn"}]}}}
@@ -76,15 +76,15 @@ def by_playbook(inventory: Path, folder: Path, name: str, *arguments: str, playb
     return replace(cost, counted=json.loads(counts.read_text(encoding="utf-8")))
 
 
-def by_ansible_alone(inventory: Path, folder: Path, name: str, run: Cost) -> Cost:
+def by_empty_tasks(inventory: Path, folder: Path, name: str, run: Cost) -> Cost:
     """Measure the cost of a run's round trips alone."""
     playbook = _write(folder / f"{name}.yml", json.dumps(empty_plays(run.counted["round_trips"])))
     return by_playbook(inventory, folder, name, playbook=playbook)
 
 
-def by_looking_alone(inventory: Path, folder: Path, name: str) -> Cost:
+def by_planning_only(inventory: Path, folder: Path, name: str) -> Cost:
     """Measure the fixed cost of a run: validation, facts, plan and lock."""
-    steps = [{"import_playbook": str(CLUSTER.parent / "steps" / f"{step}.yml")} for step in LOOKING]
+    steps = [{"import_playbook": str(CLUSTER.parent / "steps" / f"{step}.yml")} for step in PLANNING_STEPS]
     return by_playbook(inventory, folder, name, playbook=_write(folder / f"{name}.yml", json.dumps(steps)))
 
 

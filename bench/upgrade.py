@@ -23,11 +23,11 @@ from pathlib import Path
 from lab.sources import DEFAULT_KUBERNETES, release_of
 from lab.topology import TOPOLOGIES
 from tests.support import remote
+from tests.support.cpu_priority import prioritize_servers
 from tests.support.inventory import Host, node_ip, node_name, read_inventory
 from tests.support.kube_api import KubeConfig
 from tests.support.life import Life
 from tests.support.nodes import Lab
-from tests.support.precedence import servers_first
 from tests.support.watch import Watch
 
 TARGET = release_of(DEFAULT_KUBERNETES)
@@ -108,10 +108,10 @@ def measure(lab: Lab, way: str, folder: Path) -> str:
     lab.renew()
     lab.offer(BEFORE.kubernetes)
     life = Life(lab, read_inventory(lab.inventory()), folder)
-    life.name_control_planes(*life.every_control_plane)
+    life.set_control_planes(*life.every_control_plane)
     config = build(life)
-    life.ask_for(TARGET.kubernetes)
-    with servers_first(lab.containers(), partial(is_ready, config)) as first:
+    life.set_version(TARGET.kubernetes)
+    with prioritize_servers(lab.containers(), partial(is_ready, config)) as first:
         with Watch(config) as watch:
             time.sleep(REST)
             rest = watch.seen()
@@ -119,13 +119,13 @@ def measure(lab: Lab, way: str, folder: Path) -> str:
             begin = time.monotonic()
             WAYS[way](life)
             seconds = time.monotonic() - begin
-            life.wait_whole()
+            life.wait_healthy()
             seen = watch.seen()
-    assert life.versions() == life.wanted_versions()
+    assert life.versions() == life.expected_versions()
     longer = ", ".join(f"{kind} {gap:.2f} s" for kind, gap in seen.gaps_above(rest).items())
     return (
         f"{way}: {BEFORE.kubernetes} to {TARGET.kubernetes} in {seconds:.0f} s: {seen}; "
-        f"longest gaps above those at rest: {longer}{'' if first else '; servers had no precedence'}"
+        f"longest gaps above those at rest: {longer}{'' if first else '; servers had no CPU priority'}"
     )
 
 

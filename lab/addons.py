@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The images and manifests of add-ons, for the clusters that ask for them."""
+"""The images and manifests of add-ons, built on demand."""
 
 from __future__ import annotations
 
@@ -22,21 +22,21 @@ _SHELL = "library/busybox"
 
 @dataclass(frozen=True)
 class Origin:
-    """What an add-on is made from. Its file in the role has the version, the images and the manifest's address."""
+    """The source of an add-on. Its file in the role has the version, the images and the manifest's URL."""
 
-    name: str  # of the folder in lab/modules
+    name: str  # of the directory in lab/modules
     packages: tuple[str, ...]
-    settings: dict[str, object] = field(default_factory=dict)  # of its images, beside the entrypoint
+    settings: dict[str, object] = field(default_factory=dict)  # of its images, in addition to the entrypoint
     manifest: Callable[[Component], str] | None = None
 
 
 def _of_module(module: str, path: str) -> Callable[[Component], str]:
-    """Return what reads a manifest that is part of a Go module."""
+    """Return a function that reads a manifest from a Go module."""
     return lambda component: (build.source(component, module) / path).read_text(encoding="utf-8")
 
 
 def _gateway_api(component: Component) -> str:
-    """Return the definitions of Gateway API, put together as for their release."""
+    """Return the Gateway API CRDs, concatenated as in their release."""
     folder = build.source(component, "sigs.k8s.io/gateway-api")
     text = (folder / "hack/boilerplate/boilerplate.sh.txt").read_text(encoding="utf-8")
     text += "#\n# Gateway API Standard channel install\n#\n"
@@ -47,7 +47,7 @@ def _gateway_api(component: Component) -> str:
 
 _METALLB = "go.universe.tf/metallb"
 ORIGINS = {
-    # Its pods want a user that is not root, and leave it to the image.
+    # Its pods must run as non-root, and rely on the image's user.
     "certificates": Origin("cert-manager", (".",), {"User": "65532"}, cert_manager.manifest),
     "gateway": Origin("traefik", ("github.com/traefik/traefik/v3/cmd/traefik",), manifest=_gateway_api),
     "load-balancer": Origin(
@@ -61,13 +61,13 @@ ORIGINS = {
 
 
 def component(name: str) -> Component:
-    """Return the programs of an add-on, in the version of its first image."""
+    """Return the binaries of an add-on, in the version of its first image."""
     version = ADDONS[name]["images"][0].rpartition(":")[2]
     return Component(ORIGINS[name].name, version.removeprefix("v"), ORIGINS[name].packages)
 
 
 def ensure(mirror: Mirror, gateway: str) -> dict[str, object]:
-    """Put all that add-ons and tools need into the mirror; return the variables that install them from there."""
+    """Add all add-ons and tools to the mirror, and return the variables that install them from there."""
     for name in ORIGINS:
         build.programs(component(name))
     with locked("mirror"), step("Add-ons in the mirror"):
@@ -86,7 +86,7 @@ def ensure(mirror: Mirror, gateway: str) -> dict[str, object]:
 
 
 def _recipes() -> Iterable[Recipe]:
-    """Yield each image with the program that has its name, or else with the only one."""
+    """Yield each image with the binary of the same name, or else with the only one."""
     for name, origin in ORIGINS.items():
         programs = {path.name: path for path in build.programs(component(name)).iterdir()}
         for image in ADDONS[name]["images"]:

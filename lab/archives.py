@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Release archives that roles download, with the checksums beside them."""
+"""The release archives that roles download, and their checksum files."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ ETCD_PATH = "etcd-io/etcd/releases/download"
 
 
 def publish_etcd(release: Release, architecture: str) -> str:
-    """Put etcd's release archive in place, under the path it has on GitHub; return its SHA-256 in hexadecimal."""
+    """Publish etcd's release archive under its upstream path, and return its SHA-256."""
     name = f"etcd-v{release.etcd}-linux-{architecture}"
     programs = sorted(build.programs(sources.etcd(release)).iterdir())
     content = {f"{name}/{program.name}": program for program in programs}
@@ -26,7 +26,7 @@ def publish_etcd(release: Release, architecture: str) -> str:
 
 
 def publish(path: str, content: Mapping[str, Path]) -> str:
-    """Put an archive in place, in a folder of its own, unless it is there; return its SHA-256 in hexadecimal."""
+    """Publish an archive in its own directory unless it exists, and return its SHA-256."""
     target = FILES / path
     if not target.parent.is_dir():
         _pack(content, target)

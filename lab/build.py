@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Builds components with Go, once a recipe."""
+"""Builds components with Go, and caches the binaries by recipe."""
 
 from __future__ import annotations
 
@@ -19,12 +19,12 @@ from lab.sources import Component
 
 MINIMUM_GO = (1, 26)
 _ATTEMPTS = 3
-_SELDOM_COLLECT = {"GOGC": "400", "GOMEMLIMIT": "2GiB"}  # the compiler spends much of its time on its garbage
+_SELDOM_COLLECT = {"GOGC": "400", "GOMEMLIMIT": "2GiB"}  # the compiler spends much time on garbage collection
 _DOWNLOAD_TROUBLE = re.compile(r"dial tcp|timeout|connection (reset|refused)|unexpected EOF|: 50[234]\b|TLS handshake")
 
 
 def parse_go_version(text: str) -> tuple[int, int, int]:
-    """Return the three numbers of what `go version` prints, or of a go.mod, where the last one may be missing."""
+    """Parse the version in the output of `go version`, or in a go.mod, which may omit the patch number."""
     found = re.search(r"\bgo ?(\d+)\.(\d+)(?:\.(\d+))?", text)
     if not found:
         raise LabError(f"`go version` printed {text.strip()!r}", "Install Go 1.26 or later")
@@ -41,10 +41,10 @@ def ensure_go() -> None:
 
 
 def go_environment(module: Path) -> dict[str, str]:
-    """Return what `go` has to find in its environment, so that it can build the module in this folder.
+    """Return the environment that `go` needs to build the module in this directory.
 
-    A module that wants more than the machine's Go gets that version, as in its own releases: with Go 1.27 the API of
-    metrics-server 0.9.1 would be another one, which keeps kubectl from applying anything.
+    A module that requires a newer Go gets exactly that version, as in its own releases. Built with Go 1.27,
+    metrics-server 0.9.1 would serve a different API, which breaks `kubectl apply`.
     """
     wanted = parse_go_version((module / "go.mod").read_text(encoding="utf-8"))
     own = parse_go_version(run(["go", "version"]))
@@ -52,14 +52,14 @@ def go_environment(module: Path) -> dict[str, str]:
 
 
 def recipe(component: Component) -> str:
-    """Return the fingerprint of everything that decides what a build gives."""
+    """Return the fingerprint of a build's inputs."""
     sources = sorted(path for path in component.module.iterdir() if path.is_file())
     settings = repr((component.packages, component.linker_flags, component.tags, component.cgo, component.rename))
     return fingerprint(settings, *(path.name.encode() + b"\0" + path.read_bytes() for path in sources))
 
 
 def programs(component: Component) -> Path:
-    """Return the folder with the component's programs, building them if they are not there."""
+    """Return the directory with the component's binaries, building them unless they are cached."""
     target = BINARIES / f"{component.name}-{component.version}-{recipe(component)}"
     if target.is_dir():
         return target
@@ -70,7 +70,7 @@ def programs(component: Component) -> Path:
 
 
 def source(component: Component, module: str) -> Path:
-    """Return the folder with the source of a Go module that the component is made from."""
+    """Return the source directory of one of the component's Go modules."""
     ensure_go()
     argv = ["go", "mod", "download", "-json", module]
     folder: str = json.loads(run(argv, cwd=component.module))["Dir"]
@@ -92,7 +92,7 @@ def _build(component: Component, target: Path) -> None:
 
 
 def _go_build(argv: list[str], component: Component) -> None:
-    """Run `go build`, again where a download broke off: what Go has already, it keeps."""
+    """Run `go build`, and retry after a failed download. Go keeps the completed ones."""
     environment = {"CGO_ENABLED": "1" if component.cgo else "0", **_SELDOM_COLLECT, **go_environment(component.module)}
     for number in range(1, _ATTEMPTS + 1):
         result = attempt(bound(argv), cwd=component.module, env=environment)
@@ -100,8 +100,8 @@ def _go_build(argv: list[str], component: Component) -> None:
             return
         if number == _ATTEMPTS or not _DOWNLOAD_TROUBLE.search(result.stderr):
             break
-        say(f"A download broke off, trying again:\n{tail(result)}")
+        say(f"A download failed, retrying:\n{tail(result)}")
     raise LabError(
         f"{component.name} {component.version} could not be built:\n{tail(result)}",
-        "If a module could not be downloaded, see `go env GOPROXY`, then run the command again: what is built is kept",
+        "If a module could not be downloaded, see `go env GOPROXY`, then run the command again; builds are cached",
     )

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Where the lab keeps things: one folder, and nothing outside it."""
+"""The lab's cache: one directory that holds all of its files."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ SSH_KEY = KEYS / "ssh"
 
 
 def fingerprint(*parts: str | bytes) -> str:
-    """Return a short name for a recipe: it changes when any part does."""
+    """Return a short hash of a recipe's parts."""
     digest = hashlib.sha256()
     for part in parts:
         digest.update(hashlib.sha256(part if isinstance(part, bytes) else part.encode()).digest())
@@ -34,7 +34,7 @@ def fingerprint(*parts: str | bytes) -> str:
 
 @contextmanager
 def locked(name: str) -> Iterator[None]:
-    """Hold a lock of the cache; the kernel frees it when the process dies, however it dies."""
+    """Hold a cache lock. The kernel releases it even if the process is killed."""
     LOCKS.mkdir(parents=True, exist_ok=True)
     with (LOCKS / f"{name}.lock").open("w", encoding="utf-8") as handle:
         try:
@@ -47,9 +47,9 @@ def locked(name: str) -> Iterator[None]:
 
 @contextmanager
 def new_directory(target: Path) -> Iterator[Path]:
-    """Yield an empty folder that takes the place of `target` only when everything in it is complete.
+    """Yield an empty directory that replaces `target` only if the block succeeds.
 
-    What a killed run left behind is removed first, so the caller must hold the lock of the target.
+    Leftovers of a killed run are removed first, so the caller must hold the target's lock.
     """
     work = target.with_name(f"{target.name}.tmp")
     shutil.rmtree(work, ignore_errors=True)
@@ -61,7 +61,7 @@ def new_directory(target: Path) -> Iterator[Path]:
 
 @contextmanager
 def scratch_directory(path: Path) -> Iterator[Path]:
-    """Yield an empty folder for the time of a step; what a killed run left in it is removed first."""
+    """Yield an empty temporary directory. Leftovers of a killed run are removed first."""
     shutil.rmtree(path, ignore_errors=True)
     path.mkdir(parents=True)
     try:
@@ -71,7 +71,7 @@ def scratch_directory(path: Path) -> Iterator[Path]:
 
 
 def write_file(path: Path, content: str | bytes, mode: int = 0o644) -> None:
-    """Write a file so that a reader sees the old or the new content and never a part."""
+    """Write a file atomically."""
     path.parent.mkdir(parents=True, exist_ok=True)
     work = path.with_name(f".{path.name}.tmp")
     work.write_bytes(content if isinstance(content, bytes) else content.encode())
@@ -80,7 +80,7 @@ def write_file(path: Path, content: str | bytes, mode: int = 0o644) -> None:
 
 
 def read_state(path: Path) -> dict[str, str]:
-    """Return what is noted in a JSON file; nothing where there is none, or a damaged one."""
+    """Return the content of a JSON state file, which is empty if the file is missing or corrupt."""
     try:
         state: dict[str, str] = json.loads(path.read_text(encoding="utf-8"))
     except (OSError, ValueError):

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Calico for the clusters that ask for it: the images and the manifest of its release archive."""
+"""Calico on demand: the images and the manifest of its release archive."""
 
 from __future__ import annotations
 

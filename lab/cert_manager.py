@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The manifest of cert-manager's release, made from its source: byte for byte what its own `make` gives."""
+"""cert-manager's release manifest, rendered from source and identical to that of its own `make`."""
 
 from __future__ import annotations
 

@@ -1,8 +1,8 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Cilium for the clusters that ask for it: its images and its chart.
+"""Cilium on demand: its images and its chart.
 
-Envoy cannot be built from Go modules, so policies of layer 7 do not run here.
+Envoy cannot be built from Go modules, so layer 7 policies do not work here.
 """
 
 from __future__ import annotations
@@ -20,7 +20,7 @@ from lab.progress import step
 
 _MODULE = "github.com/cilium/cilium"
 _OPERATOR = "cilium-operator-generic"
-# Scripts that the chart's containers call, and where the module has them.
+# Scripts that the chart's containers run, and their paths in the module.
 _SCRIPTS = {
     "init-container.sh": "images/cilium",
     "install-plugin.sh": "plugins/cilium-cni",
@@ -29,7 +29,7 @@ _SCRIPTS = {
 
 
 def ensure(mirror: Mirror, gateway: str) -> dict[str, object]:
-    """Put all that Cilium needs into the mirror; return the variables of an inventory that installs it from there."""
+    """Add Cilium to the mirror, and return the inventory variables that install it from there."""
     build.programs(sources.cilium())
     with locked("mirror"), step(f"Cilium {sources.CILIUM} in the mirror"):
         images.publish(_recipes(), Registry("127.0.0.1", mirror.registry_port), architecture())

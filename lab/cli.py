@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The command line: what is asked for, and an exit status that tells how it went."""
+"""The lab's command line."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ _POWER = ("stop", "kill", "start", "restart", "replace")
 
 
 def split_command(argv: Sequence[str]) -> tuple[list[str], list[str]]:
-    """Split at the first `--`: what is ours, and what is passed on."""
+    """Split at the first `--` into the lab's arguments and those that are passed on."""
     words = list(argv)
     if "--" not in words:
         return words, []
@@ -36,25 +36,25 @@ def parser() -> argparse.ArgumentParser:
     verbs = top.add_subparsers(dest="verb", required=True, metavar="COMMAND")
     up = _verb(verbs, "up", "bring nodes, mirror and inventory up; safe to run again")
     _add_kubernetes(up)
-    up.add_argument("--os", choices=sorted(SYSTEMS), default=DEFAULT_SYSTEM, help="what the nodes run")
+    up.add_argument("--os", choices=sorted(SYSTEMS), default=DEFAULT_SYSTEM, help="the nodes' operating system")
     up.add_argument("--network", choices=cluster.POD_NETWORKS, default=cluster.FLANNEL, help="the pod network")
     up.add_argument("--addons", action="store_true", help="all add-ons of the collection")
     about = "where packages and images come from; auto: the public repositories if nodes reach them, else the mirror"
     up.add_argument("--source", choices=public.SOURCES, default=public.MIRROR, help=about)
-    _verb(verbs, "down", "remove a cluster's nodes and network; the mirror and what is built stay")
+    _verb(verbs, "down", "remove a cluster's nodes and network; the mirror and the build cache are kept")
     _verb(verbs, "inventory", "print the path of the inventory")
     _verb(verbs, "kubectl", "run kubectl on the cluster: kubectl --topology ha -- get nodes")
     execute = _verb(verbs, "exec", "run a command in a node as root: exec --topology ha cp1 -- uptime")
     execute.add_argument("node")
-    power = _verb(verbs, "node", "stop, kill, start or restart a node, or put a fresh machine in its place")
+    power = _verb(verbs, "node", "stop, kill, start, restart or replace a node")
     power.add_argument("action", choices=_POWER)
     power.add_argument("node")
-    fill = verbs.add_parser("mirror", help="build a Kubernetes and fill the mirror with it")
+    fill = verbs.add_parser("mirror", help="build a Kubernetes release and add it to the mirror")
     _add_kubernetes(fill)
     fill.add_argument(
         "--containerd", choices=(CONTAINERD, CONTAINERD_BEFORE), default=CONTAINERD, help="which containerd to add"
     )
-    verbs.add_parser("controller", help="run a command with the Ansible of today: controller -- ansible --version")
+    verbs.add_parser("controller", help="run a command with the newest Ansible: controller -- ansible --version")
     verbs.add_parser("status", help="list the mirror, clusters, nodes and addresses")
     return top
 
@@ -71,7 +71,7 @@ def _add_kubernetes(verb: argparse.ArgumentParser) -> None:
 
 
 def cluster_name(options: argparse.Namespace) -> str:
-    """Return the name the options mean: --name, or else the topology's."""
+    """Return --name, which defaults to the topology's name."""
     name: str = options.name or options.topology
     if not name:
         raise LabError("which cluster?", "Give --topology, or the --name it was brought up with")
@@ -81,7 +81,7 @@ def cluster_name(options: argparse.Namespace) -> str:
 
 
 def dispatch(options: argparse.Namespace, passed_on: Sequence[str]) -> None:
-    """Do what was asked for."""
+    """Run the subcommand."""
     if options.verb == "status":
         cluster.status()
     elif options.verb == "controller":
@@ -128,6 +128,6 @@ def main(argv: Sequence[str]) -> int:
         return 1
     except KeyboardInterrupt:
         print(file=sys.stderr)
-        say("interrupted; run the same command again to go on from here")
+        say("interrupted; run the same command again to resume")
         return 130
     return 0

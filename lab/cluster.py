@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""What the commands do with a whole cluster."""
+"""The commands that act on a whole cluster."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ from lab.servers import FILE_SERVER, REGISTRY
 from lab.sources import Release
 from lab.topology import CONTROL_PLANE, GATEWAY_HOST, TOPOLOGIES, Node, Topology, address
 
-#: What `--network` may be: every mirror has flannel, and gets another for the first cluster that asks for it.
+#: The choices of `--network`. Every mirror has flannel; the others are added on demand.
 FLANNEL, CILIUM, CALICO = POD_NETWORKS = ("flannel", "cilium", "calico")
 
 _STATE_FILE = mirror.CONTAINERS_FILE
@@ -41,7 +41,7 @@ def up(
     with_addons: bool = False,
     source: str = MIRROR,
 ) -> Path:
-    """Bring nodes, mirror and inventory up, from whatever is there; return the inventory's path."""
+    """Idempotently set up nodes, mirror and inventory, and return the inventory's path."""
     if pod_network != FLANNEL or with_addons or not set(SYSTEMS[system_name]) <= set(DEBIANS):
         if source == PUBLIC:
             raise LabError("--source public is for Debian with flannel and without add-ons", "Use --source mirror")
@@ -69,7 +69,7 @@ def _images(system_name: str) -> dict[Debian, str]:
 
 
 def _claim(topology: Topology, name: str, release: Release, system_name: str, pod_network: str, source: str) -> None:
-    """Note what the name stands for, unless it already stands for something else."""
+    """Record the cluster's settings, unless its name is in use with different ones."""
     state = {
         "topology": topology.name,
         "os": system_name,
@@ -85,7 +85,7 @@ def _claim(topology: Topology, name: str, release: Release, system_name: str, po
     for what in ("topology", "os", "network", *fixed):
         if known.get(what, state[what]) != state[what]:
             raise LabError(
-                f"the cluster {name} is there with {what} {known[what]}",
+                f"the cluster {name} already exists with {what} {known[what]}",
                 f"`python -m lab down --name {name}`, or choose another --name",
             )
     write_file(CLUSTERS / name / _STATE_FILE, json.dumps(state))
@@ -136,9 +136,9 @@ def _isolate(cluster: Cluster) -> None:
 
 
 def _create(topology: Topology, name: str, images: Mapping[Debian, str]) -> Cluster:
-    """Create the containers; what a killed run left in a state podman cannot go on from is made anew.
+    """Create the containers, and recreate those that a killed run left in an unusable state.
 
-    Nodes that were all up once carry somebody's cluster: those are never made anew.
+    Nodes that have all been up once may hold a cluster, and are never recreated.
     """
     for _ in range(_FRESH_STARTS):
         try:
@@ -146,7 +146,7 @@ def _create(topology: Topology, name: str, images: Mapping[Debian, str]) -> Clus
         except LabError as error:
             if (CLUSTERS / name / "inventory.ini").is_file():
                 raise
-            say(f"Starting afresh, an earlier run did not end: {error.seen}")
+            say(f"Recreating the nodes after an interrupted run: {error.seen}")
             nodes.remove(name, topology.nodes)
             networks.remove(name)
     return _create_once(_planned(topology, name), images)
@@ -179,19 +179,19 @@ def _create_once(cluster: Cluster, images: Mapping[Debian, str]) -> Cluster:
 
 
 def down(name: str) -> None:
-    """Remove a cluster's containers, network and folder, whatever of them is there.
+    """Remove a cluster's containers, network and directory, if they exist.
 
-    With the last cluster the mirror's processes go as well: nothing of the lab runs that nobody uses.
+    The mirror's processes stop with the last cluster.
     """
     with locked(f"cluster-{name}"), step(f"Take cluster {name} down"):
         nodes.settle(name)
         known = _state(name)
-        # Without its folder it may have had any topology. Volumes that stay would be found by the next cluster.
+        # Without its directory the topology is unknown. Leftover volumes would be reused by the next cluster.
         topologies = [TOPOLOGIES[known["topology"]]] if known else TOPOLOGIES.values()
         nodes.remove(name, list({node.name: node for one in topologies for node in one.nodes}.values()))
         networks.remove(name)
         shutil.rmtree(CLUSTERS / name, ignore_errors=True)
-    mirror.rest_if_unused()
+    mirror.stop_if_unused()
 
 
 def status() -> None:
@@ -211,7 +211,7 @@ def status() -> None:
 
 
 def load(name: str) -> Cluster:
-    """Return a cluster that is up, or say how to bring it up."""
+    """Return a running cluster, or fail with the command that starts it."""
     known = _state(name)
     network = networks.find(name) if known else None
     if network is None:
@@ -223,19 +223,19 @@ def inventory(name: str) -> Path:
     """Return the inventory's path."""
     path = load(name).inventory
     if not path.is_file():
-        raise LabError(f"the cluster {name} has no inventory yet", "Run `python -m lab up` again: it did not end")
+        raise LabError(f"the cluster {name} has no inventory yet", "Run `python -m lab up` again: it did not finish")
     return path
 
 
 def execute(name: str, node: str, arguments: Sequence[str]) -> NoReturn:
-    """Become a command in a node, as root."""
+    """Replace this process with a command that runs as root in a node."""
     container = nodes.container_name(name, _known(load(name), node).name)
     terminal = ["--interactive"] + (["--tty"] if sys.stdin.isatty() and sys.stdout.isatty() else [])
     become(command("exec", *terminal, container, *arguments))
 
 
 def kubectl(name: str, arguments: Sequence[str]) -> NoReturn:
-    """Become kubectl: this host's with the fetched kubeconfig, or the first control plane's without either."""
+    """Replace this process with kubectl: the local one if it and the kubeconfig exist, or the first control plane's."""
     cluster = load(name)
     fetched = sorted(cluster.folder.glob("*.kubeconfig"))
     if fetched and not is_public(name):
@@ -250,7 +250,7 @@ def kubectl(name: str, arguments: Sequence[str]) -> NoReturn:
 
 
 def power(name: str, action: str, node: str) -> None:
-    """Stop, kill, start or restart the machine a node is, or put a fresh one in its place."""
+    """Stop, kill, start, restart or replace a node."""
     cluster = load(name)
     container = nodes.container_name(name, _known(cluster, node).name)
     with step(f"{action.capitalize()} {node}"):
@@ -264,7 +264,7 @@ def power(name: str, action: str, node: str) -> None:
 
 
 def _replace(cluster: Cluster, node: Node) -> None:
-    """A machine with the same name and address, and with empty disks."""
+    """Recreate a node with the same name and address, and empty disks."""
     with locked(f"cluster-{cluster.name}"):
         nodes.discard(cluster.name, [node])
         _create_once(cluster, _images(_state(cluster.name)["os"]))
@@ -285,7 +285,7 @@ def _state(name: str) -> dict[str, str]:
 
 
 def become(argv: Sequence[str]) -> NoReturn:
-    """Give this process's place and exit status to a program."""
+    """Replace this process with a command."""
     sys.stdout.flush()
     try:
         os.execvp(argv[0], list(argv))  # noqa: S606 - the command takes this process's place and exit status

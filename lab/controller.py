@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""A controller of today: a container with Debian 13's Python, and Ansible and the tools as locked for it."""
+"""The newest supported controller: a container with Debian 13's Python, and the tools of its lock file."""
 
 from __future__ import annotations
 
@@ -27,13 +27,13 @@ RUN python3 -m venv /opt/ansible && pip install --quiet --no-cache-dir -r /opt/{
 
 
 def ensure() -> str:
-    """Return the name of the controller's image, making it if it is not there."""
+    """Return the name of the controller's image, building it if necessary."""
     base = nodeimage.ensure(DEBIAN_13)
     recipe = _CONTAINERFILE.format(base=base, lock=_LOCK.name)
     name = f"{REPOSITORY}:{fingerprint(recipe, _LOCK.read_bytes())}"
     with locked("controller-image"):
         if try_podman("image", "exists", name).returncode != 0:
-            with step("Make the controller's image", slow=True), scratch_directory(CACHE / "controller-image") as work:
+            with step("Build the controller's image", slow=True), scratch_directory(CACHE / "controller-image") as work:
                 (work / "Containerfile").write_text(recipe, encoding="utf-8")
                 (work / _LOCK.name).write_bytes(_LOCK.read_bytes())
                 podman("build", "--quiet", "--network", "host", *LIMITS, "--tag", name, str(work))

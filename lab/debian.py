@@ -15,7 +15,7 @@ from lab.process import attempt
 
 @dataclass(frozen=True)
 class Debian:
-    """A release of Debian; `legacy_cgroups` is what its systemd has to be told before it starts on cgroup v1."""
+    """A Debian release. Its systemd needs the `legacy_cgroups` settings to start on cgroup v1."""
 
     number: int
     codename: str
@@ -24,28 +24,28 @@ class Debian:
 
 
 DEBIAN_12 = Debian(12, "bookworm")
-# systemd 256 and later refuse cgroup v1 unless they are told twice: NEWS of systemd 256.
+# systemd 256 and later need both settings for cgroup v1 (NEWS of systemd 256).
 DEBIAN_13 = Debian(13, "trixie", ("systemd.unified_cgroup_hierarchy=0", "SYSTEMD_CGROUP_ENABLE_LEGACY_FORCE=1"))
 DEBIANS = (DEBIAN_12, DEBIAN_13)
 
-#: What `--os` may be: the releases that the nodes of a topology get in turn.
+#: The choices of `--os`: the releases that a topology's nodes get in turn.
 SYSTEMS = {"debian12": (DEBIAN_12,), "debian13": (DEBIAN_13,), "mixed": (DEBIAN_13, DEBIAN_12)}
 SYSTEMS["redhat"] = (replace(DEBIAN_12, redhat=9),)
 DEFAULT_SYSTEM = "debian12"
 
 _CGROUP_V2 = Path("/sys/fs/cgroup/cgroup.controllers")
 _KEYRING = "/usr/share/keyrings/debian-archive-keyring.gpg"
-# How this host reaches a mirror, and how strict it is about old indexes, holds for its nodes too.
+# Nodes inherit this host's apt proxy and its validity checks of indexes.
 _COPIED_SETTINGS = re.compile(r"^Acquire::(https?::(Proxy|CaInfo)|Check-(Valid-Until|Date))\b.* \"[^\"]+\";$", re.M)
 
 
 def init_command(debian: Debian) -> tuple[str, ...]:
-    """Return how a node of that release starts on this host's cgroups."""
+    """Return the init command for this release and this host's cgroup version."""
     return ("/sbin/init", *(() if _CGROUP_V2.exists() else debian.legacy_cgroups))
 
 
 def mirror_url() -> str:
-    """Return where Debian's packages come from; QUORUM_LAB_DEBIAN_MIRROR names another mirror than Debian's."""
+    """Return the URL of Debian's packages. QUORUM_LAB_DEBIAN_MIRROR overrides it."""
     return os.environ.get("QUORUM_LAB_DEBIAN_MIRROR", "http://deb.debian.org").rstrip("/")
 
 
@@ -67,7 +67,7 @@ def apt_settings() -> str:
 
 
 def select_apt_settings(dump: str) -> str:
-    """Pick the proxy and the strictness of date checks out of what `apt-config dump` prints."""
+    """Select the proxy and date check settings from the output of `apt-config dump`."""
     return "".join(f"{found.group(0)}\n" for found in _COPIED_SETTINGS.finditer(dump))
 
 

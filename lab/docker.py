@@ -27,7 +27,7 @@ _CHECKSUMS = {"amd64": "ea90cfd12e1eeb12aa1c971741adb8bd4ed88e2a574eaac13f5029a1
 #: Two revisions of the packages, so that patch.yml has an update.
 OLD, NEW = (f"{VERSION}-{revision}~debian.12~bookworm" for revision in (1, 2))
 PATH = "docker"
-#: What nodes that are containers need in daemon.json.
+#: The daemon.json settings for nodes that are containers.
 SETTINGS = {"default-runtime": "lab", "runtimes": {"lab": {"path": "/usr/bin/lab-runc"}}}
 
 # The counterpart of containerd's restrict_oom_score_adj, which Docker lacks.

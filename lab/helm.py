@@ -10,7 +10,7 @@ from lab.debian import architecture
 
 
 def ensure(files: str) -> dict[str, object]:
-    """Put helm's release archive into the mirror, whose files have this address; return the variables that name it."""
+    """Add helm's release archive to the mirror at this URL, and return the variables that select it."""
     program, machine = build.programs(sources.helm()) / "helm", architecture()
     path = f"helm/v{sources.HELM}/helm-v{sources.HELM}-linux-{machine}.tar.gz"
     with locked("mirror"):

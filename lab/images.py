@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The images of the mirror: their upstream names and what is in them."""
+"""The mirror's images: their upstream names and their content."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ FLANNEL_CNI_PLUGIN_IMAGE = f"ghcr.io/flannel-io/flannel-cni-plugin:{sources.FLAN
 
 @dataclass(frozen=True)
 class Recipe:
-    """An image: where it is asked for, its programs, the base it stands on."""
+    """An image: its name, its binaries and its base."""
 
     repository: str
     tag: str
@@ -30,14 +30,14 @@ class Recipe:
     setuid: bool = False
 
     def fingerprint(self, architecture: str) -> str:
-        """Return a name that changes when the image would."""
+        """Return a hash of the image's inputs."""
         programs = sorted((place, str(source)) for place, source in self.programs.items())
         base = str(self.base()) if self.base else ""
         return fingerprint(repr((programs, self.settings)), base, architecture, *["setuid"] * self.setuid)
 
 
 def recipes(release: Release) -> Iterable[Recipe]:
-    """Yield the images of a release; building their programs on the way."""
+    """Yield the images of a release, building their binaries as needed."""
     yield from _kubernetes_images(release)
     etcd = build.programs(sources.etcd(release))
     yield Recipe("etcd", release.etcd_image_tag, _in_usr_local_bin(etcd.iterdir()), {})
@@ -83,7 +83,7 @@ def _in_usr_local_bin(programs: Iterable[Path]) -> dict[str, Path]:
 
 
 def publish(wanted_images: Iterable[Recipe], registry: Registry, architecture: str) -> None:
-    """Push every image the registry does not hold as the recipe wants it."""
+    """Push every image that is missing from the registry or outdated."""
     for recipe in wanted_images:
         stamp = MIRROR / "images" / f"{recipe.repository.replace('/', '_')}_{recipe.tag}"
         wanted = recipe.fingerprint(architecture)

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The inventory of a cluster of the lab: what a user would write for such machines and such a mirror."""
+"""A lab cluster's inventory, as a user would write it for these machines and this mirror."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ MIRRORED_REGISTRIES = ("registry.k8s.io", "ghcr.io", "quay.io", "docker.io")
 
 @dataclass(frozen=True)
 class Cluster:
-    """A topology under a name, in a network."""
+    """A named instance of a topology, with its network."""
 
     name: str
     topology: Topology
@@ -40,7 +40,7 @@ class Cluster:
 
     @property
     def folder(self) -> Path:
-        """Return where the cluster's inventory and kubeconfig are."""
+        """Return the directory with the cluster's inventory and kubeconfig."""
         return CLUSTERS / self.name
 
     @property
@@ -62,7 +62,7 @@ class Cluster:
 
 
 def render_ini(cluster: Cluster) -> str:
-    """Render inventory.ini: the hosts, and who is in which group."""
+    """Render inventory.ini: the hosts and their groups."""
     width = max(len(node.name) for node in cluster.topology.nodes)
     lines = ["[all]"]
     lines += [f"{node.name:{width}} ansible_host={cluster.address_of(node.name)}" for node in cluster.topology.nodes]
@@ -74,23 +74,23 @@ def render_ini(cluster: Cluster) -> str:
 
 
 def variables(cluster: Cluster, release: Release, mirror: Mirror | None) -> dict[str, object]:
-    """Return group_vars/all/lab.yml: how to reach the nodes, the mirror if there is one, and what such nodes force."""
+    """Return group_vars/all/lab.yml: connection settings, the mirror if there is one, and the container overrides."""
     gateway = address(cluster.network, GATEWAY_HOST)
     return {
         **_connection(cluster.topology),
-        # They go with the cluster. Otherwise the next one with these addresses would meet its open connections.
+        # They are deleted with the cluster, so that the next one with these addresses reuses no stale connection.
         "ansible_control_path_dir": str(cluster.folder / "ssh"),
         **({"kube_api_vip": address(cluster.network, VIRTUAL_IP_HOST)} if cluster.topology.virtual_ip else {}),
         **(site(gateway, release, mirror) if mirror else {"kube_version": release.kubernetes}),
-        # Checks start the service themselves: nothing is to happen by itself while they compare.
+        # Tests start the service themselves, so that no timer fires while they compare.
         **({"kube_etcd_snapshot_schedule": "yearly"} if cluster.topology.saves_etcd else {}),
         **(_DUAL_STACK if cluster.topology.dual_stack else {}),
-        **what_containers_force(),
+        **container_overrides(),
     }
 
 
 def site(gateway: str, release: Release, mirror: Mirror) -> dict[str, object]:
-    """Return what holds for all machines of a site: which release, and where it comes from."""
+    """Return the variables for all machines: the release and its download locations."""
     return {
         "kube_version": release.kubernetes,
         **_mirror(gateway, release, mirror),
@@ -130,7 +130,7 @@ def _mirror(gateway: str, release: Release, mirror: Mirror) -> dict[str, object]
 
 
 def _etcd_archive(gateway: str, release: Release, mirror: Mirror) -> dict[str, object]:
-    """Return where etcd's programs come from: hosts of external etcd run them, every backup is proved with them."""
+    """Return the source of etcd's binaries, which run external etcd and verify every backup."""
     folder = f"http://{gateway}:{mirror.files_port}/{ETCD_PATH}"
     return {
         "kube_etcd_version": release.etcd,
@@ -139,11 +139,11 @@ def _etcd_archive(gateway: str, release: Release, mirror: Mirror) -> dict[str, o
     }
 
 
-def what_containers_force() -> Mapping[str, object]:
-    """Return the tolerances that a machine would not need: cgroup v1, no negative OOM scores, the host's conntrack.
+def container_overrides() -> Mapping[str, object]:
+    """Return the settings that only containers need: cgroup v1, no negative OOM scores, the host's conntrack.
 
-    The nodes share the disk with everything else on the machine, so what is free is not a share of what is theirs.
-    Swap and Ubuntu's AppArmor restriction are the machine's too, so nodes must not turn them off.
+    The nodes share the machine's disk, so thresholds in percent do not apply. They also share its swap and Ubuntu's
+    AppArmor restriction, and must not turn them off.
     """
     swap = system.has_swap() or system.has_cgroup_v2()  # a laptop may activate swap later
     return {
@@ -164,7 +164,7 @@ def what_containers_force() -> Mapping[str, object]:
 
 
 def write(cluster: Cluster, release: Release, mirror: Mirror | None, more: Mapping[str, object]) -> Path:
-    """Write the inventory, with more variables than all clusters have, and return its path."""
+    """Write the inventory with any extra variables, and return its path."""
     text = yaml.dump({**variables(cluster, release, mirror), **more})
     write_file(
         cluster.folder / "group_vars" / "all" / "lab.yml", f"---\n# Written by `python -m lab up`.\n{text}", 0o600

@@ -48,7 +48,7 @@ class Destination:
 
 
 def destinations(container: str) -> list[Destination]:
-    """Return what nodes need outside. One of them tells the name servers, which podman chooses."""
+    """Return the external destinations that nodes need. podman chooses the name servers, so a node is queried."""
     resolv_conf = podman("exec", container, "cat", "/etc/resolv.conf")
     return [*package_sources(mirror_url(), apt_settings()), *name_servers(resolv_conf)]
 
@@ -80,7 +80,7 @@ def name_servers(resolv_conf: str) -> list[Destination]:
 
 
 def restrict(bridge: str, allowed: Iterable[Destination], *, dual_stack: bool) -> None:
-    """Forward what comes from the bridge only to these destinations. Called again, it never opens the lab meanwhile."""
+    """Forward the bridge's traffic only to these destinations. A repeated call never lifts the restriction."""
     wanted = list(allowed)
     for family in (4, 6) if dual_stack else (4,):
         for priority, action in ((_PROHIBIT, "prohibit"), (_CONTINUE, "nop")):

@@ -15,7 +15,7 @@ from lab.progress import step
 from lab.servers import FILE_SERVER, REGISTRY
 from lab.sources import CONTAINERD, Release, components, containerd
 
-#: In the folder of a cluster: what it is made of, as long as it is there.
+#: A cluster's settings, in its directory. The file exists as long as the cluster does.
 CONTAINERS_FILE, MACHINES_FILE = "cluster.json", "machines.json"
 
 
@@ -30,8 +30,8 @@ class Mirror:
     etcd_sha256: str
 
 
-def rest_if_unused() -> None:
-    """End the mirror's processes when no cluster is left that uses them; what it serves stays for the next time."""
+def stop_if_unused() -> None:
+    """Stop the mirror's processes if no cluster is left. Its content stays cached."""
     with locked("mirror"):
         if not any(list(CLUSTERS.glob(f"*/{name}")) for name in (CONTAINERS_FILE, MACHINES_FILE)):
             REGISTRY.stop()
@@ -39,8 +39,8 @@ def rest_if_unused() -> None:
 
 
 def ensure(release: Release, containerd_version: str = CONTAINERD) -> Mirror:
-    """Add a release and a version of containerd to the mirror, and see that it is served."""
-    # Outside the lock: a long build for one cluster is no reason for another to wait.
+    """Add a release and a containerd version to the mirror, and start its servers."""
+    # Outside the lock, so that a long build for one cluster does not block another.
     for component in (*components(release), containerd(containerd_version)):
         programs(component)
     with locked("mirror"), step(f"Mirror with Kubernetes {release.name}"):

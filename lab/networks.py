@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""One network a cluster, in a range that nothing else on the machine uses."""
+"""One network per cluster, in a subnet that nothing else on the machine uses."""
 
 from __future__ import annotations
 
@@ -14,12 +14,12 @@ from lab.podman import LABEL, listed, podman, try_podman
 from lab.process import attempt, run
 from lab.topology import ipv6_network
 
-# Apart from the pods' 10.244.0.0/16, the services' 10.96.0.0/12 and podman's own 10.88.0.0/16.
+# Avoids the pod CIDR 10.244.0.0/16, the Service CIDR 10.96.0.0/12 and podman's 10.88.0.0/16.
 _RANGE = IPv4Network("10.77.0.0/16")
 
 
 def network_name(cluster: str) -> str:
-    """Return the name podman knows the cluster's network by."""
+    """Return the name of the cluster's podman network."""
     return f"quorum-{cluster}"
 
 
@@ -29,7 +29,7 @@ def free_network(used: Iterable[IPv4Network]) -> IPv4Network:
     for candidate in _RANGE.subnets(new_prefix=24):
         if not any(candidate.overlaps(other) for other in taken):
             return candidate
-    raise LabError(f"all of {_RANGE} is in use", "Take clusters down that are not needed: python -m lab status")
+    raise LabError(f"all of {_RANGE} is in use", "Remove unused clusters: python -m lab status")
 
 
 def free() -> IPv4Network:
@@ -38,7 +38,7 @@ def free() -> IPv4Network:
 
 
 def ensure(cluster: str, *, dual_stack: bool) -> IPv4Network:
-    """Return the cluster's network, making it if there is none, with IPv6 beside it if that is wanted."""
+    """Return the cluster's network, creating it if necessary, optionally with IPv6."""
     network = find(cluster)
     if network is None:
         network = free()
@@ -49,7 +49,7 @@ def ensure(cluster: str, *, dual_stack: bool) -> IPv4Network:
 
 
 def find(cluster: str) -> IPv4Network | None:
-    """Return the cluster's network if it is there."""
+    """Return the cluster's network if it exists."""
     found = try_podman("network", "inspect", network_name(cluster))
     if found.returncode != 0:
         return None
@@ -79,7 +79,7 @@ def _in_use() -> list[IPv4Network]:
 
 
 def _mtu() -> int:
-    """Return the MTU of the way out, in bytes: larger packets of nodes would be lost on it."""
+    """Return the MTU of the uplink, which would drop larger packets from nodes."""
     routes = json.loads(run(["ip", "-json", "-4", "route", "show", "default"]) or "[]")
     if not routes:
         return 1500

@@ -24,8 +24,8 @@ HOST_PACKAGES = (
     *("iproute2", "iputils-ping", "kmod", "nftables", "procps", "psmisc"),
 )
 
-# Runs at every start of a node. A shared root is what containers of pods propagate their mounts through; keys and
-# the machine's number differ per node because the image has none.
+# Runs at every start of a node. Mount propagation of pods needs a shared root mount. Host keys and
+# the machine ID differ per node, because the image has none.
 _NODE_SETUP = """\
 #!/bin/sh
 set -eu
@@ -53,12 +53,12 @@ ExecStart=/usr/local/sbin/lab-node
 WantedBy=sysinit.target
 """
 
-# Timers that would take apt's lock at a moment nobody chose, and consoles a container does not have.
+# Timers that would take apt's lock at random times, and consoles that a container lacks.
 MASKED_UNITS = ("apt-daily.timer", "apt-daily-upgrade.timer", "console-getty.service", "getty.target")
 
 
 def ensure(debian: Debian) -> str:
-    """Return the name of the release's node image, making it if it is not there."""
+    """Return the name of the release's node image, building it if necessary."""
     hooks = _hooks(ensure_ssh_key()) + (redhat.image_hooks(debian.redhat) if debian.redhat else ())
     tag = fingerprint(
         repr((_packages(debian), hooks)), sources_list(debian), apt_settings(), *map(_content, host_files())
@@ -67,7 +67,7 @@ def ensure(debian: Debian) -> str:
     with locked("node-image"):
         if try_podman("image", "exists", name).returncode != 0:
             with (
-                step(f"Make the nodes' root file system (Debian {debian.number})", slow=True),
+                step(f"Build the nodes' root file system (Debian {debian.number})", slow=True),
                 scratch_directory(CACHE / "node-image") as work,
             ):
                 _make(debian, work / "root.tar", hooks)
@@ -81,7 +81,7 @@ def _packages(debian: Debian) -> tuple[str, ...]:
 
 def _make(debian: Debian, archive: Path, hooks: tuple[str, ...]) -> None:
     argv = ["mmdebstrap", "--quiet", "--variant=apt", f"--include={','.join(_packages(debian))}"]
-    # With package lists in the image, `apt-get update` on a node only asks whether they are still current.
+    # With package lists in the image, `apt-get update` on a node only checks that they are current.
     argv += ["--skip=cleanup/apt/lists"]
     argv += [f"--aptopt={line}" for line in apt_settings().splitlines()]
     argv += ["--dpkgopt=force-unsafe-io", "--dpkgopt=path-exclude=/usr/share/doc/*"]
@@ -90,7 +90,7 @@ def _make(debian: Debian, archive: Path, hooks: tuple[str, ...]) -> None:
     run(
         [*bound(argv), debian.codename, str(archive), "-"],
         stdin=sources_list(debian),
-        fix="See whether apt-get update works on this host",
+        fix="Check that apt-get update works on this host",
     )
 
 
@@ -108,14 +108,14 @@ def _hooks(public_key: str) -> tuple[str, ...]:
         'chroot "$1" systemctl enable lab-node.service ssh.service',
         f'chroot "$1" systemctl mask {" ".join(MASKED_UNITS)}',
         'rm -f "$1"/etc/ssh/ssh_host_* "$1"/etc/hostname && : >"$1"/etc/machine-id',
-        # Servers of today do without translated package descriptions; six nodes would fetch them six times.
+        # Skip translated package descriptions, which every node would download.
         'echo "Acquire::Languages \\"none\\";" >"$1"/etc/apt/apt.conf.d/80lab-languages',
         'printf "127.0.0.1 localhost\\n::1 localhost ip6-localhost ip6-loopback\\n" >"$1"/etc/hosts',
     )
 
 
 def host_files() -> list[Path]:
-    """Return what nodes take from this host to trust the same mirrors."""
+    """Return the files that nodes copy from this host to trust the same mirrors."""
     return [path for path in (Path("/etc/ssl/certs/ca-certificates.crt"),) if path.is_file()]
 
 
@@ -124,7 +124,7 @@ def _content(path: Path) -> bytes:
 
 
 def ensure_ssh_key() -> str:
-    """Return the public key by which nodes are reached, making the pair if it is not there."""
+    """Return the public SSH key for the nodes, generating the key pair if necessary."""
     SSH_KEY.parent.mkdir(parents=True, mode=0o700, exist_ok=True)
     if not SSH_KEY.is_file() or not SSH_KEY.with_suffix(".pub").is_file():
         SSH_KEY.unlink(missing_ok=True)

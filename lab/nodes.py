@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Nodes: containers that behave like machines, with systemd, sshd and cgroups of their own."""
+"""Nodes: containers that behave like machines, with their own systemd, sshd and cgroups."""
 
 from __future__ import annotations
 
@@ -23,10 +23,10 @@ from lab.process import attempt
 from lab.topology import Node
 
 NODE_LABEL = "quorum-lab.node"
-# A machine with a test running on it may take long to answer.
+# Nodes can be slow to respond while a test runs.
 _SSH_SECONDS = 300.0
 _SETTLE_SECONDS = 30.0
-# File systems of their own: overlayfs cannot stand on the container's overlayfs, and etcd wants a disk.
+# Separate file systems: overlayfs cannot be nested in the container's overlayfs, and etcd needs a disk.
 _VOLUMES = {"containerd": "/var/lib/containerd", "kubelet": "/var/lib/kubelet", "etcd": "/var/lib/etcd"}
 _MODULES = Path("/lib/modules")
 # A privileged systemd would open login prompts on a desktop's virtual consoles, and clear its binfmt_misc handlers.
@@ -34,12 +34,12 @@ _SPARE_THE_HOST = 'rm -f /dev/tty[0-9]*; ln -sf /dev/null /etc/systemd/system/sy
 
 
 def container_name(cluster: str, node: str) -> str:
-    """Return the name podman knows the node by."""
+    """Return the node's container name."""
     return f"quorum-{cluster}-{node}"
 
 
 def volumes(cluster: str, node: str) -> dict[str, str]:
-    """Return the names of a node's volumes, which outlive stopping it, and where they are mounted."""
+    """Return the names and mount points of a node's persistent volumes."""
     return {f"{container_name(cluster, node)}-{name}": place for name, place in _VOLUMES.items()}
 
 
@@ -89,18 +89,18 @@ def states(cluster: str | None = None) -> dict[str, str]:
 
 
 def ensure(arguments: Sequence[str], name: str, state: str | None) -> None:
-    """Bring one node up: start what stopped, make again what a killed run left half made."""
+    """Bring one node up: start it if it is stopped, and recreate it if a killed run left it incomplete."""
     if state == "running":
         return
     if state in ("exited", "stopped"):
         podman("start", name)
         return
     _remove_containers([name])
-    podman(*arguments, fix="`python -m lab down` takes what is there away; then run the command again")
+    podman(*arguments, fix="Remove the cluster with `python -m lab down`, then run the command again")
 
 
 def settle(cluster: str) -> None:
-    """Wait for the podman commands of a killed run, which go on without it."""
+    """Wait for the orphaned podman commands of a killed run."""
     deadline = time.monotonic() + _SETTLE_SECONDS
     while time.monotonic() < deadline and any(_starts_node_of(cluster, path) for path in Path("/proc").glob("[0-9]*")):
         time.sleep(0.1)
@@ -112,7 +112,7 @@ def _starts_node_of(cluster: str, process: Path) -> bool:
 
 
 def remove(cluster: str, nodes: Sequence[Node]) -> None:
-    """Remove every container of a cluster with its volumes, those included that only their names tell."""
+    """Remove a cluster's containers and volumes, including those that are identifiable only by name."""
     _remove_containers(sorted(states(cluster)))
     discard(cluster, nodes)
 
@@ -126,16 +126,16 @@ def discard(cluster: str, nodes: Sequence[Node]) -> None:
 
 
 def _remove_containers(names: Sequence[str]) -> None:
-    """Remove containers, also what podman lost sight of when it was killed: storage that has the name."""
+    """Remove containers, including the storage that a killed podman left under their names."""
     if not names:
         return
     removal = ("rm", "--force", "--ignore", "--time", "0", *names)
-    # On a busy machine the programs of a node take longer to end than podman waits for them.
+    # On a busy machine, a node's processes take longer to exit than podman waits.
     if not any(try_podman(*removal).returncode == 0 for _try in range(3)):
         podman(*removal)
     for process in Path("/proc").glob("[0-9]*"):
         arguments = _arguments(process)
-        # conmon watches one container, and `-n` names it; one that is still there watches what podman forgot.
+        # conmon monitors the container in its `-n` option. A remaining one belongs to a container that podman lost.
         if arguments[0].endswith("conmon") and any(name in names for name in _values_of("-n", arguments)):
             _kill_children(process)
 
@@ -151,7 +151,7 @@ def _kill_children(process: Path) -> None:
 
 
 def _arguments(process: Path) -> list[str]:
-    """Return a process's command line; a process that has ended has an empty one."""
+    """Return a process's command line, which is empty if it has exited."""
     try:
         return (process / "cmdline").read_bytes().decode(errors="replace").split("\0")
     except OSError:
@@ -159,18 +159,18 @@ def _arguments(process: Path) -> list[str]:
 
 
 def ssh_command(address: str) -> list[str]:
-    """Return the arguments of ssh for a node, which asks nothing and remembers nothing."""
+    """Return the ssh command for a node. It is non-interactive and stores no host keys."""
     options = [*("-o", "BatchMode=yes", "-o", "ConnectTimeout=20"), *ssh_options()]
     return ["ssh", "-i", str(SSH_KEY), *options, f"{USER}@{address}"]
 
 
 def ssh_options() -> list[str]:
-    """Return the options for hosts that are new every time."""
+    """Return the ssh options for ephemeral hosts."""
     return ["-o", "StrictHostKeyChecking=no", "-o", "UserKnownHostsFile=/dev/null", "-o", "LogLevel=ERROR"]
 
 
 def wait(name: str, address: str) -> None:
-    """Wait until systemd has started everything and ssh answers."""
+    """Wait until systemd has finished booting and ssh works."""
     deadline = time.monotonic() + _SSH_SECONDS
     while True:
         result = attempt([*ssh_command(address), "systemctl", "is-system-running", "--wait"], timeout=_SSH_SECONDS)
@@ -179,21 +179,21 @@ def wait(name: str, address: str) -> None:
         if time.monotonic() > deadline:
             seen = (result.stdout + result.stderr).strip() or "nothing"
             raise LabError(
-                f"{name} ({address}) is not up after {_SSH_SECONDS:.0f} s; ssh said: {seen}",
-                f"Look inside: podman exec {name} journalctl -b",
+                f"{name} ({address}) is not up after {_SSH_SECONDS:.0f} s; ssh reported: {seen}",
+                f"Read its log: podman exec {name} journalctl -b",
             )
         time.sleep(0.2)
 
 
 def on_each(nodes: Sequence[Node], act: Callable[[Node], None]) -> None:
-    """Do something with all nodes at once; the first failure is raised when all have ended."""
+    """Run a function for all nodes in parallel. The first failure is raised after all have finished."""
     with ThreadPoolExecutor(max_workers=len(nodes)) as pool:
         for future in [pool.submit(act, node) for node in nodes]:
             future.result()
 
 
 def stop(name: str, *, kill: bool) -> None:
-    """Stop a node: in order, as by its power button, or at once, as by pulling the plug."""
+    """Stop a node, either gracefully or as in a power loss."""
     if kill:
         try_podman("kill", name)
     else:

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Container images in OCI format, made without a container engine, and pushed to a registry over HTTP."""
+"""OCI images, built without a container engine and pushed to a registry over HTTP."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from lab.process import run
 
 MANIFEST_TYPE = "application/vnd.oci.image.manifest.v1+json"
 _CONFIG_TYPE = "application/vnd.oci.image.config.v1+json"
-# Zstandard, because unpacking is what a node's first minutes are spent on.
+# Zstandard, because unpacking dominates a node's first minutes.
 _LAYER_TYPE = "application/vnd.oci.image.layer.v1.tar+zstd"
 
 
@@ -40,12 +40,12 @@ class Image:
 
 
 def digest(content: bytes) -> str:
-    """Return the name a registry knows content by."""
+    """Return the content's digest."""
     return f"sha256:{hashlib.sha256(content).hexdigest()}"
 
 
 def tar_of(programs: Mapping[str, Path], *, setuid: bool = False) -> bytes:
-    """Return a tar archive of programs (path in the image -> file); the same input gives the same bytes."""
+    """Return a reproducible tar archive of binaries (path in the image -> file)."""
     buffer = io.BytesIO()
     with tarfile.open(fileobj=buffer, mode="w", format=tarfile.GNU_FORMAT) as tar:
         for folder in _folders(programs):
@@ -66,7 +66,7 @@ def _folders(paths: Iterable[str]) -> list[str]:
 
 
 def layer_of(archive: bytes, scratch: Path) -> Layer:
-    """Compress a tar archive; `scratch` is a folder for the two files this takes."""
+    """Compress a tar archive. `scratch` is a directory for temporary files."""
     plain, packed = scratch / "layer.tar", scratch / "layer.tar.zst"
     plain.write_bytes(archive)
     run(["zstd", "-q", "-f", "-3", "-T0", str(plain), "-o", str(packed)])
@@ -74,7 +74,7 @@ def layer_of(archive: bytes, scratch: Path) -> Layer:
 
 
 def image_of(layers: tuple[Layer, ...], settings: Mapping[str, object], architecture: str) -> Image:
-    """Put an image together; `settings` is the `config` object of the OCI image configuration."""
+    """Assemble an image. `settings` is the `config` object of the OCI image configuration."""
     config = _json(
         {
             "architecture": architecture,
@@ -108,12 +108,12 @@ class Registry:
         self._port = port
 
     def has(self, repository: str, tag: str) -> bool:
-        """Tell whether the registry holds that tag."""
+        """Return whether the registry has this tag."""
         status, _ = self._ask("HEAD", f"/v2/{repository}/manifests/{tag}", headers={"Accept": MANIFEST_TYPE})
         return status == http.client.OK
 
     def push(self, repository: str, tag: str, image: Image) -> None:
-        """Upload what the registry does not hold, the manifest last."""
+        """Upload the missing blobs, then the manifest."""
         for blob in (*(layer.blob for layer in image.layers), image.config):
             self._push_blob(repository, blob)
         headers = {"Content-Type": MANIFEST_TYPE}
@@ -134,13 +134,13 @@ class Registry:
     ) -> str:
         status, location = self._ask(method, path, body, headers)
         if status != wanted:
-            raise LabError(f"the registry answered {status} to {method} {path.partition('?')[0]}")
+            raise LabError(f"the registry returned {status} for {method} {path.partition('?')[0]}")
         return location
 
     def _ask(
         self, method: str, path: str, body: bytes = b"", headers: Mapping[str, str] | None = None
     ) -> tuple[int, str]:
-        """Return the status and the Location header of an answer."""
+        """Send a request, and return the status and the Location header."""
         connection = http.client.HTTPConnection(self._host, self._port, timeout=120)
         try:
             connection.request(method, path, body=body or None, headers=dict(headers or {}))
@@ -148,6 +148,6 @@ class Registry:
             answer.read()
             return answer.status, answer.headers.get("Location", "")
         except OSError as error:
-            raise LabError(f"the registry on port {self._port} does not answer: {error}") from error
+            raise LabError(f"the registry on port {self._port} does not respond: {error}") from error
         finally:
             connection.close()

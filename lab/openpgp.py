@@ -20,14 +20,14 @@ class SigningKey:
         self._user = f"quorum.kubernetes lab ({name})"
 
     def fingerprint(self) -> str:
-        """Return the 40 digits of the key's fingerprint, making the key if there is none."""
+        """Return the key's fingerprint, generating the key if necessary."""
         found = parse_fingerprint(self._list())
         if not found:
             self._home.mkdir(parents=True, mode=0o700, exist_ok=True)
             self._gpg("--passphrase", "", "--quick-generate-key", self._user, "rsa3072", "sign", "never")
             found = parse_fingerprint(self._list())
         if not found:
-            raise LabError(f"gpg made no key in {self._home}", "Remove that folder and run the command again")
+            raise LabError(f"gpg generated no key in {self._home}", "Remove that directory and run the command again")
         return found
 
     def armored(self) -> str:
@@ -39,7 +39,7 @@ class SigningKey:
         self._sign("--clearsign", source, target)
 
     def sign_detached(self, source: Path, target: Path) -> None:
-        """Write Release.gpg: the signature alone."""
+        """Write Release.gpg, the detached signature."""
         self._sign("--detach-sign", source, target)
 
     def sign_rpm(self, package: Path) -> None:
@@ -63,7 +63,7 @@ class SigningKey:
         return output
 
     def _stop_agent(self) -> None:
-        # The agent would stay behind as a process that nobody asked for.
+        # Otherwise the agent would keep running.
         attempt(["gpgconf", "--homedir", str(self._home), "--kill", "all"])
 
     def _command(self) -> list[str]:

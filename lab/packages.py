@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Debian packages with the names, versions and files of the ones the community ships."""
+"""Debian packages with the names, versions and files of the upstream ones."""
 
 from __future__ import annotations
 
@@ -70,7 +70,7 @@ OOMScoreAdjust=-999
 WantedBy=multi-user.target
 """
 
-# As Docker's package does: an installation of its own has to replace this file to get a CRI.
+# As in Docker's package, this file must be replaced to enable the CRI.
 CONTAINERD_CONFIG = 'disabled_plugins = ["cri"]\n'
 
 _ENABLE_CONTAINERD = """\
@@ -94,7 +94,7 @@ fi
 
 @dataclass(frozen=True)
 class Package:
-    """One Debian package: what its control file says and what it installs."""
+    """A Debian package: its control fields and its files."""
 
     name: str
     version: str
@@ -129,7 +129,7 @@ def control(package: Package, architecture: str, installed_kib: int) -> str:
 
 
 def kubernetes_packages(release: Release) -> tuple[Package, ...]:
-    """Return what the community's repository of one minor holds."""
+    """Return the packages of the upstream repository for one minor version."""
     version = f"{release.kubernetes}-{REVISION}"
 
     def from_kubernetes(program: str) -> Callable[[], dict[str, Path]]:
@@ -196,7 +196,7 @@ def containerd_package(debian: Debian, version: str = sources.CONTAINERD) -> Pac
 
 
 def build_package(package: Package, architecture: str) -> Path:
-    """Return the package's .deb file, making it if it is not there."""
+    """Return the package's .deb file, building it unless it is cached."""
     programs = package.programs()
     recipe = fingerprint(
         control(package, architecture, 0),

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Podman, as the lab calls it."""
+"""Runs podman."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from typing import Any
 from lab.process import attempt, run
 
 LABEL = "quorum-lab.cluster"
-# Without these the kernel's limits of a host without CAP_SYS_RESOURCE are exceeded at the start of a container.
+# Without these, a container cannot start on a host without CAP_SYS_RESOURCE: its limits would exceed the host's.
 FILE_LIMIT = ("--ulimit", "nofile=20000:20000")
 LIMITS = (*FILE_LIMIT, "--ulimit", "nproc=1000:1000")
 # crun fails on hosts with hybrid cgroups.
@@ -20,17 +20,17 @@ _PODMAN = ("podman", "--runtime", "runc")
 
 
 def podman(*arguments: str, stdin: str | None = None, fix: str = "") -> str:
-    """Run podman and return what it printed; a failure is a LabError."""
+    """Run podman and return its output. Raises LabError on failure."""
     return run([*_PODMAN, *arguments], stdin=stdin, fix=fix)
 
 
 def try_podman(*arguments: str) -> subprocess.CompletedProcess[str]:
-    """Run podman where failing is an answer."""
+    """Run podman without checking its exit status."""
     return attempt([*_PODMAN, *arguments])
 
 
 def command(*arguments: str) -> list[str]:
-    """Return the argument list, for a caller that becomes podman."""
+    """Return the argument list, for a caller that execs podman."""
     return [*_PODMAN, *arguments]
 
 

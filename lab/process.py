@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Runs programs and turns their failures into sentences."""
+"""Runs commands, and turns their failures into readable errors."""
 
 from __future__ import annotations
 
@@ -22,22 +22,21 @@ def run(
     cwd: Path | None = None,
     fix: str = "",
 ) -> str:
-    """Run a program and return its standard output.
+    """Run a command and return its standard output.
 
-    `env` is added to the environment. A failure is a LabError with the end of what the program wrote, and `fix` as
-    the advice.
+    `env` is added to the environment. A failure raises LabError with the last lines of the output, and with `fix`.
     """
     result = attempt(argv, stdin=stdin, env=env, cwd=cwd)
     if result.returncode != 0:
-        raise LabError(f"`{' '.join(argv[:6])}` ended with status {result.returncode}:\n{tail(result)}", fix)
+        raise LabError(f"`{' '.join(argv[:6])}` exited with status {result.returncode}:\n{tail(result)}", fix)
     return result.stdout
 
 
 def bound(argv: Sequence[str]) -> list[str]:
-    """Return a command line that ends when this process does, however that is killed.
+    """Wrap a command so that it is killed when this process exits or is killed.
 
-    A builder that outlives its lab would write into the folder of the one that takes its place. To be called from
-    the main thread: the kernel means the thread when it says parent (prctl(2), PR_SET_PDEATHSIG).
+    An orphaned build would write into the directory of the next one. Call this from the main thread: PR_SET_PDEATHSIG
+    refers to the parent thread (prctl(2)).
     """
     return ["setpriv", "--pdeathsig", "TERM", *argv]
 
@@ -50,7 +49,7 @@ def attempt(
     cwd: Path | None = None,
     timeout: float | None = None,
 ) -> subprocess.CompletedProcess[str]:
-    """Run a program whose failure the caller judges; one that is missing or too slow is a LabError."""
+    """Run a command without checking its exit status. Raises LabError if it is missing or times out."""
     try:
         return subprocess.run(
             list(argv),
@@ -67,10 +66,10 @@ def attempt(
     except FileNotFoundError as missing:
         raise LabError(f"`{argv[0]}` is not installed", INSTALL) from missing
     except subprocess.TimeoutExpired as late:
-        raise LabError(f"`{' '.join(argv[:6])}` did not end within {timeout} s") from late
+        raise LabError(f"`{' '.join(argv[:6])}` timed out after {timeout} s") from late
 
 
 def tail(result: subprocess.CompletedProcess[str]) -> str:
-    """Return the last lines of a program's output, indented."""
+    """Return the last lines of a command's output, indented."""
     lines = (result.stdout + result.stderr).strip().splitlines()[-_TAIL_LINES:]
     return "\n".join(f"    {line}" for line in lines)

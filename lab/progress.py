@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Progress for a person: one line when a long step begins, one with its duration when it ends."""
+"""Progress output: one line when a long step starts, and one with its duration when it finishes."""
 
 from __future__ import annotations
 
@@ -15,13 +15,13 @@ _HEARTBEAT_SECONDS = 60.0
 
 
 def say(text: str) -> None:
-    """Write one line to stderr, with the seconds since the command began in front."""
+    """Write one line to stderr, prefixed with the elapsed seconds."""
     print(f"[{time.monotonic() - _STARTED:6.1f}s] {text}", file=sys.stderr, flush=True)
 
 
 @contextmanager
 def step(title: str, *, slow: bool = False) -> Iterator[None]:
-    """Announce a step, and say how long it took or that it failed; a slow one shows once a minute that it goes on."""
+    """Announce a step, then its duration or failure. A slow step also prints a line every minute."""
     say(f"{title} ...")
     started = time.monotonic()
     ended = threading.Event()
@@ -39,4 +39,4 @@ def step(title: str, *, slow: bool = False) -> Iterator[None]:
 
 def _beat(title: str, started: float, ended: threading.Event) -> None:
     while not ended.wait(_HEARTBEAT_SECONDS):
-        say(f"{title}: still at it after {time.monotonic() - started:.0f} s")
+        say(f"{title}: still running after {time.monotonic() - started:.0f} s")

@@ -10,7 +10,7 @@ from lab.isolation import Destination
 from lab.podman import try_podman
 from lab.sources import Release
 
-#: What `--source` may be.
+#: The choices of `--source`.
 MIRROR, PUBLIC, AUTO = SOURCES = ("mirror", "public", "auto")
 #: The repositories redirect to CDNs with unpredictable addresses. Pods, Services and other clusters are in 10.0.0.0/8.
 DESTINATIONS = tuple(

@@ -80,7 +80,7 @@ def _image_files(major: int) -> dict[str, str]:
 
 
 def _distribution(major: int) -> list[Rpm]:
-    """The distribution's packages. Most are empty, because the image has their programs."""
+    """The distribution's packages. Most are empty, because the image has their binaries."""
     version = f"1.8.10-1.el{major}"
     provides = f"Provides: /bin/sh, util-linux, system-release(releasever) = {major}"
     # Like Red Hat's: sample configurations with sections of their own, and haproxy has no master socket.

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Signed package repositories: the community's flat one for Kubernetes and Docker's for containerd."""
+"""Signed apt repositories with the upstream layouts: a flat one for Kubernetes, and Docker's for containerd."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ class Entry:
 
 
 def kubernetes_path(minor: str) -> str:
-    """Return the place of a minor's repository, as on the community's server."""
+    """Return the upstream path of a minor version's repository."""
     return f"core:/stable:/v{minor}/deb"
 
 
@@ -61,13 +61,13 @@ def release_file(fields: Mapping[str, str], indexes: Mapping[str, bytes], date: 
 
 
 def publish_kubernetes(release: Release, architecture: str) -> None:
-    """Put the repository of one minor in place."""
+    """Publish the repository of one minor version."""
     description = f"Kubernetes {release.minor}, built by the lab"
     publish_flat(kubernetes_path(release.minor), kubernetes_packages(release), description, architecture)
 
 
 def publish_flat(path: str, packages: Sequence[Package], description: str, architecture: str) -> None:
-    """Put a repository without suites in place."""
+    """Publish a flat repository."""
     debs = [build_package(package, architecture) for package in packages]
     fields = {
         "Origin": "quorum.kubernetes lab",
@@ -80,7 +80,7 @@ def publish_flat(path: str, packages: Sequence[Package], description: str, archi
 
 
 def publish_containerd(debian: Debian, architecture: str, version: str) -> None:
-    """Add a version to the suite of containerd's repository that is for a release of Debian."""
+    """Add a containerd version to the suite for a Debian release."""
     debs = [build_package(containerd_package(debian, version), architecture)]
     fields = {
         "Origin": "quorum.kubernetes lab",
@@ -106,10 +106,10 @@ def _publish(
     pool: str,
     index_folder: str = "",
 ) -> None:
-    """Put a suite in place: `target` is its folder, `root` the one that names of packages count from.
+    """Publish a suite in the directory `target`. Package paths are relative to `root`.
 
-    Pool and indexes are below `target`, so that one suite is replaced without the others; the key is at the root.
-    Other versions that the suite has stay in it, as in the real repositories: another cluster may be using them.
+    Pool and indexes are below `target`, so that each suite can be replaced separately; the key is at the root. Other
+    versions stay in the suite, as in the real repositories, because another cluster may use them.
     """
     recipe, public_key = target / ".recipe", root / KEY_FILE
     published = recipe.read_text(encoding="utf-8") if recipe.is_file() else ""

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Small Debian root file systems on which some images stand, made by mmdebstrap."""
+"""Small Debian base layers for images, built by mmdebstrap."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from lab.debian import DEBIAN_12, DEBIAN_13, Debian, apt_settings, sources_list
 from lab.process import bound, run
 from lab.progress import step
 
-# Extracted, not installed: the alternatives that a package's postinst would make are made here.
+# The packages are only extracted, so create the alternatives that their postinst scripts would.
 _SHELL_HOOKS = (
     'rm -rf "$1"/usr/share "$1"/usr/lib/*/gconv',
     'mkdir -p "$1"/usr/bin "$1"/usr/sbin "$1"/var/run && mkdir -p -m 1777 "$1"/tmp',
@@ -24,7 +24,7 @@ _NETWORK_HOOKS = (
     "for tool in iptables iptables-save iptables-restore ip6tables ip6tables-save ip6tables-restore; do "
     'ln -s xtables-nft-multi "$1"/usr/sbin/$tool; done',
 )
-# Of the compiler only what turns C into eBPF: nothing is linked, and no header but its own is read.
+# Keep only the parts of the compiler that turn C into eBPF. That needs no linker and no system headers.
 _COMPILER_HOOKS = (
     *_NETWORK_HOOKS,
     'ln -s ../lib/llvm-19/bin/clang "$1"/usr/bin/clang',
@@ -62,7 +62,7 @@ def network_base() -> Path:
 
 
 def compiler_base() -> Path:
-    """Return a tar archive with clang, bash and the tools of networks: Cilium compiles its eBPF where it runs."""
+    """Return a tar archive with clang, bash and network tools. Cilium compiles its eBPF programs at runtime."""
     packages = ["bash", "busybox-static", "clang-19", "iproute2", "ipset", "iptables", "kmod", "util-linux"]
     return _base("compiler", packages, _COMPILER_HOOKS)
 
@@ -92,7 +92,7 @@ def e2e_tools_base() -> Path:
 def _base(name: str, packages: Sequence[str], hooks: Sequence[str], debian: Debian = DEBIAN_12) -> Path:
     target = MIRROR / "bases" / f"{name}-{fingerprint(repr((packages, hooks)), sources_list(debian))}"
     if not target.is_dir():
-        with step(f"Make the base of images: {name}"), new_directory(target) as work:
+        with step(f"Build the base layer: {name}"), new_directory(target) as work:
             argv = ["mmdebstrap", "--quiet", "--variant=extract", f"--include={','.join(packages)}"]
             argv += [f"--aptopt={line}" for line in apt_settings().splitlines()]
             argv += [f"--extract-hook={hook}" for hook in hooks]

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The mirror's two background processes: an image registry and a server of files."""
+"""The mirror's two background processes: an image registry and a file server."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ _STOP_SECONDS = 10.0
 
 @dataclass(frozen=True)
 class Server:
-    """A background process: its name and the port it is expected on unless another program has it."""
+    """A background process: its name and its preferred port."""
 
     name: str
     preferred_port: int
@@ -38,7 +38,7 @@ class Server:
 
     @property
     def log(self) -> Path:
-        """Return the file with what the process wrote."""
+        """Return the path of the process's log."""
         return MIRROR / f"{self.name}.log"
 
     def port(self) -> int:
@@ -46,7 +46,7 @@ class Server:
         return self._read().get("port", self.preferred_port)
 
     def alive(self) -> bool:
-        """Tell whether our process runs and answers on its port."""
+        """Return whether the process is running and responds on its port."""
         state = self._read()
         return bool(state) and _is_ours(state["pid"], self.name) and _answers(state["port"])
 
@@ -72,7 +72,7 @@ class Server:
         return port
 
     def stop(self) -> None:
-        """End the process if it is ours, and wait until it is gone."""
+        """Stop the process if the lab started it, and wait until it has exited."""
         state = self._read()
         deadline = time.monotonic() + _STOP_SECONDS
         while state and _is_ours(state["pid"], self.name) and time.monotonic() < deadline:
@@ -97,7 +97,7 @@ class Server:
         return [sys.executable, "-m", "http.server", *options, str(port)]
 
 
-# Set in the environment of our processes, so that a process number used again is not taken for ours.
+# Marks the environment of the lab's processes, so that a reused PID is not mistaken for one of them.
 _MARK = "QUORUM_LAB_SERVER"
 
 REGISTRY = Server("registry", 5680)
@@ -131,7 +131,7 @@ def _answers(port: int) -> bool:
 
 
 def _free_port(preferred: int) -> int:
-    """Return the preferred port, or any free one where another program listens on it."""
+    """Return the preferred port, or any free one if that is in use."""
     for port in (preferred, 0):
         with contextlib.suppress(OSError), socket.socket() as probe:
             probe.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)

@@ -2,8 +2,8 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """What the lab builds, as data: Go modules, versions, linker flags.
 
-Every component has a folder `modules/<name>-<version>` with its go.mod and go.sum. `make release` makes those of a
-release of Kubernetes and of what goes with it.
+Every component has a directory `modules/<name>-<version>` with its go.mod and go.sum. `make release` creates them for a
+Kubernetes release and its components.
 """
 
 from __future__ import annotations
@@ -24,25 +24,25 @@ from ansible_collections.quorum.kubernetes.plugins.plugin_utils import addons
 MODULES = Path(__file__).resolve().parent / "modules"
 
 CONTAINERD = "2.4.3"
-CONTAINERD_BEFORE = "2.3.7"  # of the line before, which earlier releases of the collection install; built on demand
+CONTAINERD_BEFORE = "2.3.7"  # the previous minor version, which earlier collection releases install; built on demand
 CNI_PLUGINS = "1.9.1"
 FLANNEL = "0.28.10"
 FLANNEL_CNI_PLUGIN = "0.9.1"
-FLANNEL_CNI_PLUGIN_TAG = "v1.9.1-flannel3"  # the tag that flannel 0.28's manifest asks for
+FLANNEL_CNI_PLUGIN_TAG = "v1.9.1-flannel3"  # the tag in flannel 0.28's manifest
 CILIUM = "1.20.5"
 HELM = "4.3.0"
 AGNHOST_TAG = "2.59"
 CRICTL = "1.37.0"
 DEFAULT_KUBERNETES = versions.DEFAULT
-KUBERNETES_BEFORE = "1.36.3"  # of the minor before, for clusters that are to be upgraded
+KUBERNETES_BEFORE = "1.36.3"  # the previous minor version, for upgrade tests
 # The definitions in the role addons: images with versions, and the URLs of manifests.
 ADDONS: dict[str, Any] = addons.known()
-ETCD_BEFORE = "3.6.14"  # of the line before, for hosts of external etcd that are to be upgraded
+ETCD_BEFORE = "3.6.14"  # the previous minor version, for upgrade tests of external etcd
 
 
 @dataclass(frozen=True)
 class Component:
-    """A set of programs that one `go build` makes."""
+    """The binaries of one `go build`."""
 
     name: str
     version: str
@@ -56,7 +56,7 @@ class Component:
 
     @property
     def module(self) -> Path:
-        """Return the folder of its go.mod."""
+        """Return the directory of its go.mod."""
         return MODULES / f"{self.module_name or self.name}-{self.version}"
 
     @property
@@ -68,7 +68,7 @@ class Component:
 
 @dataclass(frozen=True)
 class Release:
-    """What goes with a version of Kubernetes: the versions kubeadm's own constants name."""
+    """A Kubernetes version with the component versions in kubeadm's constants."""
 
     kubernetes: str
     module: str
@@ -84,14 +84,14 @@ class Release:
 
     @property
     def name(self) -> str:
-        """Return the version, and what it really is where only a candidate could be had."""
+        """Return the version, and the release candidate if one stands in for it."""
         return self.kubernetes if self.module == self.kubernetes else f"{self.kubernetes} (built from {self.module})"
 
 
 def release(module: str, etcd: str, coredns: str, pause: str) -> Release:
-    """Return the release that a version of the Go module gives, with the image tags that its kubeadm wants.
+    """Return the release for a version of the Go module, with the image tags that its kubeadm expects.
 
-    A candidate such as 1.38.0-rc.0 stands for 1.38.0, as long as that cannot be had.
+    A candidate such as 1.38.0-rc.0 stands in for 1.38.0 until that is available.
     """
     return Release(module.partition("-")[0], module, etcd.partition("-")[0], etcd, coredns.lstrip("v"), pause)
 
@@ -109,7 +109,7 @@ RELEASES = _releases()
 
 
 def release_of(kubernetes: str) -> Release:
-    """Return the release of that version, or of the minor `before` the usual one; or say which there are."""
+    """Return the release of this version; `before` is the previous minor version. The error lists the known ones."""
     version = KUBERNETES_BEFORE if kubernetes == "before" else kubernetes
     if version not in RELEASES:
         raise LabError(f"the lab cannot build Kubernetes {version}", f"Choose one of {', '.join(RELEASES)}")
@@ -117,12 +117,12 @@ def release_of(kubernetes: str) -> Release:
 
 
 def components(release: Release) -> list[Component]:
-    """Return everything a release's mirror is made from, the longest build first."""
+    """Return all components of a release's mirror, the longest build first."""
     own = [make(release) for make in (kubernetes, agnhost, etcd, coredns, pause)]
     return [*own, crictl(), containerd(), cni_plugins(), flannel(), flannel_cni_plugin()]
 
 
-_BUILT = {"1.36.3": "2026-07-15T00:00:00Z"}  # any date will do, but another one means another build
+_BUILT = {"1.36.3": "2026-07-15T00:00:00Z"}  # arbitrary, but changing it causes a rebuild
 
 
 def kubernetes(release: Release) -> Component:
@@ -145,7 +145,7 @@ def kubernetes(release: Release) -> Component:
 
 
 def agnhost(release: Release) -> Component:
-    """Return the test program of Kubernetes; it is in the same Go module."""
+    """Return Kubernetes' test binary, which is in the same Go module."""
     package = "k8s.io/kubernetes/test/images/agnhost"
     return Component("agnhost", release.module, (package,), module_name="kubernetes")
 
@@ -178,12 +178,12 @@ def coredns(release: Release) -> Component:
 
 
 def pause(release: Release) -> Component:
-    """Return the program that holds a pod's namespaces."""
+    """Return the pause binary, which holds a pod's namespaces."""
     return Component("pause", release.pause, (".",))
 
 
 def crictl() -> Component:
-    """Return the client of container runtimes."""
+    """Return the CRI client."""
     values = {"sigs.k8s.io/cri-tools/pkg/version.Version": f"v{CRICTL}"}
     return Component("crictl", CRICTL, ("sigs.k8s.io/cri-tools/cmd/crictl",), values)
 
@@ -228,7 +228,7 @@ def flannel() -> Component:
 
 
 def cilium() -> Component:
-    """Return Cilium's agent with what it calls, its CNI plugin and its operator."""
+    """Return Cilium's agent and its helpers, its CNI plugin and its operator."""
     package = "github.com/cilium/cilium"
     names = {
         "daemon": "cilium-agent",
@@ -248,6 +248,6 @@ def cilium() -> Component:
 
 
 def helm() -> Component:
-    """Return the program that renders charts."""
+    """Return helm, which renders charts."""
     values = {"helm.sh/helm/v4/internal/version.version": f"v{HELM}"}
     return Component("helm", HELM, ("helm.sh/helm/v4/cmd/helm",), values)

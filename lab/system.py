@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""What the lab needs of the machine: installed here where that is possible, named where it is not."""
+"""The lab's prerequisites. They are installed where possible, and reported otherwise."""
 
 from __future__ import annotations
 
@@ -16,12 +16,12 @@ from lab.progress import step
 
 
 def has_cgroup_v2() -> bool:
-    """Tell whether this machine has only the unified cgroup hierarchy."""
+    """Return whether this machine has only the unified cgroup hierarchy."""
     return Path("/sys/fs/cgroup/cgroup.controllers").exists()
 
 
 def has_swap() -> bool:
-    """Tell whether this machine has active swap. The first line of the file is a header."""
+    """Return whether this machine has active swap. The first line of the file is a header."""
     swaps = Path("/proc/swaps")
     return swaps.exists() and len(swaps.read_bytes().splitlines()) > 1
 
@@ -32,7 +32,7 @@ def sysctl(name: str) -> str:
     return path.read_text(encoding="utf-8").strip() if os.access(path, os.R_OK) else ""
 
 
-# A program (or file) -> the Debian and Ubuntu package that has it.
+# Command or file -> its Debian and Ubuntu package.
 NODE_NEEDS = {
     "podman": "podman",
     "/usr/lib/podman/netavark": "netavark",
@@ -52,13 +52,13 @@ NEEDS = {**NODE_NEEDS, "docker-registry": "docker-registry", "zstd": "zstd"}  # 
 CGO_NEEDS = {"gcc": "gcc", "/usr/include/stdio.h": "libc6-dev"}
 
 
-def missing_packages(is_there: Callable[[str], bool], needs: Mapping[str, str] = NEEDS) -> list[str]:
-    """Return the packages whose program or file is not there."""
-    return [package for need, package in needs.items() if not is_there(need)]
+def missing_packages(is_available: Callable[[str], bool], needs: Mapping[str, str] = NEEDS) -> list[str]:
+    """Return the packages whose command or file is missing."""
+    return [package for need, package in needs.items() if not is_available(need)]
 
 
-def is_there(need: str) -> bool:
-    """Tell whether a program is on PATH (sbin included) or a file exists."""
+def is_available(need: str) -> bool:
+    """Return whether a command is on PATH (including sbin), or a file exists."""
     if need.startswith("/"):
         return Path(need).exists()
     return shutil.which(need, path=f"{os.environ.get('PATH', '')}:/usr/sbin:/sbin") is not None
@@ -71,10 +71,10 @@ def distribution(lines: Iterable[str]) -> set[str]:
 
 
 def ensure(needs: Mapping[str, str] = NEEDS) -> None:
-    """Install what is missing on Debian and Ubuntu; elsewhere say what to install."""
+    """Install missing packages on Debian and Ubuntu. On other systems, fail with a list of them."""
     if platform.system() != "Linux" or os.geteuid() != 0:
         raise LabError("the lab runs its nodes as root on Linux", "Run the command as root, on a Linux machine")
-    missing = missing_packages(is_there, needs)
+    missing = missing_packages(is_available, needs)
     if not missing:
         return
     names = " ".join(sorted(missing))
@@ -82,7 +82,7 @@ def ensure(needs: Mapping[str, str] = NEEDS) -> None:
         raise LabError(f"these packages (Debian's names) are missing: {names}", "Install them, then run this again")
     with step(f"Install {names}", slow=True):
         environment = {"DEBIAN_FRONTEND": "noninteractive"}
-        fix = f"Run `apt-get install {names}` by hand and see what it says"
+        fix = f"Run `apt-get install {names}` manually and read its output"
         run(["apt-get", "-q", "update"], env=environment, fix=fix)
         options = ["--yes", "--no-install-recommends", "-o", "DPkg::Lock::Timeout=300", "-o", "Acquire::Retries=5"]
         run(["apt-get", "-q", "install", *options, *sorted(missing)], env=environment, fix=fix)

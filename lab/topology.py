@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The topologies, as data: which nodes there are, what they are for, and their addresses."""
+"""The topologies, as data: their nodes, roles and addresses."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ GROUPS = (LOAD_BALANCER, CONTROL_PLANE, WORKER, ETCD)
 
 GATEWAY_HOST = 1
 VIRTUAL_IP_HOST = 10
-# The host part of a node's address: the first number of its kind, plus its number.
+# The last octet of a node's address is the base for its role plus its number.
 _FIRST_HOST = {"lb": 10, "cp": 20, "w": 30, "etcd": 40}
 
 
@@ -32,14 +32,14 @@ class Node:
 
     @property
     def host_number(self) -> int:
-        """Return the last number of the node's address."""
+        """Return the last octet of the node's address."""
         kind = self.name.rstrip("0123456789")
         return _FIRST_HOST[kind] + int(self.name[len(kind) :])
 
 
 @dataclass(frozen=True)
 class Topology:
-    """A shape of cluster."""
+    """A cluster layout."""
 
     name: str
     about: str
@@ -50,7 +50,7 @@ class Topology:
     dual_stack: bool = False
 
     def systems(self, releases: Sequence[Debian]) -> dict[str, Debian]:
-        """Return what each node runs: the releases in turn, so that two of a kind differ where there are two."""
+        """Return each node's operating system. Releases alternate, so that two nodes with the same role differ."""
         return dict(zip((node.name for node in self.nodes), cycle(releases), strict=False))
 
     def node(self, name: str) -> Node | None:
@@ -65,7 +65,7 @@ def _nodes(kind: str, count: int, *groups: str) -> tuple[Node, ...]:
 TOPOLOGIES = {
     topology.name: topology
     for topology in (
-        Topology("single", "one control plane that takes pods", _nodes("cp", 1, CONTROL_PLANE, WORKER)),
+        Topology("single", "one schedulable control plane", _nodes("cp", 1, CONTROL_PLANE, WORKER)),
         Topology(
             "small",
             "a control plane and a worker, sudo with a password",
@@ -85,30 +85,30 @@ TOPOLOGIES = {
         ),
         Topology(
             "pair",
-            "a control plane that takes pods, and a machine with the load balancer and the member of etcd",
+            "a schedulable control plane, and a machine with the load balancer and etcd",
             _nodes("lb", 1, LOAD_BALANCER, ETCD) + _nodes("cp", 1, CONTROL_PLANE, WORKER),
         ),
         Topology(
             "balanced",
-            "two load balancers with a keepalived address, a control plane, a worker",
+            "two load balancers with a virtual IP, a control plane, a worker",
             _nodes("lb", 2, LOAD_BALANCER) + _nodes("cp", 1, CONTROL_PLANE) + _nodes("w", 1, WORKER),
             virtual_ip=True,
         ),
         Topology(
             "ha",
-            "two load balancers with a keepalived address, three control planes, two workers",
+            "two load balancers with a virtual IP, three control planes, two workers",
             _nodes("lb", 2, LOAD_BALANCER) + _nodes("cp", 3, CONTROL_PLANE) + _nodes("w", 2, WORKER),
             virtual_ip=True,
         ),
         Topology(
             "life",
-            "two load balancers with a keepalived address, machines for five control planes, two workers",
+            "two load balancers with a virtual IP, machines for five control planes, two workers",
             _nodes("lb", 2, LOAD_BALANCER) + _nodes("cp", 5, CONTROL_PLANE) + _nodes("w", 2, WORKER),
             virtual_ip=True,
         ),
         Topology(
             "local-lb",
-            "three control planes saved by timers and a worker, a load balancer on every node",
+            "three control planes with scheduled snapshots and a worker, a load balancer on every node",
             _nodes("cp", 3, CONTROL_PLANE) + _nodes("w", 1, WORKER),
             saves_etcd=True,
         ),
@@ -119,7 +119,7 @@ TOPOLOGIES = {
         ),
         Topology(
             "external-etcd",
-            "one load balancer, two control planes, three etcd members saved by timers, a worker",
+            "one load balancer, two control planes, three etcd members with scheduled snapshots, a worker",
             _nodes("lb", 1, LOAD_BALANCER)
             + _nodes("cp", 2, CONTROL_PLANE)
             + _nodes("etcd", 3, ETCD)
@@ -140,10 +140,10 @@ TOPOLOGIES = {
 
 
 def ipv6_network(network: IPv4Network) -> IPv6Network:
-    """Return the IPv6 network beside a cluster's IPv4 network, a /64 with the same number."""
+    """Return the IPv6 /64 that corresponds to a cluster's IPv4 network."""
     return IPv6Network(f"fd10:77:{network.network_address.packed[2]:x}::/64")
 
 
 def address(network: IPv4Network | IPv6Network, host_number: int) -> str:
-    """Return the address with that last number in a cluster's network."""
+    """Return the address with this host number in a cluster's network."""
     return str(network.network_address + host_number)

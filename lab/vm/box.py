@@ -24,7 +24,7 @@ _BOX_VAGRANTFILE = Path(__file__).with_name("box.rb")
 _PACKAGES = (*HOST_PACKAGES, "initramfs-tools", "ifupdown", "isc-dhcp-client")
 KERNEL = "linux-image-cloud-amd64"
 
-# What the kernel needs to find its root; all modules would make emulated machines read a tenfold initrd.
+# Only the modules for the root file system. With all of them, the initrd would be ten times larger.
 _INITRAMFS = {
     "etc/initramfs-tools/conf.d/lab": "MODULES=list\n",
     "usr/share/initramfs-tools/modules.d/lab": "virtio_pci\nvirtio_blk\next4\ncrc32c\n",
@@ -42,7 +42,7 @@ ExecStart=/usr/bin/ssh-keygen -q -t ed25519 -N "" -f /etc/ssh/ssh_host_ed25519_k
 [Install]
 WantedBy=ssh.service
 """
-# Vagrant tells systemd to bring the second one up before it has written its address here.
+# Vagrant makes systemd bring up the second interface before it has written its address here.
 _INTERFACES = """\
 auto lo
 iface lo inet loopback
@@ -65,9 +65,9 @@ _FILES = {
 
 
 def ensure(debian: Debian, release: Release) -> str:
-    """Return the name by which Vagrant knows the release's box, making it first; the mirror must be served.
+    """Return the name of the release's Vagrant box, building it if necessary. The mirror must be running.
 
-    What it is made from is part of the name, so that no old disk is taken for a new one.
+    The name includes a hash of the inputs, so that an outdated box is never used.
     """
     hooks = _hooks(ensure_ssh_key())
     images = sorted(recipe.fingerprint(architecture()) for recipe in recipes(release))
@@ -77,7 +77,7 @@ def ensure(debian: Debian, release: Release) -> str:
     name = f"quorum-lab/debian{debian.number}-{release.kubernetes}-{tag}"
     with locked("box"):
         if name not in vagrant.boxes():
-            with step(f"Make the box (Debian {debian.number}, images of {release.kubernetes})", slow=True):
+            with step(f"Build the box (Debian {debian.number}, images of {release.kubernetes})", slow=True):
                 _make(debian, release, name)
     return name
 
@@ -94,7 +94,7 @@ def _make(debian: Debian, release: Release, name: str) -> None:
         (work / "Vagrantfile").write_bytes(_BOX_VAGRANTFILE.read_bytes())
         metadata = {"provider": "libvirt", "format": "qcow2", "virtual_size": _LAYOUT.size_mib // 1024}
         (work / "metadata.json").write_text(json.dumps(metadata), encoding="utf-8")
-        with step("Give it to Vagrant"):
+        with step("Add it to Vagrant"):
             run(["tar", "--create", "--file", str(archive), "--directory", str(work), "."])
             vagrant.add_box(name, archive)
 
@@ -103,7 +103,7 @@ def _make_root(debian: Debian, root: Path) -> None:
     argv = ["mmdebstrap", "--quiet", "--variant=apt", "--format=directory", f"--include={','.join(_PACKAGES)}"]
     # The kernel of the last point release, so that the security archive has an update for patch.yml to install.
     argv += [f"--include={KERNEL}/{debian.codename}"]
-    # With package lists on the disk, `apt-get update` only asks whether they are still current.
+    # With package lists on the disk, `apt-get update` only checks that they are current.
     argv += ["--skip=cleanup/apt/lists"]
     argv += [f"--aptopt={line}" for line in apt_settings().splitlines()]
     argv += ["--dpkgopt=force-unsafe-io", "--dpkgopt=path-exclude=/usr/share/doc/*"]

@@ -14,7 +14,7 @@ from lab.sources import DEFAULT_KUBERNETES, RELEASES, release_of
 from lab.topology import TOPOLOGIES
 from lab.vm import machines
 
-# One box for all machines: a cluster of several releases is the lab's in containers.
+# All machines use one box. Mixed releases are tested with containers.
 _SYSTEMS = {name: debians[0] for name, debians in SYSTEMS.items() if len(debians) == 1 and not debians[0].redhat}
 
 
@@ -24,7 +24,7 @@ def parser() -> argparse.ArgumentParser:
     verbs = top.add_subparsers(dest="verb", required=True, metavar="COMMAND")
     up = _verb(verbs, "up", "bring machines, mirror and inventory up; safe to run again")
     up.add_argument("--kubernetes", choices=[*RELEASES, "before"], default=DEFAULT_KUBERNETES, help="which version")
-    up.add_argument("--os", choices=sorted(_SYSTEMS), default=DEFAULT_SYSTEM, help="what the machines run")
+    up.add_argument("--os", choices=sorted(_SYSTEMS), default=DEFAULT_SYSTEM, help="the machines' operating system")
     up.add_argument("--network", choices=["flannel"], default="flannel", help="the pod network in the box")
     _verb(verbs, "down", "remove the machines; the mirror and the box stay")
     _verb(verbs, "inventory", "print the path of the inventory")

@@ -23,7 +23,7 @@ class Layout:
 
     @property
     def root_mib(self) -> int:
-        """Return the size of the root's partition; a MiB each is left at the beginning and at the end."""
+        """Return the size of the root partition. One MiB stays free at each end of the disk."""
         return self.size_mib - self.swap_mib - 2
 
     @property
@@ -40,7 +40,7 @@ class Layout:
         )
 
     def make(self, root: Path, scratch: Path, target: Path) -> None:
-        """Write a qcow2 image with a folder's content as its root."""
+        """Write a qcow2 image with a directory's content as its root file system."""
         raw, swap = scratch / "disk.raw", scratch / "swap.raw"
         for path, mib in ((raw, self.size_mib), (swap, self.swap_mib)):
             path.touch()

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""What stands beside the inventory that the Vagrantfile writes: the mirror, and more time for emulated machines."""
+"""Variables for the Vagrantfile's inventory: the mirror, and longer timeouts for emulated machines."""
 
 from __future__ import annotations
 
@@ -17,15 +17,15 @@ from lab.topology import GATEWAY_HOST, address
 
 
 def variables(network: IPv4Network, release: Release, mirror: Mirror, *, emulated: bool) -> dict[str, object]:
-    """Return group_vars/all/lab.yml: a machine needs the mirror and nothing else, an emulated one needs time."""
+    """Return group_vars/all/lab.yml: the mirror, and the overrides if the machines are emulated."""
     return {
         **site(address(network, GATEWAY_HOST), release, mirror),
-        **(what_emulation_forces() if emulated else {}),
+        **(emulation_overrides() if emulated else {}),
     }
 
 
-def what_emulation_forces() -> Mapping[str, object]:
-    """Return what a processor that is ten times slower needs: longer timeouts and leases, and keys that cost less."""
+def emulation_overrides() -> Mapping[str, object]:
+    """Return the settings for a CPU that is ten times slower: longer timeouts and leases, and cheaper keys."""
     return {
         "kube_timeouts": {
             "controlPlaneComponentHealthCheck": "15m",
@@ -50,6 +50,6 @@ def what_emulation_forces() -> Mapping[str, object]:
 
 
 def write(folder: Path, network: IPv4Network, release: Release, mirror: Mirror, *, emulated: bool) -> None:
-    """Write them beside the inventory."""
+    """Write the variables next to the inventory."""
     text = yaml.dump(variables(network, release, mirror, emulated=emulated))
     write_file(folder / "group_vars" / "all" / "lab.yml", f"---\n# Written by `python -m lab.vm up`.\n{text}")

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""libvirt: the one that this host runs, or one of the lab's own where no service manager started one."""
+"""Uses this host's libvirt, or starts the daemons if no service manager has."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ POOL = "quorum-lab"
 _START_SECONDS = 60.0
 _DAEMONS = ("virtlogd", "libvirtd")
 _VIRSH = ("virsh", "--connect", "qemu:///system")
-# A host without systemd, cgroups of its own and a security module, as a container is.
+# For a host without systemd, its own cgroups or a security module, such as a container.
 _QEMU_CONFIGURATION = """\
 user = "root"
 group = "root"
@@ -34,7 +34,7 @@ stdio_handler = "logd"
 
 
 def ensure() -> None:
-    """See that libvirt answers and has the lab's storage pool."""
+    """Make sure that libvirt is running and has the lab's storage pool."""
     if not _answers():
         _start()
     if attempt([*_VIRSH, "pool-info", POOL]).returncode != 0:
@@ -43,7 +43,7 @@ def ensure() -> None:
 
 
 def rest() -> None:
-    """Take the lab's networks and pool away and end the daemons that the lab started."""
+    """Remove the lab's networks and pool, and stop the daemons that the lab started."""
     if _answers():
         for network in run([*_VIRSH, "net-list", "--all", "--name"]).split():
             if network.startswith("quorum-lab"):
@@ -62,13 +62,13 @@ def _start() -> None:
     configuration = FOLDER / "qemu.conf"
     write_file(configuration, _QEMU_CONFIGURATION)
     for daemon in _DAEMONS:
-        # In a mount namespace of its own the daemon reads the lab's file, and the host's stays as it is.
+        # In its own mount namespace the daemon reads the lab's file, so the host's is not modified.
         shell = f'mount --bind "$1" /etc/libvirt/qemu.conf && exec {daemon} --daemon --pid-file "$2"'
         run(["unshare", "--mount", "sh", "-c", shell, "sh", str(configuration), str(_pid_file(daemon))])
     deadline = time.monotonic() + _START_SECONDS
     while not _answers():
         if time.monotonic() > deadline:
-            raise LabError("libvirt does not answer", "Read what `libvirtd` says when it is started by hand")
+            raise LabError("libvirt does not respond", "Start `libvirtd` manually and read its output")
         time.sleep(0.2)
     say("Started libvirt")
 
@@ -78,7 +78,7 @@ def _pid_file(daemon: str) -> Path:
 
 
 def _end(pid_file: Path) -> None:
-    """End the daemon that wrote the file, if it is still that daemon."""
+    """Stop the daemon in a PID file, unless its PID has been reused."""
     with contextlib.suppress(OSError, ValueError):
         pid = int(pid_file.read_text(encoding="utf-8"))
         if Path(f"/proc/{pid}/exe").resolve().name == pid_file.stem:

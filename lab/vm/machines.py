@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""A topology as virtual machines: up with an inventory, and down without a trace."""
+"""Creates and removes a topology's virtual machines and their inventory."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ from lab.vm import bootloader, box, libvirt, vagrant
 from lab.vm.inventory import write
 
 _STATE_FILE = mirror.MACHINES_FILE
-# A program -> the Debian package that has it.
+# Command -> its Debian package.
 _NEEDS = {
     "vagrant": "vagrant",
     "/usr/share/vagrant-plugins/plugins.d/vagrant-libvirt.json": "vagrant-libvirt",
@@ -48,7 +48,7 @@ def up(topology: Topology, name: str, release: Release, debian: Debian) -> Path:
         _note(name, {**_state(name), "box": made_of})
         environment = vagrant.settings(topology, name, network, _folder(name), made_of)
         if emulated := vagrant.emulated():
-            say("There is no KVM on this machine: its processor is emulated, and everything takes ten times as long")
+            say("KVM is unavailable: the CPU is emulated, and everything takes ten times as long")
         with step(f"Start {len(topology.nodes)} machines", slow=True):
             vagrant.up(environment)
         write(_folder(name), network, release, served, emulated=emulated)
@@ -56,17 +56,17 @@ def up(topology: Topology, name: str, release: Release, debian: Debian) -> Path:
 
 
 def down(name: str) -> None:
-    """Remove the machines, their network and their folder; with the last ones libvirt ends, if the lab started it."""
+    """Remove the machines, their network and their directory. With the last ones, the lab's own libvirt stops."""
     with locked(f"cluster-{name}"), step(f"Take the machines {name} down"):
         state = _state(name)
         if "box" in state:  # without one no machine was started
             libvirt.ensure()
             topology, network = TOPOLOGIES[state["topology"]], IPv4Network(state["network"])
             vagrant.destroy(vagrant.settings(topology, name, network, _folder(name), state["box"]))
-        shutil.rmtree(_folder(name), ignore_errors=True)  # there is none where nothing was brought up
+        shutil.rmtree(_folder(name), ignore_errors=True)  # missing if no machine was started
         if state and not list(CLUSTERS.glob(f"*/{_STATE_FILE}")):
             libvirt.rest()
-    mirror.rest_if_unused()
+    mirror.stop_if_unused()
 
 
 def inventory(name: str) -> Path:
@@ -78,10 +78,12 @@ def inventory(name: str) -> Path:
 
 
 def _claim(topology: Topology, name: str) -> IPv4Network:
-    """Note what the name stands for, and return its network, which stays the same when it is brought up again."""
+    """Record the machines' settings, and return their network, which is stable across runs."""
     state = _state(name) or {"topology": topology.name, "network": str(networks.free())}
     if state["topology"] != topology.name:
-        raise LabError(f"the machines {name} have the topology {state['topology']}", "Take them down, or name others")
+        raise LabError(
+            f"the machines {name} have the topology {state['topology']}", "Remove them, or choose another --name"
+        )
     _note(name, state)
     return IPv4Network(state["network"])
 

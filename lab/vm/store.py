@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""containerd's store of a machine that does not run yet: unpacking images takes an emulated one seven minutes."""
+"""Preloads containerd's store in the box, because an emulated machine needs seven minutes to unpack the images."""
 
 from __future__ import annotations
 
@@ -18,12 +18,12 @@ from lab.servers import REGISTRY
 from lab.sources import Release
 
 _START_SECONDS = 60.0
-# Where the kubelet's images are, as opposed to Docker's.
+# The kubelet's containerd namespace.
 _NAMESPACE = "k8s.io"
 
 
 def images(release: Release) -> tuple[str, ...]:
-    """Return the images a cluster of the release runs, under the names by which they are asked for."""
+    """Return the names of the images that a cluster of this release pulls."""
     version = f"v{release.kubernetes}"
     programs = ("kube-apiserver", "kube-controller-manager", "kube-scheduler", "kube-proxy")
     return (
@@ -52,7 +52,7 @@ def fill(root: Path, release: Release, scratch: Path) -> None:
 
 @contextlib.contextmanager
 def _containerd(program: Path, root: Path, scratch: Path) -> Iterator[Path]:
-    """Run containerd on that root for as long as it is needed."""
+    """Run containerd on this root during the block."""
     socket, configuration, log = (scratch / name for name in ("containerd.sock", "containerd.toml", "containerd.log"))
     configuration.write_text('version = 3\ndisabled_plugins = ["io.containerd.grpc.v1.cri"]\n', encoding="utf-8")
     argv = [str(program), "--config", str(configuration), "--address", str(socket)]

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Vagrant as the lab calls it: with a home in the cache, and the settings of the project's own Vagrantfile."""
+"""Runs Vagrant with its home directory in the cache, and with the project's Vagrantfile."""
 
 from __future__ import annotations
 
@@ -28,19 +28,19 @@ _SETTINGS = {
 
 
 def emulated() -> bool:
-    """Tell whether machines have to do without KVM here, by the rule that the Vagrantfile has."""
+    """Return whether machines run without KVM here, by the same rule as in the Vagrantfile."""
     return not is_kvm(
         os.access("/dev/kvm", os.W_OK), Path("/proc/cpuinfo").read_text(encoding="utf-8", errors="replace")
     )
 
 
 def is_kvm(device: bool, cpuinfo: str) -> bool:
-    """Tell whether KVM is of use: its device may be there on a processor that does not help."""
+    """Return whether KVM is usable. Its device can exist on a CPU without virtualization support."""
     return device and _HARDWARE_HELP.search(cpuinfo) is not None
 
 
 def settings(topology: Topology, name: str, network: IPv4Network, folder: Path, box: str) -> Mapping[str, str]:
-    """Return the environment that makes the Vagrantfile's machines those of a topology."""
+    """Return the environment that makes the Vagrantfile create this topology."""
     return {
         **_SETTINGS,
         "VAGRANT_DOTFILE_PATH": str(folder / "vagrant"),
@@ -53,7 +53,7 @@ def settings(topology: Topology, name: str, network: IPv4Network, folder: Path, 
 
 
 def counts(topology: Topology) -> dict[str, int]:
-    """Return how many machines of each kind there are; one that is of two kinds counts as what it is called after."""
+    """Return the number of machines per role. A machine with two roles counts by its name."""
     groups = [node.groups for node in topology.nodes]
     return {
         "QUORUM_LOAD_BALANCERS": sum(LOAD_BALANCER in of for of in groups),
@@ -72,18 +72,18 @@ def boxes() -> set[str]:
 
 
 def add_box(name: str, archive: Path) -> None:
-    """Give Vagrant a box."""
+    """Add a box to Vagrant."""
     run(["vagrant", "box", "add", "--force", "--name", name, str(archive)], env=_SETTINGS)
 
 
 def up(environment: Mapping[str, str]) -> None:
-    """Bring the machines up, safe to run again.
+    """Bring the machines up, idempotently.
 
-    One after the other: libvirt's networks are removed with the machine that made them if no other is on them, and
-    `vagrant destroy` takes the first machine last.
+    They start one by one: a libvirt network is removed with the machine that created it if no other uses it, and
+    `vagrant destroy` removes the first machine last.
     """
     argv = ["vagrant", "up", "--no-provision", "--no-parallel"]
-    run(argv, env=environment, fix="See what `virsh console` shows of the machine")
+    run(argv, env=environment, fix="Inspect the machine with `virsh console`")
 
 
 def destroy(environment: Mapping[str, str]) -> None:

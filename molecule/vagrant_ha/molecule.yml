@@ -1,4 +1,4 @@
-# Two load balancers with a shared address, three control planes and two workers as virtual machines, for hosts with KVM.
+# Two load balancers with a virtual IP, three control planes and two workers as virtual machines, for hosts with KVM.
 ---
 ansible:
   env:

@@ -1,10 +1,10 @@
-# Two virtual machines: a control plane that takes pods, and one with haproxy and etcd, judged again after a restart of both.
+# Two virtual machines: a schedulable control plane, and one with haproxy and etcd. Both are tested again after a reboot.
 ---
 ansible:
   env:
     LAB_MODULE: lab.vm
     LAB_TOPOLOGY: pair
-    # What the checks, and the steps between them, wait for takes an emulated machine this many times longer.
+    # Multiplies the timeouts of the tests and the other steps on emulated machines.
     QUORUM_PATIENCE: "15"
   playbooks:
     prepare: ../shared/look_at_machine.yml
@@ -24,5 +24,5 @@ scenario:
 verifier:
   name: testinfra
   env:
-    # No lab node: its processes cannot be watched from here, and it cannot be killed like one.
+    # Unlike in a container, its processes cannot be sampled from here, and the lab cannot kill it.
     LAB_TOPOLOGY: ""

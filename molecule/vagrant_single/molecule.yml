@@ -1,10 +1,10 @@
-# One virtual machine with a kernel of its own that is control plane and worker, judged again after a restart.
+# One virtual machine that is control plane and worker. It is tested again after a reboot.
 ---
 ansible:
   env:
     LAB_MODULE: lab.vm
     LAB_TOPOLOGY: single
-    # What the checks, and the steps between them, wait for takes an emulated machine this many times longer.
+    # Multiplies the timeouts of the tests and the other steps on emulated machines.
     QUORUM_PATIENCE: "15"
   playbooks:
     prepare: ../shared/look_at_machine.yml
@@ -24,5 +24,5 @@ scenario:
 verifier:
   name: testinfra
   env:
-    # No lab node: its processes cannot be watched from here, and it cannot be killed like one.
+    # Unlike in a container, its processes cannot be sampled from here, and the lab cannot kill it.
     LAB_TOPOLOGY: ""

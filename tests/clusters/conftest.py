@@ -137,7 +137,7 @@ def lab() -> Lab:
 
 
 @pytest.fixture(scope="session")
-def scenario_folder() -> Path:
+def scenario_directory() -> Path:
     """The directory with the results of the scenario's earlier steps."""
     folder = os.environ.get("MOLECULE_EPHEMERAL_DIRECTORY", "")
     if not folder:
@@ -146,10 +146,12 @@ def scenario_folder() -> Path:
 
 
 @pytest.fixture(scope="module")
-def restore_site(request: pytest.FixtureRequest, inventory: Inventory, scenario_folder: Path) -> Iterator[RestoreSite]:
+def restore_site(
+    request: pytest.FixtureRequest, inventory: Inventory, scenario_directory: Path
+) -> Iterator[RestoreSite]:
     """The cluster for restore tests. Its playbooks get the passphrase."""
     with passphrase():
-        yield RestoreSite(request.path.parent.name, inventory, scenario_folder)
+        yield RestoreSite(request.path.parent.name, inventory, scenario_directory)
 
 
 @pytest.fixture(scope="module")

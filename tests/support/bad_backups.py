@@ -55,7 +55,7 @@ def other_manifest(good: Path, bad: Path, _passphrase: str) -> None:
     write(bad, {**parts, backups.MANIFEST: json.dumps(manifest).encode()})
 
 
-def other_line(good: Path, bad: Path, passphrase: str) -> None:
+def newer_etcd_minor(good: Path, bad: Path, passphrase: str) -> None:
     """A newer minor version of etcd wrote the snapshot. All integrity checks pass."""
     parts = read(good)
     manifest = json.loads(parts[backups.MANIFEST])
@@ -73,5 +73,5 @@ CORRUPTIONS: dict[str, Callable[[Path, Path, str], None]] = {
     "truncated": truncated,
     "one bit flipped": one_bit_flipped,
     "other manifest": other_manifest,
-    "other line of etcd": other_line,
+    "other line of etcd": newer_etcd_minor,
 }

@@ -16,13 +16,13 @@ from typing import Any
 from ansible.utils.vars import merge_hash
 
 from tests.support import remote
+from tests.support.cpu_priority import prioritize_servers
 from tests.support.inventory import node_ip
 from tests.support.nodes import Lab
-from tests.support.precedence import servers_first
 from tests.support.probe import ApiProbe, Report, Request
 from tests.support.resume import Moment
 from tests.support.site import Site
-from tests.support.waiting import NotInTime, wait_until
+from tests.support.waiting import WaitTimeoutError, wait_until
 from tests.support.watch import STEADY
 from tests.support.workload import Workload
 
@@ -99,7 +99,7 @@ class Damage:
         assert len(self.hosts) <= 1
         assert self.differences == ""
 
-    def assert_unnoticed(self) -> None:
+    def assert_clients_unaffected(self) -> None:
         """Clients lost at most 1 in 1,000 requests."""
         assert self.api.failed + self.service.failed <= (self.api.sent + self.service.sent) * MAY_FAIL
 
@@ -133,11 +133,11 @@ def apply(site: Site, lab: Lab, change: BadChange) -> Damage:
     wait_until(lambda: _starting(site), timeout=STARTING, what="the DaemonSets' pods", interval=2)
     touched, state = remote.on_all(hosts, _TOUCHED), _state(site)
     with contextlib.ExitStack() as running:
-        running.enter_context(servers_first(lab.containers()))
+        running.enter_context(prioritize_servers(lab.containers()))
         for client in clients:
             running.enter_context(client)
         for client in clients:
-            client.wait_answers(STEADY // 3, timeout=60)
+            client.wait_stable(STEADY // 3, timeout=60)
         begin = time.monotonic()
         if change.kill:
             _run_and_kill(site, change, *change.kill)
@@ -183,7 +183,7 @@ def _settle(site: Site, before: Mapping[str, object]) -> str:
 
     try:
         wait_until(differences, timeout=RECOVERY, what="the cluster as it was", interval=2)
-    except NotInTime as error:
+    except WaitTimeoutError as error:
         return str(error)
-    site.wait_whole()
+    site.wait_healthy()
     return ""

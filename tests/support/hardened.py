@@ -15,13 +15,13 @@ from pathlib import Path
 from typing import Any
 
 from tests.support import remote, users
+from tests.support.cpu_priority import prioritize_servers
 from tests.support.figures import Figure
 from tests.support.inventory import Host, Inventory, node_ip, node_name
 from tests.support.kube_api import KubeApi
 from tests.support.nodes import Lab
 from tests.support.oidc import Issuer
 from tests.support.playbook import changed_tasks
-from tests.support.precedence import servers_first
 from tests.support.site import MINUTE, Site
 from tests.support.waiting import wait_until
 from tests.support.watch import Watch
@@ -88,7 +88,7 @@ class HardenedSite(Site):
     @contextlib.contextmanager
     def under_load(self, operation: str, figure: Figure) -> Iterator[None]:
         """Clients read and write during the block. At most 1 request in 1,000 may fail, and no write may be lost."""
-        with servers_first(self.lab.containers()), Watch(self.config, INTERVAL) as watch:
+        with prioritize_servers(self.lab.containers()), Watch(self.config, INTERVAL) as watch:
             yield
             seen = watch.seen()
         figure(f"{operation}: {seen}")

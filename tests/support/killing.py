@@ -25,8 +25,8 @@ done 2>/dev/null; true
 def kill_at(moment: Moment, site: Site, playbook: str, *arguments: str, modules_on: Host | None = None) -> float:
     """Kill a run and its workers when the condition becomes true, and return the elapsed seconds.
 
-    Processes on the hosts keep running, except for the modules on `modules_on`. Raises NotInTime if the run finishes
-    first.
+    Processes on the hosts keep running, except for the modules on `modules_on`. Raises WaitTimeoutError if the run
+    finishes first.
     """
     try:
         with site.start(playbook, *arguments) as run:

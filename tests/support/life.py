@@ -10,10 +10,10 @@ from pathlib import Path
 from typing import Any
 
 from lab.sources import release_of
+from tests.support.cpu_priority import prioritize_servers
 from tests.support.inventory import Host, Inventory, node_name, part
 from tests.support.nodes import Lab
 from tests.support.playbook import Outcome, changed_tasks
-from tests.support.precedence import servers_first
 from tests.support.site import Site
 from tests.support.watch import Seen, Watch
 
@@ -32,15 +32,15 @@ class Life(Site):
         """All the lab's control plane hosts, including those outside the current inventory."""
         return [host.name for host in self._whole.control_planes]
 
-    def name_control_planes(self, *names: str) -> None:
+    def set_control_planes(self, *names: str) -> None:
         """Edit the inventory to list exactly these control planes."""
         others = set(self.every_control_plane) - set(names)
         self.inventory = part(self._whole, set(self._whole.hosts) - others)
 
-    def ask_for(self, kubernetes: str) -> None:
+    def set_version(self, kubernetes: str) -> None:
         """Add this version to the mirror, and set kube_version to it."""
         self.lab.offer(kubernetes)
-        self.name_control_planes(*(host.name for host in self.inventory.control_planes))
+        self.set_control_planes(*(host.name for host in self.inventory.control_planes))
 
     def host(self, name: str) -> Host:
         """Any lab host, even one outside the current inventory."""
@@ -57,7 +57,7 @@ class Life(Site):
     @contextlib.contextmanager
     def watch(self) -> Iterator[Watch]:
         """Run clients. etcd gets CPU priority, because it times out when all nodes compete for the CPUs."""
-        with servers_first(self.lab.containers()), Watch(self.config, INTERVAL) as watch:
+        with prioritize_servers(self.lab.containers()), Watch(self.config, INTERVAL) as watch:
             yield watch
 
     def watched(self, playbook: str, *arguments: str) -> tuple[Outcome, Seen]:
@@ -82,7 +82,7 @@ class Life(Site):
             found[pod["metadata"]["name"]] = pod["spec"]["containers"][0]["image"].rpartition(":")[2]
         return found
 
-    def wanted_versions(self) -> dict[str, str]:
+    def expected_versions(self) -> dict[str, str]:
         """The expected result of `versions` for the inventory's hosts and version."""
         release = release_of(str(self.inventory.variable("kube_version")))
         kubernetes = f"v{release.kubernetes}"
@@ -94,9 +94,9 @@ class Life(Site):
                 found[f"etcd-{name}"] = release.etcd_image_tag
         return found
 
-    def unwanted_versions(self) -> str:
-        """The differences between `versions` and `wanted_versions`."""
-        return ", ".join(sorted(map(" ".join, self.versions().items() ^ self.wanted_versions().items())))
+    def version_mismatches(self) -> str:
+        """The differences between `versions` and `expected_versions`."""
+        return ", ".join(sorted(map(" ".join, self.versions().items() ^ self.expected_versions().items())))
 
     def movable_pods(self, host: Host) -> list[str]:
         """Pods of a worker that a drain has to move: all but those of a DaemonSet."""

@@ -36,7 +36,7 @@ END_CONTAINER = "crictl ps --name etcd --quiet | xargs --no-run-if-empty crictl 
 CONTAINERS = f"crictl ps --quiet --label io.kubernetes.pod.namespace={NAMESPACE}"
 
 
-class RightAnswers(ApiProbe):
+class ConsistencyProbe(ApiProbe):
     """Reads one object, and records responses that could only come from a different cluster."""
 
     def __init__(self, config: KubeConfig, path: str, uid: str) -> None:
@@ -54,10 +54,10 @@ class RightAnswers(ApiProbe):
 
 
 @dataclass(frozen=True)
-class Noticed:
+class ClientImpact:
     """The impact of the data loss on clients, and the duration of the repair."""
 
-    wrong_answers: int
+    inconsistent_responses: int
     lost_writes: int
     killed_pods: int
     repair: float
@@ -69,12 +69,12 @@ class Noticed:
         if self.slowness > 1:
             repair += f" on a machine where Ansible alone takes {self.slowness:.1f} times as long as usual"
         return (
-            f"{self.wrong_answers} answers from a wrong cluster, {self.lost_writes} acknowledged writes lost, "
+            f"{self.inconsistent_responses} answers from a wrong cluster, {self.lost_writes} acknowledged writes lost, "
             f"{self.killed_pods} pods killed, {repair}"
         )
 
 
-def notice(site: Site, host: Host, loss: str, *, cut: bool = False) -> Noticed:
+def notice(site: Site, host: Host, loss: str, *, cut: bool = False) -> ClientImpact:
     """Destroy a host's data with a script, restart the workers' kubelets, then run cluster.yml."""
     # Partition the host from the other members. Load balancers and workers still reach it.
     others = [one.address for one in site.inventory.etcd_hosts if one != host and cut]
@@ -84,7 +84,7 @@ def notice(site: Site, host: Host, loss: str, *, cut: bool = False) -> Noticed:
     workers = [one for one in site.inventory.kubernetes_hosts if one not in site.inventory.control_planes]
     Workload(site.api).start(may_miss=1)
     folder = f"/api/v1/namespaces/{NAMESPACE}"
-    probe = RightAnswers(site.config, folder, site.api.get(folder)["metadata"]["uid"])
+    probe = ConsistencyProbe(site.config, folder, site.api.get(folder)["metadata"]["uid"])
     with probe, site.writer("quorum-loss") as writer:
         wait_acknowledged(writer, 10)
         pods = remote.on_all(workers, CONTAINERS)
@@ -96,18 +96,18 @@ def notice(site: Site, host: Host, loss: str, *, cut: bool = False) -> Noticed:
             time.sleep(NOTICE / 2 * PATIENCE)
         outcome, errors = site.run("cluster.yml")
         if not errors:
-            site.wait_whole()
+            site.wait_healthy()
         killed = _gone(pods, remote.on_all(workers, CONTAINERS))
     repair = math.inf if errors else outcome.seconds
     slowness = pace.slowness(site.inventory, site.folder) if REPAIR < repair < math.inf else 1.0
-    return Noticed(len(probe.wrong), len(writer.lost()), killed, repair, errors, slowness)
+    return ClientImpact(len(probe.wrong), len(writer.lost()), killed, repair, errors, slowness)
 
 
 def _gone(before: dict[str, str], after: dict[str, str]) -> int:
     return sum(len(set(before[host].split()) - set(after[host].split())) for host in before)
 
 
-def assert_unnoticed(noticed: Noticed) -> None:
+def assert_clients_unaffected(noticed: ClientImpact) -> None:
     """Assert that clients were unaffected, and that the repair finished in time."""
-    assert (noticed.wrong_answers, noticed.lost_writes, noticed.killed_pods) == (0, 0, 0), str(noticed)
+    assert (noticed.inconsistent_responses, noticed.lost_writes, noticed.killed_pods) == (0, 0, 0), str(noticed)
     assert noticed.repair <= REPAIR * max(PATIENCE, noticed.slowness), str(noticed)

@@ -17,7 +17,7 @@ from lab.debian import DEBIAN_12, mirror_url
 from lab.podman import command
 from lab.process import run
 from lab.repository import CONTAINERD_PATH, FILES, kubernetes_path
-from lab.vm.inventory import what_emulation_forces
+from lab.vm.inventory import emulation_overrides
 from tests.support import remote
 from tests.support.inventory import Host, tool
 from tests.support.nodes import ROOT
@@ -67,7 +67,7 @@ def _copy_clone(vm: Host) -> None:
 def _copy_cache(vm: Host) -> None:
     _copy(vm, CACHE, _built(sources.release_of(sources.DEFAULT_KUBERNETES)), str(CACHE))
     # A second kube_kubelet_config would replace the one that the lab writes.
-    timeouts = {name: value for name, value in what_emulation_forces().items() if name != "kube_kubelet_config"}
+    timeouts = {name: value for name, value in emulation_overrides().items() if name != "kube_kubelet_config"}
     _write(vm, f"{CLUSTERS}/{TOPOLOGY}/group_vars/all/timeouts.yml", yaml.dump(timeouts))
 
 

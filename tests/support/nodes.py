@@ -17,7 +17,7 @@ from lab.nodes import container_name
 from lab.podman import listed
 
 ROOT = Path(__file__).resolve().parents[2]
-FAVOURED, EQUAL = 8192, 1024  # CPU shares
+PRIORITY_SHARES, EQUAL = 8192, 1024  # CPU shares
 
 
 class LabError(Exception):
@@ -43,9 +43,9 @@ class Lab:
         return time.monotonic() - begin
 
     @contextlib.contextmanager
-    def favoured(self, node: str) -> Iterator[None]:
+    def prioritized(self, node: str) -> Iterator[None]:
         """Give a node a larger CPU share while others install packages, to imitate separate machines."""
-        self._share(node, FAVOURED)
+        self._share(node, PRIORITY_SHARES)
         try:
             yield
         finally:

@@ -16,7 +16,7 @@ from types import MappingProxyType, TracebackType
 
 from tests.support.inventory import tool
 from tests.support.nodes import ROOT
-from tests.support.waiting import NotInTime, wait_until
+from tests.support.waiting import WaitTimeoutError, wait_until
 
 RECAP = re.compile(r"^(\S+)\s+: (ok=\d+.*)$", re.MULTILINE)
 COUNT = re.compile(r"(\w+)=(\d+)")
@@ -164,16 +164,16 @@ class PlaybookRun:
         _signal(tree, kind)
         try:
             wait_until(lambda: self._left(tree), timeout=timeout, what="the end of the playbook", interval=0.1)
-        except NotInTime:
+        except WaitTimeoutError:
             _signal(tree, signal.SIGKILL)
             wait_until(lambda: self._left(tree), timeout=timeout, what="the end of the killed playbook", interval=0.1)
 
     def wait(self, timeout: float) -> Outcome:
-        """Wait for the run to finish. Raises NotInTime with the log's tail after `timeout` seconds."""
+        """Wait for the run to finish. Raises WaitTimeoutError with the log's tail after `timeout` seconds."""
         try:
             self._process.wait(timeout)
         except subprocess.TimeoutExpired:
-            raise NotInTime(f"{self.log.name}: no end after {timeout:g} s: {self.tail()}") from None
+            raise WaitTimeoutError(f"{self.log.name}: no end after {timeout:g} s: {self.tail()}") from None
         seconds = time.monotonic() - self._begin
         return Outcome(self._process.returncode, seconds, parse_recap(self.text()))
 

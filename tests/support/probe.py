@@ -119,7 +119,7 @@ class Probe(ABC):
         time.sleep(max(0.0, until + TIMEOUT + 2 * INTERVAL - time.monotonic()))
         return summarise(list(self._attempts), begin, until)
 
-    def wait_answers(self, count: int, *, timeout: float, since: float | None = None) -> float:
+    def wait_stable(self, count: int, *, timeout: float, since: float | None = None) -> float:
         """Wait for `count` consecutive successful requests after `since` (default: now), and return the seconds.
 
         Raises TimeoutError after `timeout` seconds.
@@ -209,7 +209,7 @@ class ApiProbe(Probe):
         return "" if status == http.client.OK else refusal(status, (await reader.read()).decode(errors="replace"))
 
 
-class KeptAliveProbe(Probe):
+class KeepAliveProbe(Probe):
     """Reads over a persistent connection, and reconnects if it was closed between requests.
 
     Go's HTTP client does the same. A connection that closes during a request is a failure.

@@ -79,7 +79,7 @@ def sftp(directory: Path) -> Iterator[Variables]:
 @contextmanager
 def serve(directory: Path, address: str, *arguments: str) -> Iterator[int]:
     """Run `rclone serve`, and yield its port."""
-    if system.missing_packages(system.is_there, NEEDS):
+    if system.missing_packages(system.is_available, NEEDS):
         system.ensure(NEEDS)
     (directory / "repository").mkdir(exist_ok=True)
     with socket.create_server((address, 0)) as unused:

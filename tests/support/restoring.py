@@ -22,7 +22,7 @@ BEFORE, SINCE = "written-before", "written-since"
 WRITES = 20
 
 # On a host that has lost its data.
-DATA_COMES_BACK = "[ -e /var/lib/etcd/member ] || ls -d /var/lib/etcd/.restore-*"
+DATA_RESTORE = "[ -e /var/lib/etcd/member ] || ls -d /var/lib/etcd/.restore-*"
 SAVED = "/var/backups/kubernetes"
 SAVE = f"systemctl start quorum-etcd-snapshot.service && ls {SAVED} | grep 'snapshot.tar$' | tail -n 1"
 
@@ -64,7 +64,7 @@ class RestoreSite(Site):
         """Write more objects that a restore must keep."""
         self.saved |= self._write(BEFORE)
 
-    def save_member(self) -> Path:
+    def snapshot_member(self) -> Path:
         """Take a snapshot on an etcd host, and fetch it."""
         host = self.inventory.etcd_hosts[-1]
         name = remote.output(host, SAVE, timeout=MINUTE).strip()
@@ -88,9 +88,9 @@ class RestoreSite(Site):
         assert self.saved - self.written(BEFORE) == set()
         assert self.written(SINCE) == set()
 
-    def break_restore_off(self, backup: Path, *arguments: str) -> None:
+    def interrupt_restore(self, backup: Path, *arguments: str) -> None:
         """Run restore.yml, and kill it while it restores a member's data."""
-        moment = Moment(self.inventory.etcd_hosts[0], DATA_COMES_BACK)
+        moment = Moment(self.inventory.etcd_hosts[0], DATA_RESTORE)
         kill_at(moment, self, "restore.yml", f"--extra-vars=kube_restore_backup={backup}", CONFIRMED, *arguments)
 
     def leaks(self) -> dict[str, list[str]]:

@@ -16,7 +16,7 @@ from tests.support import remote
 from tests.support.inventory import Host, Inventory, part, read_inventory
 from tests.support.nodes import Lab
 from tests.support.playbook import Outcome, PlaybookRun, changed_tasks
-from tests.support.waiting import NotInTime
+from tests.support.waiting import WaitTimeoutError
 
 MOMENT_TIMEOUT = 420.0  # seconds for a condition to become true
 RUN_TIMEOUT = 600.0  # seconds for one whole run
@@ -96,15 +96,15 @@ class Moment:
         self._process = subprocess.Popen([*remote.ssh_command(host, shared=False), sudo], stdin=subprocess.DEVNULL)
 
     def wait(self, run: PlaybookRun) -> float:
-        """Return the seconds until the condition held. Raises NotInTime if the run or the polling ends first."""
+        """Return the seconds until the condition held. Raises WaitTimeoutError if the run or the polling ends first."""
         begin = time.monotonic()
         while self._process.poll() is None:
             if not run.running:
                 self.close()
-                raise NotInTime(f"the run ended before the moment came: {run.tail()}")
+                raise WaitTimeoutError(f"the run ended before the moment came: {run.tail()}")
             time.sleep(0.02)
         if self._process.returncode:
-            raise NotInTime(f"the moment did not come (exit status {self._process.returncode}): {run.tail()}")
+            raise WaitTimeoutError(f"the moment did not come (exit status {self._process.returncode}): {run.tail()}")
         return time.monotonic() - begin
 
     def close(self) -> None:
@@ -192,7 +192,7 @@ class Harness:
         self._lab.node("start", node)
         try:
             run.wait(AFTER_RESTART)
-        except NotInTime:
+        except WaitTimeoutError:
             run.end(signal.SIGTERM)
 
 

@@ -18,7 +18,7 @@ from tests.support.waiting import wait_until
 from tests.support.writer import Writer
 
 MINUTE = 60.0
-WHOLE = 300.0  # seconds for the cluster to become healthy after a playbook or a host's restart
+HEALTH_TIMEOUT = 300.0  # seconds for the cluster to become healthy after a playbook or a host's restart
 WRITING = 180.0  # seconds for some writes; the API may be busy with what has just changed
 
 # Removes what a reinstalled machine would not have.
@@ -70,7 +70,7 @@ class Site:
         """Run a playbook, which must succeed, and wait for a healthy cluster."""
         outcome, errors = self.run(playbook, *arguments)
         assert errors == ""
-        self.wait_whole()
+        self.wait_healthy()
         return outcome
 
     def last_log(self) -> str:
@@ -81,9 +81,9 @@ class Site:
         """The output of each run, by log name."""
         return {log.name: log.read_text(encoding="utf-8", errors="replace") for log in self.logs}
 
-    def wait_whole(self) -> float:
+    def wait_healthy(self) -> float:
         """Wait until all nodes are Ready and all etcd members agree, and return the elapsed seconds."""
-        return wait_until(self._missing, timeout=WHOLE, what="the whole cluster", interval=2)
+        return wait_until(self._missing, timeout=HEALTH_TIMEOUT, what="a healthy cluster", interval=2)
 
     def _missing(self) -> str:
         wanted = [node_name(host) for host in self.inventory.kubernetes_hosts]

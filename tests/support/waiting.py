@@ -12,7 +12,7 @@ from collections.abc import Callable
 PATIENCE = float(os.environ.get("QUORUM_PATIENCE", "1"))
 
 
-class NotInTime(Exception):
+class WaitTimeoutError(Exception):
     """A wait timed out. The message says what was still missing."""
 
 
@@ -20,7 +20,7 @@ def wait_until(missing: Callable[[], str], *, timeout: float, what: str, interva
     """Call `missing` until it returns "", and return the elapsed seconds.
 
     `missing` describes the unmet condition. Network errors are retried. After `timeout` seconds, scaled for slow hosts,
-    NotInTime is raised with the last description.
+    WaitTimeoutError is raised with the last description.
     """
     begin, limit = time.monotonic(), timeout * PATIENCE
     while True:
@@ -32,5 +32,5 @@ def wait_until(missing: Callable[[], str], *, timeout: float, what: str, interva
         if not answer:
             return elapsed
         if elapsed > limit:
-            raise NotInTime(f"{what}: not within {limit:g} s: {answer}")
+            raise WaitTimeoutError(f"{what}: not within {limit:g} s: {answer}")
         time.sleep(interval)

@@ -14,7 +14,7 @@ from types import TracebackType
 from typing import Any
 
 from tests.support.kube_api import KubeApi, KubeConfig
-from tests.support.probe import INTERVAL, ApiProbe, KeptAliveProbe, Probe, Report, Request
+from tests.support.probe import INTERVAL, ApiProbe, KeepAliveProbe, Probe, Report, Request
 from tests.support.writer import Writer
 
 NAMESPACE = "quorum-watch"
@@ -70,7 +70,7 @@ class Watch:
             "GET": ApiProbe(config.endpoint, login, itertools.cycle(reads), interval),
             "PUT": ApiProbe(config.endpoint, login, updates(), interval),
             # Not /readyz, which fails during a graceful shutdown while other requests still succeed.
-            "kept alive": KeptAliveProbe(config.endpoint, login, reads[0].path, interval),
+            "kept alive": KeepAliveProbe(config.endpoint, login, reads[0].path, interval),
         }
         self._writer = Writer(config, NAMESPACE)
         self._running = contextlib.ExitStack()
@@ -84,7 +84,7 @@ class Watch:
         for probe in self._probes.values():
             self._running.enter_context(probe)
         self._running.enter_context(self._writer)
-        self.wait_answers(timeout=60)
+        self.wait_stable(timeout=60)
         self._begin = time.monotonic()
         return self
 
@@ -93,11 +93,11 @@ class Watch:
     ) -> None:
         self._running.close()
 
-    def wait_answers(self, *, timeout: float) -> None:
+    def wait_stable(self, *, timeout: float) -> None:
         """Wait until every request type succeeds consistently."""
         now = time.monotonic()
         for probe in self._probes.values():
-            probe.wait_answers(round(STEADY * INTERVAL / self._interval), timeout=timeout, since=now)
+            probe.wait_stable(round(STEADY * INTERVAL / self._interval), timeout=timeout, since=now)
 
     def seen(self) -> Seen:
         """The clients' results since the start of the block."""

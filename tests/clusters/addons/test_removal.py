@@ -19,13 +19,13 @@ CLAIM = f"{FOLDER}/persistentvolumeclaims/data"  # of test_local_storage.py
 
 
 def test_removing_add_ons_keeps_user_data(
-    inventory: Inventory, api: KubeApi, kubeconfig: KubeConfig, scenario_folder: Path, figure: Figure
+    inventory: Inventory, api: KubeApi, kubeconfig: KubeConfig, scenario_directory: Path, figure: Figure
 ) -> None:
     volume = api.get(CLAIM)["spec"]["volumeName"]
     path = api.get(f"/api/v1/persistentvolumes/{volume}")["spec"]["hostPath"]["path"]
     none = '--extra-vars={"kube_addons": []}'
     for options in (("--check", "--diff"), ()):
-        log = scenario_folder / f"addons-{len(options)}.log"
+        log = scenario_directory / f"addons-{len(options)}.log"
         with PlaybookRun(inventory.path, "cluster.yml", log, none, *options) as run:
             outcome = run.wait(timeout=900)
             assert outcome.rc == 0, run.tail()

@@ -22,8 +22,8 @@ WAIT = "quorum.kubernetes.handover : Wait until the cluster is healthy"
 
 
 @pytest.fixture(scope="module")
-def site(inventory: Inventory, scenario_folder: Path) -> Site:
-    return Site("by-hand", inventory, scenario_folder)
+def site(inventory: Inventory, scenario_directory: Path) -> Site:
+    return Site("by-hand", inventory, scenario_directory)
 
 
 @pytest.fixture(scope="module")
@@ -53,7 +53,7 @@ def test_a_worker_joins_with_the_documented_play_and_command(site: Site, worker:
     assert remote.output(worker, f"stat -c '%U %a' {file}").split() == ["root", "600"]
     joined = remote.run(worker, command, timeout=JOIN)
     assert joined.rc == 0, joined.stderr
-    ready = site.wait_whole()
+    ready = site.wait_healthy()
     remote.output(worker, f"rm {file}")
     figure(f"secrets for {worker.name} made in {outcome.seconds:.0f} s; Ready {ready:.0f} s after kubeadm join")
 

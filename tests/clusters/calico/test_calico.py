@@ -29,7 +29,7 @@ if nft list table ip calico | grep -q 'hook forward'; then echo nftables; fi
 
 
 @pytest.fixture(scope="module")
-def pods(inventory: Inventory, api: KubeApi, scenario_folder: Path) -> Iterator[NetworkPods]:
+def pods(inventory: Inventory, api: KubeApi, scenario_directory: Path) -> Iterator[NetworkPods]:
     """Pods that were started before kube-proxy and Calico changed to nftables."""
 
     def missing() -> str:
@@ -37,7 +37,7 @@ def pods(inventory: Inventory, api: KubeApi, scenario_folder: Path) -> Iterator[
         return ", ".join(f"{host} has {text.split()}" for host, text in found.items() if text.split() != ["nftables"])
 
     with NetworkPods(api, len(inventory.kubernetes_hosts)) as running:
-        Site("calico", inventory, scenario_folder).succeed("cluster.yml", "--extra-vars=kube_proxy_mode=nftables")
+        Site("calico", inventory, scenario_directory).succeed("cluster.yml", "--extra-vars=kube_proxy_mode=nftables")
         wait_until(missing, timeout=120, what="Calico to use only nftables", interval=2)
         yield running
 

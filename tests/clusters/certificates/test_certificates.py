@@ -92,8 +92,8 @@ class Site:
 
 
 @pytest.fixture(scope="module")
-def site(inventory: Inventory, scenario_folder: Path, request: pytest.FixtureRequest) -> Site:
-    return Site(inventory, Path(str(request.config.getoption("ansible_inventory"))), scenario_folder)
+def site(inventory: Inventory, scenario_directory: Path, request: pytest.FixtureRequest) -> Site:
+    return Site(inventory, Path(str(request.config.getoption("ansible_inventory"))), scenario_directory)
 
 
 def test_a_new_cluster_has_nothing_to_renew(site: Site) -> None:

@@ -77,7 +77,7 @@ def other_runtime(host: Host) -> Iterator[None]:
 @pytest.fixture(scope="module")
 def rehearsal(inventory: Inventory, lab: Lab, request: pytest.FixtureRequest) -> Rehearsal:
     """Runs cluster.yml on a disposable lab cluster."""
-    return Rehearsal(inventory, request.getfixturevalue("scenario_folder"))
+    return Rehearsal(inventory, request.getfixturevalue("scenario_directory"))
 
 
 @pytest.fixture(scope="module")

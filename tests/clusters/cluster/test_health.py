@@ -19,5 +19,6 @@ def test_a_healthy_cluster_has_no_problems(inventory: Inventory, tmp_path: Path,
         outcome = run.wait(timeout=120 * PATIENCE)
         assert report.exists(), run.tail()
     figure(f"check.yml: {len(inventory.hosts)} hosts in {outcome.seconds:.0f} s")
-    assert json.loads(report.read_text(encoding="utf-8"))["troubles"] == []
+    problems = json.loads(report.read_text(encoding="utf-8"))["troubles"]
+    assert problems == [], json.dumps(problems, indent=2)
     assert outcome.rc == 0

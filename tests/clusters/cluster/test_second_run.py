@@ -13,9 +13,9 @@ from tests.support.snapshot import differences, take
 
 
 def test_second_run_wrote_no_file_and_restarted_no_process(
-    inventory: Inventory, scenario_folder: Path, figure: Figure
+    inventory: Inventory, scenario_directory: Path, figure: Figure
 ) -> None:
-    before = json.loads((scenario_folder / "before.json").read_text(encoding="utf-8"))
+    before = json.loads((scenario_directory / "before.json").read_text(encoding="utf-8"))
     assert sorted(before) == sorted(inventory.hosts)
     files = sum(len(host["files"]) for host in before.values())
     processes = sum(len(starts) for host in before.values() for starts in host["processes"].values())

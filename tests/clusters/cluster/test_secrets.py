@@ -27,9 +27,9 @@ LEFT = (
 
 @pytest.mark.usefixtures("lab")  # container processes are visible on this machine, unlike those of a VM
 def test_no_process_of_the_build_had_a_secret_in_its_arguments(
-    inventory: Inventory, scenario_folder: Path, figure: Figure
+    inventory: Inventory, scenario_directory: Path, figure: Figure
 ) -> None:
-    samples = read_samples(scenario_folder / SAMPLES)
+    samples = read_samples(scenario_directory / SAMPLES)
     init = [vector for vector in samples if vector[0].endswith("kubeadm") and "init" in vector]
     join = [vector for vector in samples if vector[0].endswith("kubeadm") and "join" in vector]
     found = sorted(set(leaks.in_arguments(samples)))

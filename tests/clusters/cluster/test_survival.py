@@ -48,17 +48,17 @@ def test_api_recovers_within_5_s_of_losing_the_active_load_balancer(
     holder = _only_holder(inventory, address)
     remote.forget(inventory.hosts[holder])
     with ApiProbe(kubeconfig.endpoint, kubeconfig.trust()) as probe:
-        probe.wait_answers(STEADY, timeout=60)
+        probe.wait_stable(STEADY, timeout=60)
         begin = time.monotonic()
         try:
             lab.node(action, holder)
-            probe.wait_answers(STEADY, timeout=60)
+            probe.wait_stable(STEADY, timeout=60)
             lost = probe.report(begin)
             back = time.monotonic()
         finally:
             lab.node("start", holder)
             _only_holder(inventory, address)
-        probe.wait_answers(STEADY, timeout=60)
+        probe.wait_stable(STEADY, timeout=60)
         returned = probe.report(back)
     figure(f"load balancer {holder}, {action}: {lost}; started again: {returned}")
     assert lost.longest_gap < FAILOVER
@@ -143,16 +143,16 @@ def _lose_leader(inventory: Inventory, api: KubeApi, kubeconfig: KubeConfig, lab
     remote.forget(victim)
     api.apply(f"/api/v1/namespaces/{WRITES}", {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": WRITES}})
     with ApiProbe(kubeconfig.endpoint, kubeconfig.trust()) as probe, Writer(kubeconfig, WRITES) as writer:
-        probe.wait_answers(STEADY, timeout=60)
+        probe.wait_stable(STEADY, timeout=60)
         begin = time.monotonic()
         try:
             lab.node(action, victim.name)
-            probe.wait_answers(STEADY, timeout=90)
+            probe.wait_stable(STEADY, timeout=90)
             report = probe.report(begin)
         finally:
             lab.node("start", victim.name)
             _wait_whole(inventory, api)
-        probe.wait_answers(STEADY, timeout=90)
+        probe.wait_stable(STEADY, timeout=90)
         whole = probe.report(begin)
     loss = Loss(victim.name, action, report, whole, len(writer.acknowledged), writer.failed, writer.lost())
     api.delete(f"/api/v1/namespaces/{WRITES}")

@@ -24,8 +24,10 @@ rm -r /tmp/docker-ce /tmp/docker-ce.deb
 REMOVE = "dpkg --purge docker-ce"
 
 
-def test_dependent_packages_block_the_whole_reset(inventory: Inventory, scenario_folder: Path, figure: Figure) -> None:
-    site = Site("packages", inventory, scenario_folder)
+def test_dependent_packages_block_the_whole_reset(
+    inventory: Inventory, scenario_directory: Path, figure: Figure
+) -> None:
+    site = Site("packages", inventory, scenario_directory)
     worker = inventory.group("kube_node")[0]
     arguments = ("--extra-vars=kube_confirm_reset=kubernetes", "--extra-vars=kube_reset_packages=true")
     on_all([worker], INSTALL)
@@ -39,5 +41,5 @@ def test_dependent_packages_block_the_whole_reset(inventory: Inventory, scenario
         in site.last_log()
     )
     assert outcome.changed == {}
-    site.wait_whole()
+    site.wait_healthy()
     figure(f"a host with a package that needs containerd.io refused after {outcome.seconds:.0f} s")

@@ -64,8 +64,8 @@ def configure(site: Site, **variables: object) -> None:
 
 
 @pytest.fixture(scope="module")
-def site(inventory: Inventory, scenario_folder: Path) -> Site:
-    return Site("defrag", inventory, scenario_folder)
+def site(inventory: Inventory, scenario_directory: Path) -> Site:
+    return Site("defrag", inventory, scenario_directory)
 
 
 @pytest.fixture(scope="module")

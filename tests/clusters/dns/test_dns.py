@@ -94,7 +94,7 @@ class Cluster(Site):
 
 
 @pytest.fixture(scope="module")
-def cluster(inventory: Inventory, scenario_folder: Path) -> Cluster:
+def cluster(inventory: Inventory, scenario_directory: Path) -> Cluster:
     host = inventory.control_planes[0]
     program = shlex.quote(Path(name_server.__file__).read_text())
     remote.output(host, f"printf %s {program} >/run/name_server.py")
@@ -102,7 +102,7 @@ def cluster(inventory: Inventory, scenario_folder: Path) -> Cluster:
         start = f"systemd-run --unit=dns-{port} python3 /run/name_server.py {node_ip(host)} {port} {answer}"
         remote.output(host, f"systemctl is-active dns-{port} || {start}")
     remote.on_all(inventory.kubernetes_hosts, f"{KUBELET_PATCH}echo nameserver {node_ip(host)} >{RESOLV_CONF}")
-    return Cluster("dns", inventory, scenario_folder)
+    return Cluster("dns", inventory, scenario_directory)
 
 
 def test_a_build_without_a_cloud_controller_reports_it(cluster: Cluster) -> None:

@@ -58,7 +58,7 @@ def test_check_names_a_stopped_docker(site: Site) -> None:
     on(site, "cp1", "systemctl stop docker.socket docker.service")
     outcome, _errors = site.run("check.yml")
     on(site, "cp1", "systemctl start docker.service")
-    site.wait_whole()
+    site.wait_healthy()
     assert outcome.rc != 0
     assert "systemctl start docker" in site.last_log()
 

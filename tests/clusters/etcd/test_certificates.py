@@ -31,11 +31,11 @@ def served(inventory: Inventory) -> dict[tuple[str, str], str]:
 
 
 def test_certificates_are_renewed_while_etcd_serves(
-    inventory: Inventory, scenario_folder: Path, figure: Figure
+    inventory: Inventory, scenario_directory: Path, figure: Figure
 ) -> None:
     if not inventory.group("etcd"):
         pytest.skip("etcd is stacked: its certificates are kubeadm's")
-    site = Site("certificates", inventory, scenario_folder)
+    site = Site("certificates", inventory, scenario_directory)
     old, before = served(inventory), snapshot.take(inventory.path)
     with site.writer("certificates") as writer:
         wait_acknowledged(writer, WRITES)

@@ -72,8 +72,8 @@ class ReplaceSite(Site):
 
 
 @pytest.fixture(scope="module")
-def site(inventory: Inventory, scenario_folder: Path) -> ReplaceSite:
-    return ReplaceSite("replace", inventory, scenario_folder)
+def site(inventory: Inventory, scenario_directory: Path) -> ReplaceSite:
+    return ReplaceSite("replace", inventory, scenario_directory)
 
 
 def test_no_healthy_member_is_removed_at_the_limit_of_fault_tolerance(
@@ -86,13 +86,13 @@ def test_no_healthy_member_is_removed_at_the_limit_of_fault_tolerance(
     for host in dead:
         remote.forget(host)
     with ApiProbe(site.config.endpoint, site.config.trust()) as probe, site.writer("members-lost") as writer:
-        probe.wait_answers(STEADY, timeout=ELECTION)
+        probe.wait_stable(STEADY, timeout=ELECTION)
         wait_acknowledged(writer, WRITES)
         begin = time.monotonic()
         try:
             for host in dead:
                 lab.node("kill", host.name)
-            probe.wait_answers(STEADY, timeout=ELECTION)
+            probe.wait_stable(STEADY, timeout=ELECTION)
             wait_acknowledged(writer, WRITES)
             report = probe.report(begin)
             refused = _remove(site.inventory, speaker, healthy)
@@ -105,7 +105,7 @@ def test_no_healthy_member_is_removed_at_the_limit_of_fault_tolerance(
         finally:
             for host in dead:
                 lab.node("start", host.name)
-            site.wait_whole()
+            site.wait_healthy()
     assert "E2307" in _refusal(refused)
     assert {host: view.members for host, view in views(site.inventory).items()} == before
     lost = f"{len(dead)} of {len(hosts)} hosts of etcd killed: {report}; {len(writer.lost())} writes lost"

@@ -26,8 +26,8 @@ AFTER = release_of(DEFAULT_KUBERNETES).etcd
 
 
 @pytest.fixture(scope="module")
-def site(inventory: Inventory, scenario_folder: Path) -> Site:
-    return Site("etcd-upgrade", inventory, scenario_folder)
+def site(inventory: Inventory, scenario_directory: Path) -> Site:
+    return Site("etcd-upgrade", inventory, scenario_directory)
 
 
 @pytest.fixture(scope="module")

@@ -80,7 +80,7 @@ def test_the_pre_upgrade_snapshot_restores_the_cluster(restore_site: RestoreSite
         f"--extra-vars=kube_restore_snapshot={snapshot}",
         CONFIRMED,
     )
-    restore_site.wait_whole()
+    restore_site.wait_healthy()
     upgraded = restore_site.succeed("upgrade.yml")
     restore_site.assert_as_saved()
     assert {view.version for view in views(restore_site.inventory).values()} == {TARGET.etcd}

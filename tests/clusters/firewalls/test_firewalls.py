@@ -45,8 +45,8 @@ RELOAD = {"firewalld": "firewall-cmd --reload", "ufw": "ufw reload"}
 
 
 @pytest.fixture(scope="module")
-def site(inventory: Inventory, scenario_folder: Path) -> Site:
-    return Site("firewalls", inventory, scenario_folder)
+def site(inventory: Inventory, scenario_directory: Path) -> Site:
+    return Site("firewalls", inventory, scenario_directory)
 
 
 def configure(site: Site, **variables: object) -> None:

@@ -46,10 +46,10 @@ class Growing(Life, RestoreSite):
 
 
 @pytest.fixture(scope="module")
-def site(lab: Lab, inventory: Inventory, scenario_folder: Path) -> Iterator[Growing]:
+def site(lab: Lab, inventory: Inventory, scenario_directory: Path) -> Iterator[Growing]:
     """The cluster, built with one control plane and a worker."""
     with passphrase():
-        found = Growing(lab, inventory, scenario_folder)
+        found = Growing(lab, inventory, scenario_directory)
         found.ask(*ALONE, kube_api_vip="")
         found.succeed("cluster.yml")
         yield found
@@ -72,7 +72,7 @@ def test_one_control_plane_is_scaled_to_three_behind_load_balancers(site: Growin
     old = [site.host("cp1")]
     before = snapshot.take_of(old)
     # cp1 serves alone while five new machines are prepared.
-    with site.lab.favoured("cp1"), Watch(site.config) as watch:
+    with site.lab.prioritized("cp1"), Watch(site.config) as watch:
         outcome = site.succeed("cluster.yml", CONFIRM + endpoint(site.inventory))
         seen = watch.seen()
     lines = snapshot.differences(before, snapshot.take_of(old))
@@ -81,7 +81,7 @@ def test_one_control_plane_is_scaled_to_three_behind_load_balancers(site: Growin
     assert restarts == []
     assert seen.lost == ()
     assert seen.failed_of_4000 <= MAY_FAIL
-    assert site.versions() == site.wanted_versions()
+    assert site.versions() == site.expected_versions()
 
 
 def test_a_run_after_it_changes_nothing(site: Growing) -> None:

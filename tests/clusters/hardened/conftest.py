@@ -26,11 +26,11 @@ def gateway(inventory: Inventory) -> str:
 
 @pytest.fixture(scope="session")
 def site(
-    inventory: Inventory, lab: Lab, scenario_folder: Path, gateway: str, tmp_path_factory: pytest.TempPathFactory
+    inventory: Inventory, lab: Lab, scenario_directory: Path, gateway: str, tmp_path_factory: pytest.TempPathFactory
 ) -> Iterator[HardenedSite]:
     """The inventory turns everything on, but cluster.yml has not applied it yet."""
     with contextlib.ExitStack() as servers:
-        site = HardenedSite(inventory, lab, scenario_folder, servers.enter_context(oidc.serve(gateway)))
+        site = HardenedSite(inventory, lab, scenario_directory, servers.enter_context(oidc.serve(gateway)))
         site.create_secret()
         site.configure(
             kube_hardening="cis",

@@ -40,11 +40,11 @@ exec /usr/local/bin/kube-proxy --config=$config --hostname-override="$NODE_NAME"
 
 
 @pytest.fixture(scope="module")
-def site(lab: Lab, inventory: Inventory, scenario_folder: Path) -> Site:
+def site(lab: Lab, inventory: Inventory, scenario_directory: Path) -> Site:
     """A cluster in ipvs mode. The worker joins last, because each run on it takes minutes."""
     whole = virtual_worker.add(lab, inventory)
     write_file(whole.path.parent / "host_vars" / "cp1.yml", "node_proxy_mode: iptables\n")  # loads no IPVS modules
-    found = Site("ipvs", part(whole, ["cp1"]), scenario_folder)
+    found = Site("ipvs", part(whole, ["cp1"]), scenario_directory)
     if not kubeconfig_path(whole).exists():
         set_mode(found, "iptables")
         command = "/spec/template/spec/containers/0/command"

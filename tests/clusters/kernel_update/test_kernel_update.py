@@ -17,8 +17,8 @@ from tests.support.site import Site
 
 
 @pytest.fixture(scope="module")
-def site(lab: Lab, inventory: Inventory, scenario_folder: Path) -> Site:
-    return Site("kernel", virtual_worker.add(lab, inventory), scenario_folder)
+def site(lab: Lab, inventory: Inventory, scenario_directory: Path) -> Site:
+    return Site("kernel", virtual_worker.add(lab, inventory), scenario_directory)
 
 
 def test_the_machine_joins_with_a_time_daemon_and_inotify_limits(site: Site) -> None:

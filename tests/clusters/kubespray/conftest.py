@@ -15,8 +15,8 @@ from tests.support.nodes import Lab
 
 
 @pytest.fixture(scope="session")
-def cluster(lab: Lab, inventory: Inventory, scenario_folder: Path) -> Iterator[KubespraySite]:
-    found = KubespraySite(lab, inventory, scenario_folder)
+def cluster(lab: Lab, inventory: Inventory, scenario_directory: Path) -> Iterator[KubespraySite]:
+    found = KubespraySite(lab, inventory, scenario_directory)
     with found.running():
         yield found
 

@@ -23,10 +23,10 @@ def bare(inventory: Inventory) -> dict[str, frozenset[str]]:
 
 
 @pytest.fixture(scope="session")
-def life(bare: dict[str, frozenset[str]], inventory: Inventory, lab: Lab, scenario_folder: Path) -> Life:
+def life(bare: dict[str, frozenset[str]], inventory: Inventory, lab: Lab, scenario_directory: Path) -> Life:
     """The cluster, built by cluster.yml."""
     assert bare.keys() == inventory.hosts.keys()
-    found = Life(lab, inventory, scenario_folder)
-    found.name_control_planes(*found.every_control_plane[:FIRST])
+    found = Life(lab, inventory, scenario_directory)
+    found.set_control_planes(*found.every_control_plane[:FIRST])
     found.succeed("cluster.yml")
     return found

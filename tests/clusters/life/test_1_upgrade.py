@@ -43,7 +43,7 @@ def silent_node(life: Life) -> Iterator[None]:
     )
     yield
     remote.output(host, "systemctl start kubelet")
-    life.wait_whole()
+    life.wait_healthy()
 
 
 @pytest.mark.parametrize(
@@ -65,7 +65,7 @@ def test_a_not_ready_node_blocks_the_upgrade(life: Life, figure: Figure) -> None
 
 def test_the_plan_names_every_step_and_changes_nothing(life: Life) -> None:
     now = release_of(str(life.inventory.variable("kube_version")))
-    life.ask_for(TARGET.kubernetes)
+    life.set_version(TARGET.kubernetes)
     before = life.versions()
     outcome, _errors = life.run("upgrade.yml", "--tags=plan")
     assert (outcome.rc, outcome.changed) == (0, {})
@@ -113,11 +113,11 @@ def test_the_upgrade_has_no_downtime_despite_killed_runs_and_a_blocked_drain(lif
 
 
 def test_everything_has_the_new_version(life: Life) -> None:
-    assert life.versions() == life.wanted_versions()
+    assert life.versions() == life.expected_versions()
     assert {view.version for view in views(life.inventory).values()} == {TARGET.etcd}
     assert all(not life.node(host)["spec"].get("unschedulable") for host in life.inventory.kubernetes_hosts)
     assert balancers.drained(life.inventory) == {}
-    life.wait_whole()
+    life.wait_healthy()
 
 
 def test_the_pre_upgrade_snapshot_survives_a_later_run(life: Life, figure: Figure) -> None:

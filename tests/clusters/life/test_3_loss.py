@@ -27,7 +27,7 @@ def loss(life: Life, victim: Host) -> Seen:
     remote.forget(victim)
     with life.watch() as watch:
         life.lab.node("kill", victim.name)
-        watch.wait_answers(timeout=90)
+        watch.wait_stable(timeout=90)
         return watch.seen()
 
 
@@ -54,7 +54,7 @@ def test_it_is_replaced_within_five_minutes(life: Life, victim: Host, figure: Fi
     figure(f"{victim.name} replaced under its name and address in {outcome.seconds:.0f} s: {seen}")
     assert outcome.seconds < REPLACED
     assert snapshot.differences(before, snapshot.take_of(others)) == []
-    assert life.versions() == life.wanted_versions()
+    assert life.versions() == life.expected_versions()
     assert seen.lost == ()
     assert seen.failed_of_4000 <= MAY_FAIL
 

@@ -82,7 +82,7 @@ def test_an_interrupted_removal_is_resumed_and_the_hosts_are_clean(
         left = traces.differences(bare, traces.take(leaving))
         assert left == {}, left
         life.unchanged("remove_node.yml", remove)
-        life.name_control_planes(first, *others)
+        life.set_control_planes(first, *others)
         life.succeed("cluster.yml")
         seen = watch.seen()
     figure(
@@ -90,7 +90,7 @@ def test_an_interrupted_removal_is_resumed_and_the_hosts_are_clean(
         f"the next run took {outcome.seconds:.0f} s: {seen}"
     )
     # Kubernetes garbage-collects the pods of deleted nodes after about 40 seconds.
-    wait_until(life.unwanted_versions, timeout=120, what="the pods of those that left are gone")
+    wait_until(life.version_mismatches, timeout=120, what="the pods of those that left are gone")
     assert snapshot.differences(before, snapshot.take_of(staying)) == []
     assert balancers.drained(life.inventory) == {}
     assert seen.lost == ()

@@ -12,7 +12,7 @@ from tests.support.life import Life
 
 def test_a_reset_with_the_wrong_cluster_name_is_refused(life: Life) -> None:
     life.refused("E2430", "reset.yml", "--extra-vars=kube_confirm_reset=another")
-    life.wait_whole()
+    life.wait_healthy()
 
 
 def test_hosts_are_as_they_were_before_the_cluster(life: Life, bare: dict[str, frozenset[str]], figure: Figure) -> None:

@@ -13,7 +13,7 @@ from tests.support import remote
 from tests.support.figures import Figure
 from tests.support.inventory import Inventory
 from tests.support.losing import STACKED as DATA
-from tests.support.losing import assert_unnoticed, notice
+from tests.support.losing import assert_clients_unaffected, notice
 from tests.support.site import Site, wait_acknowledged
 
 KILL = "systemctl kill --signal=KILL etcd; systemctl stop etcd\n"
@@ -23,28 +23,28 @@ ALONE = 20.0  # seconds to watch two members that must not form a quorum
 
 
 @pytest.fixture(scope="module")
-def site(inventory: Inventory, scenario_folder: Path) -> Site:
+def site(inventory: Inventory, scenario_directory: Path) -> Site:
     """The cluster. Stacked etcd has separate tests."""
     if not inventory.group("etcd"):
         pytest.skip("etcd runs on the control planes")
-    return Site("external", inventory, scenario_folder)
+    return Site("external", inventory, scenario_directory)
 
 
 def test_data_wiped_during_a_network_partition(site: Site, figure: Figure) -> None:
     noticed = notice(site, site.inventory.etcd_hosts[0], f"{KILL}rm -rf {DATA}/*\n{START}", cut=True)
     figure(f"external member, data wiped, cut off from the others: {noticed}")
-    assert_unnoticed(noticed)
+    assert_clients_unaffected(noticed)
 
 
 def test_stale_data(site: Site, figure: Figure) -> None:
     host = site.inventory.etcd_hosts[1]
     remote.output(host, f"{KILL}rm -rf /var/yesterday; cp -a {DATA}/member /var/yesterday\n{START}")
-    site.wait_whole()
+    site.wait_healthy()
     with site.writer("quorum-since") as writer:
         wait_acknowledged(writer, 20)
     noticed = notice(site, host, f"{KILL}rm -rf {DATA}/member; mv /var/yesterday {DATA}/member\n{START}")
     figure(f"external member, data set back to an earlier copy: {noticed}")
-    assert_unnoticed(noticed)
+    assert_clients_unaffected(noticed)
 
 
 def test_an_empty_member_forms_no_quorum_with_one_that_missed_a_write(site: Site, figure: Figure) -> None:
@@ -63,7 +63,7 @@ def test_an_empty_member_forms_no_quorum_with_one_that_missed_a_write(site: Site
     remote.output(whole, START)
     outcome, errors = site.run("cluster.yml")
     assert errors == ""
-    site.wait_whole()
+    site.wait_healthy()
     lost = writer.lost()
     figure(f"two of three members, one without data: no leader; whole {outcome.seconds:.0f} s later, {len(lost)} lost")
     assert "etcd_server_has_leader 1" not in leaders
@@ -81,7 +81,7 @@ def test_control_planes_get_no_empty_etcd_in_place_of_a_lost_one(site: Site, fig
         assert "run restore.yml" in site.last_log()
     finally:
         remote.on_all(hosts, f"mv /var/aside/member {DATA}/\n{START}")
-    seconds = site.wait_whole()
+    seconds = site.wait_healthy()
     figure(
         f"all members without data: refused after {outcome.seconds:.0f} s; whole {seconds:.0f} s after they came back"
     )

@@ -11,7 +11,7 @@ import pytest
 from tests.support import remote
 from tests.support.figures import Figure
 from tests.support.inventory import Inventory
-from tests.support.losing import END_CONTAINER, POWER_OFF, POWER_ON, STACKED, assert_unnoticed, notice
+from tests.support.losing import END_CONTAINER, POWER_OFF, POWER_ON, STACKED, assert_clients_unaffected, notice
 from tests.support.site import Site
 from tests.support.waiting import wait_until
 
@@ -30,26 +30,26 @@ FSTAB = f"/dev/disk/by-label/etcd {STACKED} ext4 defaults 0 2"
 
 
 @pytest.fixture(scope="module")
-def site(inventory: Inventory, scenario_folder: Path) -> Site:
+def site(inventory: Inventory, scenario_directory: Path) -> Site:
     """The cluster. External etcd has separate tests."""
     if inventory.group("etcd"):
         pytest.skip("etcd has hosts of its own")
-    return Site("stacked", inventory, scenario_folder)
+    return Site("stacked", inventory, scenario_directory)
 
 
 def test_data_wiped_while_etcd_runs_and_its_container_exits(site: Site, figure: Figure) -> None:
     noticed = notice(site, site.inventory.control_planes[1], f"rm -rf {STACKED}/*\n{END_CONTAINER}")
     figure(f"joined member, data wiped while it ran: {noticed}")
-    assert_unnoticed(noticed)
+    assert_clients_unaffected(noticed)
 
 
 def test_a_new_disk_after_a_manual_upgrade(site: Site, figure: Figure) -> None:
     host = site.inventory.control_planes[2]
     remote.output(host, BY_HAND.format(""), timeout=300)
-    site.wait_whole()
+    site.wait_healthy()
     noticed = notice(site, host, f"{POWER_OFF}rm -rf {STACKED}/*; mkdir {STACKED}/lost+found\n{POWER_ON}", cut=True)
     figure(f"manifest written by hand, new disk, cut off from the others: {noticed}")
-    assert_unnoticed(noticed)
+    assert_clients_unaffected(noticed)
 
 
 def test_an_unmounted_disk_is_reported_and_nothing_is_changed(site: Site, figure: Figure) -> None:
@@ -64,7 +64,7 @@ def test_an_unmounted_disk_is_reported_and_nothing_is_changed(site: Site, figure
         remote.output(host, mount)
     assert (outcome.rc != 0, outcome.changed) == (True, {})
     assert f"is unavailable: {STACKED}" in site.last_log()
-    seconds = site.wait_whole()
+    seconds = site.wait_healthy()
     figure(
         f"disk not mounted: refused after {outcome.seconds:.0f} s, nothing changed; whole {seconds:.0f} s after mount"
     )
@@ -74,17 +74,17 @@ def test_stale_data(site: Site, figure: Figure) -> None:
     host = site.inventory.control_planes[2]
     with site.writer("quorum-since"):
         remote.output(host, f"{POWER_OFF}rm -rf /mnt/yesterday; cp -a {STACKED}/member /mnt/yesterday\n{POWER_ON}")
-        site.wait_whole()
+        site.wait_healthy()
     loss = f"{POWER_OFF}rm -rf {STACKED}/member; mv /mnt/yesterday {STACKED}/member\n{POWER_ON}"
     noticed = notice(site, host, loss)
     figure(f"data set back to an earlier copy: {noticed}")
-    assert_unnoticed(noticed)
+    assert_clients_unaffected(noticed)
 
 
 def test_a_second_empty_cluster_is_reported_and_removed(site: Site, figure: Figure) -> None:
     host = site.inventory.control_planes[1]
     remote.output(host, BY_HAND.format(UNPROTECTED), timeout=300)
-    site.wait_whole()
+    site.wait_healthy()
     remote.output(host, f"{POWER_OFF}rm -rf {STACKED}/*\n{POWER_ON}")
     wait_until(
         lambda: "" if remote.output(host, IS_READY) == "ok" else "not ready", timeout=300, what="the empty cluster"

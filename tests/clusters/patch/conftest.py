@@ -23,5 +23,5 @@ def stay_off(inventory: Inventory, lab: Lab) -> Iterator[set[str]]:
 
 
 @pytest.fixture(scope="session")
-def site(inventory: Inventory, lab: Lab, scenario_folder: Path) -> PatchSite:
-    return PatchSite(lab, inventory, scenario_folder)
+def site(inventory: Inventory, lab: Lab, scenario_directory: Path) -> PatchSite:
+    return PatchSite(lab, inventory, scenario_directory)

@@ -70,7 +70,7 @@ def test_all_hosts_are_patched_under_load_although_the_run_is_killed(site: Patch
     remote.output(site.host("w1"), "apt-mark unhold kubelet")
     port, boots = Workload(site.api).serve(), site.on_all(BOOT_ID)
     with site.watch() as watch, ServiceClient(site, port) as client:
-        client.wait_answers(STEADY, timeout=60)
+        client.wait_stable(STEADY, timeout=60)
         begin = time.monotonic()
         kill_after_the_reboot_of_the_lock_holder(site)
         assert site.rebooted_since(boots) == {"lb1", "lb2", "cp1"}

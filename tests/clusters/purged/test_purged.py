@@ -15,9 +15,9 @@ from tests.support.site import Site
 
 
 def test_hosts_have_their_original_packages_and_files(
-    inventory: Inventory, scenario_folder: Path, figure: Figure
+    inventory: Inventory, scenario_directory: Path, figure: Figure
 ) -> None:
-    noted = json.loads((scenario_folder / "bare.json").read_text(encoding="utf-8"))
+    noted = json.loads((scenario_directory / "bare.json").read_text(encoding="utf-8"))
     bare = {host: frozenset(lines) for host, lines in noted.items()}
     assert bare.keys() == inventory.hosts.keys()
     packages = {host: sum(line.startswith("package ") for line in lines) for host, lines in bare.items()}
@@ -27,8 +27,8 @@ def test_hosts_have_their_original_packages_and_files(
     assert left == {}, json.dumps(left)
 
 
-def test_a_second_reset_finds_nothing_to_do(inventory: Inventory, scenario_folder: Path) -> None:
-    site = Site("again", inventory, scenario_folder)
+def test_a_second_reset_finds_nothing_to_do(inventory: Inventory, scenario_directory: Path) -> None:
+    site = Site("again", inventory, scenario_directory)
     arguments = ("--extra-vars=kube_confirm_reset=kubernetes", "--extra-vars=kube_reset_packages=true")
     outcome, errors = site.run("reset.yml", *arguments)
     assert errors == ""

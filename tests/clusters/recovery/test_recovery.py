@@ -84,11 +84,11 @@ def test_a_cluster_is_restored_after_the_loss_of_all_etcd_members(
     more = []
     if external:
         restore_site.write_more()
-        more.append(f"--extra-vars=kube_restore_snapshot={restore_site.save_member()}")
+        more.append(f"--extra-vars=kube_restore_snapshot={restore_site.snapshot_member()}")
     later = restore_site.write_since()
     lose(restore_site.inventory, hosts)
     if external:
-        restore_site.break_restore_off(backup, *more)
+        restore_site.interrupt_restore(backup, *more)
     outcome = restore_site.restore(backup, *more)
     kind = "etcd hosts" if external else "control planes"
     writes = f"{len(restore_site.saved)} writes of before are there, {later} later ones are gone"

@@ -16,7 +16,7 @@ from lab.sources import CONTAINERD, CONTAINERD_BEFORE
 from tests.support import remote
 from tests.support.figures import Figure
 from tests.support.inventory import Inventory
-from tests.support.losing import POWER_OFF, POWER_ON, STACKED, assert_unnoticed, notice
+from tests.support.losing import POWER_OFF, POWER_ON, STACKED, assert_clients_unaffected, notice
 from tests.support.released import ReleasedSite
 from tests.support.restoring import RestoreSite, passphrase
 from tests.support.watch import Watch
@@ -34,10 +34,10 @@ def containerd_versions(site: RestoreSite) -> set[str]:
 
 
 @pytest.fixture(scope="module")
-def released(inventory: Inventory, scenario_folder: Path) -> Iterator[ReleasedSite]:
+def released(inventory: Inventory, scenario_directory: Path) -> Iterator[ReleasedSite]:
     """The cluster, built by the first release."""
     with passphrase():
-        site = ReleasedSite("first-release", inventory, scenario_folder)
+        site = ReleasedSite("first-release", inventory, scenario_directory)
         site.succeed("cluster.yml")
         yield site
 
@@ -49,9 +49,9 @@ def old_backup(released: ReleasedSite) -> Path:
 
 
 @pytest.fixture(scope="module")
-def site(released: ReleasedSite, inventory: Inventory, scenario_folder: Path) -> RestoreSite:
+def site(released: ReleasedSite, inventory: Inventory, scenario_directory: Path) -> RestoreSite:
     """The same cluster, on which today's playbooks run."""
-    found = RestoreSite("today", inventory, scenario_folder)
+    found = RestoreSite("today", inventory, scenario_directory)
     found.saved = released.saved
     return found
 
@@ -81,7 +81,7 @@ def test_a_control_plane_that_then_loses_its_data_does_not_affect_the_others(sit
     loss = f"{POWER_OFF}rm -rf {STACKED}/*\n{POWER_ON}"
     noticed = notice(site, site.inventory.control_planes[0], loss, cut=True)
     figure(f"cluster of the first release, data wiped, cut off from the others: {noticed}")
-    assert_unnoticed(noticed)
+    assert_clients_unaffected(noticed)
 
 
 def test_its_backup_is_restored(site: RestoreSite, old_backup: Path, figure: Figure) -> None:

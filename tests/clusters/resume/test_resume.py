@@ -25,11 +25,11 @@ READY = 120.0  # seconds; short, because the playbook has already waited for Rea
 
 
 @pytest.fixture(scope="module")
-def harness(inventory: Inventory, lab: Lab, scenario_folder: Path) -> Iterator[Harness]:
+def harness(inventory: Inventory, lab: Lab, scenario_directory: Path) -> Iterator[Harness]:
     """One set of nodes for all interruption points. Process arguments are sampled throughout."""
-    argv_sampler.start(scenario_folder)
-    yield Harness(inventory, lab, scenario_folder)
-    argv_sampler.stop(scenario_folder)
+    argv_sampler.start(scenario_directory)
+    yield Harness(inventory, lab, scenario_directory)
+    argv_sampler.stop(scenario_directory)
 
 
 @pytest.mark.parametrize("point", points_from_environment(), ids=lambda point: point.name)
@@ -52,12 +52,12 @@ def test_a_killed_run_is_resumed_and_a_third_run_changes_nothing(
 
 
 def test_no_run_wrote_a_secret_to_its_log_or_its_arguments(
-    harness: Harness, scenario_folder: Path, figure: Figure
+    harness: Harness, scenario_directory: Path, figure: Figure
 ) -> None:
-    logs = sorted(scenario_folder.glob("resume-*.log"))
+    logs = sorted(scenario_directory.glob("resume-*.log"))
     assert logs, "no run was logged"
     texts = {log.name: log.read_text(encoding="utf-8", errors="replace") for log in logs}
-    samples = argv_sampler.read_samples(scenario_folder / argv_sampler.SAMPLES)
+    samples = argv_sampler.read_samples(scenario_directory / argv_sampler.SAMPLES)
     figure(f"{len(logs)} logs with -vvvv ({sum(map(len, texts.values())) >> 20} MiB) and {len(samples)} arguments read")
     assert leaks.in_logs(texts) == {}
     assert sorted(set(leaks.in_arguments(samples))) == []

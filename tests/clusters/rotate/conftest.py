@@ -16,6 +16,6 @@ from tests.support.rotation import RotationSite
 
 
 @pytest.fixture(scope="module")
-def site(inventory: Inventory, lab: Lab, scenario_folder: Path) -> Iterator[RotationSite]:
+def site(inventory: Inventory, lab: Lab, scenario_directory: Path) -> Iterator[RotationSite]:
     with passphrase():
-        yield RotationSite(lab, inventory, scenario_folder)
+        yield RotationSite(lab, inventory, scenario_directory)

@@ -33,8 +33,8 @@ find /etc/yum.repos.d /etc/pki /etc/sysconfig /etc/containerd /etc/haproxy /etc/
 
 
 @pytest.fixture(scope="module")
-def site(inventory: Inventory, scenario_folder: Path) -> Site:
-    return Site("rpm", inventory, scenario_folder)
+def site(inventory: Inventory, scenario_directory: Path) -> Site:
+    return Site("rpm", inventory, scenario_directory)
 
 
 def on_hosts(site: Site, script: str) -> dict[str, str]:

@@ -33,13 +33,13 @@ def kubelets(api: KubeApi) -> set[str]:
 
 
 def test_a_service_responds_while_kubernetes_is_upgraded(
-    service: tuple[str, int], inventory: Inventory, lab: Lab, scenario_folder: Path, figure: Figure
+    service: tuple[str, int], inventory: Inventory, lab: Lab, scenario_directory: Path, figure: Figure
 ) -> None:
-    site = Site("served", inventory, scenario_folder)
+    site = Site("served", inventory, scenario_directory)
     before = kubelets(site.api)
     lab.offer(DEFAULT_KUBERNETES)
     with ApiProbe(service, None, itertools.repeat(Request("/hostname"))) as client:
-        client.wait_answers(STEADY, timeout=60)
+        client.wait_stable(STEADY, timeout=60)
         begin = time.monotonic()
         outcome = site.succeed("upgrade.yml")
         seen = client.report(begin)

@@ -13,12 +13,12 @@ import pytest
 
 from lab.sources import DEFAULT_KUBERNETES
 from tests.support import foreign, remote
+from tests.support.cpu_priority import prioritize_servers
 from tests.support.figures import Figure
 from tests.support.inventory import Inventory, node_name
 from tests.support.kube_api import KubeConfig, read_kubeconfig
 from tests.support.nodes import Lab
 from tests.support.playbook import changed_tasks, parse_changes, parse_codes
-from tests.support.precedence import servers_first
 from tests.support.restoring import RestoreSite, passphrase
 from tests.support.site import MINUTE
 from tests.support.watch import MAY_FAIL, Watch
@@ -38,16 +38,16 @@ def theirs(inventory: Inventory) -> Inventory:
 
 
 @pytest.fixture(scope="module")
-def administrator(theirs: Inventory, scenario_folder: Path) -> KubeConfig:
+def administrator(theirs: Inventory, scenario_directory: Path) -> KubeConfig:
     """The kubeconfig of the manually built cluster."""
-    return read_kubeconfig(foreign.build(theirs, scenario_folder))
+    return read_kubeconfig(foreign.build(theirs, scenario_directory))
 
 
 @pytest.fixture(scope="module")
-def site(administrator: KubeConfig, theirs: Inventory, scenario_folder: Path) -> RestoreSite:
+def site(administrator: KubeConfig, theirs: Inventory, scenario_directory: Path) -> RestoreSite:
     """The cluster, on which playbooks run."""
     assert administrator.endpoint
-    return RestoreSite("take-over", theirs, scenario_folder)
+    return RestoreSite("take-over", theirs, scenario_directory)
 
 
 def containers(inventory: Inventory) -> set[str]:
@@ -71,7 +71,7 @@ def test_check_mode_predicts_the_changes_and_makes_none(site: RestoreSite, figur
 
 def test_clients_hardly_notice_it(site: RestoreSite, administrator: KubeConfig, lab: Lab, figure: Figure) -> None:
     before = containers(site.inventory)
-    with servers_first(lab.containers()), Watch(administrator, INTERVAL) as watch:
+    with prioritize_servers(lab.containers()), Watch(administrator, INTERVAL) as watch:
         outcome = site.succeed("cluster.yml")
         seen = watch.seen()
     restarted = len(before - containers(site.inventory))

@@ -96,7 +96,7 @@ class KubespraySite(PatchSite, RestoreSite):
         variables = yaml.safe_load((self._whole.path.parent / "group_vars/all/lab.yml").read_bytes())
         return {name: value for name, value in variables.items() if name.startswith(prefixes)}
 
-    def ask_for(self, kubernetes: str) -> None:
+    def set_version(self, kubernetes: str) -> None:
         """Fill the mirror with this version, and edit kube_version in the new inventory."""
         self.lab.offer(kubernetes)
         path = self.new_directory / "group_vars/all/cluster.yml"
@@ -115,7 +115,7 @@ class KubespraySite(PatchSite, RestoreSite):
         write_file(path, yaml.safe_dump(groups, sort_keys=False))
         self.use_new_inventory()
 
-    def run_harmless(self, playbook: str, *arguments: str) -> tuple[Outcome, str]:
+    def run_read_only(self, playbook: str, *arguments: str) -> tuple[Outcome, str]:
         """Like `run`, and assert that no managed file changed and no daemon restarted."""
         script = snapshot.SCRIPT.replace(snapshot.FOLDERS, f"{snapshot.FOLDERS} {_MORE_FILES}")
 

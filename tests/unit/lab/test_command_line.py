@@ -70,7 +70,7 @@ def test_a_name_keeps_the_operating_systems_it_was_brought_up_with(
     monkeypatch.setattr(cluster.nodeimage, "ensure", lambda debian: debian.codename)
     (tmp_path / "demo").mkdir()
     (tmp_path / "demo" / "cluster.json").write_text('{"topology": "small", "os": "mixed", "kubernetes": "1.37.1"}')
-    with pytest.raises(LabError, match="the cluster demo is there with os mixed"):
+    with pytest.raises(LabError, match="the cluster demo already exists with os mixed"):
         cluster.up(TOPOLOGIES["small"], "demo", RELEASES["1.37.1"], "debian12")
 
 

@@ -10,7 +10,7 @@ import pytest
 
 from lab import system
 from lab.debian import DEBIAN_12
-from lab.inventory import what_containers_force
+from lab.inventory import container_overrides
 from lab.nodes import start_arguments
 from lab.topology import TOPOLOGIES
 
@@ -36,7 +36,7 @@ def test_only_cgroup_v2_changes_how_a_node_starts(
 def test_nodes_tolerate_swap(monkeypatch: pytest.MonkeyPatch, v2: bool, swap: bool, value: bool | None) -> None:
     monkeypatch.setattr(system, "has_cgroup_v2", lambda: v2)
     monkeypatch.setattr(system, "has_swap", lambda: swap)
-    settings = what_containers_force()
+    settings = container_overrides()
     assert settings.get("kube_swap_off") is settings["kube_kubelet_config"].get("failSwapOn") is value
 
 
@@ -45,4 +45,4 @@ def test_the_apparmor_restriction_stays_as_it_is(
     monkeypatch: pytest.MonkeyPatch, current: str, written: list[int]
 ) -> None:
     monkeypatch.setattr(system, "sysctl", lambda _name: current)
-    assert list(what_containers_force().get("node_sysctls", {}).values()) == written
+    assert list(container_overrides().get("node_sysctls", {}).values()) == written

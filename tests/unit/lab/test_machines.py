@@ -15,7 +15,7 @@ import yaml as pyyaml
 from ansible_collections.quorum.kubernetes.tests.unit.lab.test_inventory import MIRROR, NETWORK
 
 from lab import yaml
-from lab.inventory import what_containers_force
+from lab.inventory import container_overrides
 from lab.sources import RELEASES
 from lab.topology import TOPOLOGIES
 from lab.vm import machines, vagrant
@@ -41,7 +41,7 @@ def settings(value: object, path: tuple[str, ...] = ()) -> Iterator[tuple[str, .
 
 @pytest.mark.parametrize("emulated", [False, True])
 def test_container_workarounds_do_not_apply_to_machines(emulated: bool) -> None:
-    tolerances = set(settings(what_containers_force()))
+    tolerances = set(settings(container_overrides()))
     assert ("kube_kubelet_config", "failCgroupV1") in tolerances
     assert ("kube_ignore_preflight_errors", "- SystemVerification") in tolerances
     said = set(settings(variables(NETWORK, RELEASE, MIRROR, emulated=emulated)))
@@ -153,7 +153,7 @@ def test_machines_are_destroyed_with_their_original_box(tmp_path: Path, monkeypa
     monkeypatch.setattr(machines, "locked", lambda name: contextlib.nullcontext())
     monkeypatch.setattr(machines.libvirt, "ensure", lambda: None)
     monkeypatch.setattr(machines.libvirt, "rest", lambda: None)
-    monkeypatch.setattr(machines.mirror, "rest_if_unused", lambda: None)
+    monkeypatch.setattr(machines.mirror, "stop_if_unused", lambda: None)
     monkeypatch.setattr(machines.vagrant, "destroy", removed.append)
     state = {"topology": "single", "network": "10.77.4.0/24"}
     for name, noted in (("begun", state), ("started", {**state, "box": "quorum-lab/demo"})):

@@ -22,8 +22,8 @@ KEEPALIVE = "cat /proc/sys/net/ipv4/tcp_keepalive_time"
 
 
 @pytest.fixture(scope="module")
-def site(inventory: Inventory, scenario_folder: Path) -> Site:
-    return Site("partial-runs", inventory, scenario_folder)
+def site(inventory: Inventory, scenario_directory: Path) -> Site:
+    return Site("partial-runs", inventory, scenario_directory)
 
 
 def labels(site: Site, node: str) -> dict[str, str]:

@@ -15,13 +15,13 @@ from tests.support.workload import Workload
 
 
 def test_one_worker_is_tried_and_rolled_back(
-    inventory: Inventory, lab: Lab, scenario_folder: Path, figure: Figure
+    inventory: Inventory, lab: Lab, scenario_directory: Path, figure: Figure
 ) -> None:
-    site = Site("missing-runtime", inventory, scenario_folder)
+    site = Site("missing-runtime", inventory, scenario_directory)
     damage = apply(site, lab, MISSING_RUNTIME)
     Workload(site.api).remove()
     figure(f"{MISSING_RUNTIME.name}: {damage}")
     damage.assert_contained(MISSING_RUNTIME.code)
-    damage.assert_unnoticed()
+    damage.assert_clients_unaffected()
     assert damage.hosts == (inventory.group("kube_node")[0].name,)
     assert "nvidia" in damage.errors, "containerd's own reason"

@@ -54,8 +54,8 @@ CHANGES = (
 
 
 @pytest.fixture(scope="module")
-def site(inventory: Inventory, scenario_folder: Path) -> Site:
-    return Site("bad-changes", inventory, scenario_folder)
+def site(inventory: Inventory, scenario_directory: Path) -> Site:
+    return Site("bad-changes", inventory, scenario_directory)
 
 
 @pytest.mark.parametrize("change", CHANGES, ids=lambda change: change.name)
@@ -63,7 +63,7 @@ def test_at_most_one_host_is_affected(change: BadChange, site: Site, lab: Lab, f
     damage = apply(site, lab, change)
     figure(f"{change.name}: {damage}")
     damage.assert_contained(change.code)
-    damage.assert_unnoticed()
+    damage.assert_clients_unaffected()
     assert change.control_plane or not {host.name for host in site.inventory.control_planes}.intersection(damage.hosts)
 
 
@@ -74,7 +74,7 @@ def test_wrong_backends_only_reach_the_standby_load_balancer(site: Site, lab: La
     damage = apply(site, lab, BadChange("haproxy-has-wrong-backends", "E2440", {"load_balancer_backends": backends}))
     figure(f"haproxy-has-wrong-backends: {damage}")
     damage.assert_contained("E2440")
-    damage.assert_unnoticed()
+    damage.assert_clients_unaffected()
     assert len(damage.hosts) == 1
 
 

@@ -9,16 +9,16 @@ from tests.support.playbook import parse_codes
 
 
 def test_check_succeeds(original: KubespraySite) -> None:
-    assert original.run_harmless("check.yml")[1] == ""
+    assert original.run_read_only("check.yml")[1] == ""
 
 
 def test_backup_fetches_a_backup(original: KubespraySite) -> None:
     before = set(original.old_directory.glob("backups/*.tar"))
-    assert original.run_harmless("backup.yml")[1] == ""
+    assert original.run_read_only("backup.yml")[1] == ""
     assert len(set(original.old_directory.glob("backups/*.tar")) - before) == 1
 
 
 def test_cluster_refuses_with_one_error(original: KubespraySite) -> None:
-    outcome, errors = original.run_harmless("cluster.yml")
+    outcome, errors = original.run_read_only("cluster.yml")
     assert outcome.rc != 0
     assert {code for code in parse_codes(original.last_log()) if code.startswith("E")} == {"E0605"}, errors

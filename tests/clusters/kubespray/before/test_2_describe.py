@@ -15,7 +15,7 @@ from tests.support.kubespray.site import KubespraySite
 def test_check_mode_writes_an_inventory_and_changes_no_host(original: KubespraySite, figure: Figure) -> None:
     old, directory = original.inventory, original.new_directory
     shutil.rmtree(directory, ignore_errors=True)  # it exists only in a rerun
-    outcome, errors = original.run_harmless("adopt.yml", "--check", f"--extra-vars=adopt_directory={directory}")
+    outcome, errors = original.run_read_only("adopt.yml", "--check", f"--extra-vars=adopt_directory={directory}")
     assert errors == ""
     figure(f"adopt.yml --check took {outcome.seconds:.0f} s")
     original.use_new_inventory()

@@ -13,7 +13,7 @@ from tests.support.kubespray.site import KubespraySite
 
 def test_the_cluster_is_adopted(site: KubespraySite, figure: Figure) -> None:
     figure(f"adoption with external etcd took {site.succeed('adopt.yml').seconds:.0f} s")
-    assert site.versions() == site.wanted_versions()
+    assert site.versions() == site.expected_versions()
     site.assert_secrets_are_encrypted()
 
 

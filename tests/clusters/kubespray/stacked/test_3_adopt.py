@@ -35,7 +35,7 @@ def containers(site: KubespraySite) -> set[str]:
 def test_a_node_that_fails_gets_its_files_back(site: KubespraySite) -> None:
     flags = [{"name": name, "value": "/nonexistent"} for name in ("tls-cert-file", "tls-private-key-file")]
     wrong, before = f"--extra-vars={json.dumps({'kube_kubelet_extra_args': flags})}", site.on_all(KUBESPRAY_STATE)
-    site.run_harmless("adopt.yml", wrong)
+    site.run_read_only("adopt.yml", wrong)
     assert "E1324" in site.last_log()
     errors = site.run("adopt.yml", wrong, '--extra-vars={"adopt_allow_changes": ["kube_kubelet_extra_args"]}')[1]
     assert "E2970" in errors
@@ -46,7 +46,7 @@ def test_the_cluster_is_adopted_under_load_although_the_run_is_killed(site: Kube
     port, victim = Workload(site.api).serve(), site.host("cp2")
     before = containers(site)
     with site.watch() as watch, ServiceClient(site, port) as client:
-        client.wait_answers(STEADY, timeout=60)
+        client.wait_stable(STEADY, timeout=60)
         begin = time.monotonic()
         killed = kill_at(
             Moment(victim, ETCD_HAS_STOPPED, every=0.2, timeout=1500), site, "adopt.yml", modules_on=victim

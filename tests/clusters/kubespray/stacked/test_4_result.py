@@ -23,7 +23,7 @@ def test_secrets_stay_readable_and_encrypted(site: KubespraySite) -> None:
 
 
 def test_etcd_is_a_static_pod_and_no_version_changed(site: KubespraySite) -> None:
-    assert site.versions() == site.wanted_versions()
+    assert site.versions() == site.expected_versions()
     assert [member.name for member in etcd.views(site.inventory)["cp1"].members] == ["cp1", "cp2", "cp3"]
 
 

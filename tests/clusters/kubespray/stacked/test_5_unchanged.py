@@ -16,6 +16,6 @@ def test_a_further_run_changes_nothing(site: KubespraySite, playbook: str) -> No
     # After the adoption's reload, haproxy's previous worker process exits by itself within a minute.
     third = "pidof haproxy | awk '{print $3}'"
     wait_until(lambda: "".join(site.on_all(third).values()), timeout=90, what="haproxy's reload", interval=2)
-    outcome, errors = site.run_harmless(playbook)
+    outcome, errors = site.run_read_only(playbook)
     assert errors == ""
     assert outcome.changed == {}, changed_tasks(site.last_log())

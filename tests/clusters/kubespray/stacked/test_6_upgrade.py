@@ -11,11 +11,11 @@ from tests.support.waiting import wait_until
 
 
 def test_an_upgrade_keeps_the_settings(site: KubespraySite, figure: Figure) -> None:
-    site.ask_for(DEFAULT_KUBERNETES)
+    site.set_version(DEFAULT_KUBERNETES)
     outcome, errors = site.run("upgrade.yml", minutes=25)
     assert errors == ""
     figure(f"upgraded to {DEFAULT_KUBERNETES} in {outcome.seconds:.0f} s")
-    wait_until(site.unwanted_versions, timeout=60, what="the new versions", interval=2)
+    wait_until(site.version_mismatches, timeout=60, what="the new versions", interval=2)
     assert site.lost("etcd_tuning") == site.lost("sans") == site.lost("addons") == {}
     site.assert_secrets_are_encrypted()
 

@@ -10,17 +10,17 @@ import pytest
 
 from tests.support.figures import Figure
 from tests.support.inventory import Inventory
-from tests.support.losing import POWER_OFF, POWER_ON, STACKED, assert_unnoticed, notice
+from tests.support.losing import POWER_OFF, POWER_ON, STACKED, assert_clients_unaffected, notice
 from tests.support.site import Site
 
 
 def test_it_bootstraps_no_empty_cluster_and_recovers(
-    inventory: Inventory, scenario_folder: Path, figure: Figure
+    inventory: Inventory, scenario_directory: Path, figure: Figure
 ) -> None:
     if inventory.group("etcd"):
         pytest.skip("etcd has hosts of its own")
-    site = Site("worst-case", inventory, scenario_folder)
+    site = Site("worst-case", inventory, scenario_directory)
     loss = f"{POWER_OFF}rm -rf {STACKED}/*\n{POWER_ON}"
     noticed = notice(site, inventory.control_planes[0], loss, cut=True)
     figure(f"etcd's data wiped on the first control plane, cut off from the others: {noticed}")
-    assert_unnoticed(noticed)
+    assert_clients_unaffected(noticed)

@@ -52,9 +52,9 @@ class RotatedSite(RestoreSite):
 
 
 @pytest.fixture(scope="module")
-def site(inventory: Inventory, scenario_folder: Path) -> Iterator[RotatedSite]:
+def site(inventory: Inventory, scenario_directory: Path) -> Iterator[RotatedSite]:
     with passphrase():
-        yield RotatedSite(inventory, scenario_folder)
+        yield RotatedSite(inventory, scenario_directory)
 
 
 def test_check_mode_names_the_old_keys_and_changes_none(site: RotatedSite) -> None:

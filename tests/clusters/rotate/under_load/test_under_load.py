@@ -80,6 +80,6 @@ def test_a_worker_joins(site: RotationSite, inventory: Inventory) -> None:
 
 
 def test_kubernetes_is_upgraded(site: RotationSite) -> None:
-    site.ask_for(DEFAULT_KUBERNETES)
+    site.set_version(DEFAULT_KUBERNETES)
     assert site.run("upgrade.yml", minutes=30)[1] == ""
     assert {site.versions()[host.name] for host in site.inventory.kubernetes_hosts} == {f"v{DEFAULT_KUBERNETES}"}

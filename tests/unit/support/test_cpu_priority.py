@@ -9,8 +9,8 @@ import shutil
 
 import pytest
 
-from tests.support import precedence
-from tests.support.precedence import GROUP, Precedence, servers_first
+from tests.support import cpu_priority
+from tests.support.cpu_priority import GROUP, CpuPriority, prioritize_servers
 
 NODE = "libpod_parent/libpod-c0ffee/system.slice"
 OWN = os.getpid()
@@ -47,9 +47,9 @@ class Kernel:
 @pytest.fixture
 def kernel(monkeypatch, tmp_path):
     made = Kernel(tmp_path)
-    monkeypatch.setattr(precedence, "PROCESSES", tmp_path)
-    monkeypatch.setattr(precedence, "_move", made.move)
-    monkeypatch.setattr(precedence, "_inside", made.first)
+    monkeypatch.setattr(cpu_priority, "PROCESSES", tmp_path)
+    monkeypatch.setattr(cpu_priority, "_move", made.move)
+    monkeypatch.setattr(cpu_priority, "_inside", made.first)
     made.start(OWN, "python", "session")
     return made
 
@@ -60,13 +60,13 @@ def test_only_clients_and_servers_of_this_cluster_get_priority(kernel):
     kernel.start(3, "kubeadm", NODE)
     kernel.start(4, "etcd", "libpod_parent/libpod-0dd/system.slice")
     kernel.start(5, "haproxy", "system.slice")
-    Precedence(["c0ffee"], bool).sort()
+    CpuPriority(["c0ffee"], bool).sort()
     assert kernel.first() == {OWN, 1, 2}
 
 
 def test_an_api_server_gets_priority_once_it_is_ready(kernel):
     ready = set()
-    sorter = Precedence(["c0ffee"], ready.__contains__)
+    sorter = CpuPriority(["c0ffee"], ready.__contains__)
     kernel.start(1, "kube-apiserver", NODE, "--advertise-address=192.0.2.21", "--secure-port=6443")
     sorter.sort()
     assert kernel.first() == {OWN}
@@ -76,7 +76,7 @@ def test_an_api_server_gets_priority_once_it_is_ready(kernel):
 
 
 def test_child_processes_lose_priority_even_with_the_pid_of_an_exited_server(kernel):
-    sorter = Precedence(["c0ffee"], bool)
+    sorter = CpuPriority(["c0ffee"], bool)
     kernel.start(1, "etcd", NODE)
     sorter.sort()
     kernel.kill(1)
@@ -87,7 +87,7 @@ def test_child_processes_lose_priority_even_with_the_pid_of_an_exited_server(ker
 
 
 def test_all_processes_return_to_their_cgroups(kernel):
-    sorter = Precedence(["c0ffee"], bool)
+    sorter = CpuPriority(["c0ffee"], bool)
     kernel.start(1, "etcd", NODE)
     sorter.sort()
     sorter.sort()
@@ -97,7 +97,7 @@ def test_all_processes_return_to_their_cgroups(kernel):
 
 
 def test_missing_cpu_shares_are_reported(monkeypatch, tmp_path):
-    monkeypatch.setattr(precedence, "CPU_GROUPS", tmp_path)
-    with servers_first([], bool) as first:
+    monkeypatch.setattr(cpu_priority, "CPU_GROUPS", tmp_path)
+    with prioritize_servers([], bool) as first:
         assert first is False
     assert list(tmp_path.iterdir()) == []

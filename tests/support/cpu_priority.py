@@ -23,7 +23,7 @@ API_SERVER = "kube-apiserver"
 SERVERS = ("haproxy", "etcd", API_SERVER)
 
 
-class Precedence:
+class CpuPriority:
     """Assigns the processes of these containers to cgroups. `is_ready` probes the API server at an address."""
 
     def __init__(self, containers: Collection[str], is_ready: Callable[[str], bool]) -> None:
@@ -57,7 +57,9 @@ class Precedence:
 
 
 @contextlib.contextmanager
-def servers_first(containers: Collection[str], is_ready: Callable[[str], bool] = lambda _: False) -> Iterator[bool]:
+def prioritize_servers(
+    containers: Collection[str], is_ready: Callable[[str], bool] = lambda _: False
+) -> Iterator[bool]:
     """Maintain CPU priority during the block. Yields False on cgroup v2, which is not supported.
 
     Without `is_ready`, API servers get no priority. Responses are slower then, but a playbook takes half the time.
@@ -67,13 +69,13 @@ def servers_first(containers: Collection[str], is_ready: Callable[[str], bool] =
         return
     (CPU_GROUPS / GROUP).mkdir(exist_ok=True)
     (CPU_GROUPS / GROUP / "cpu.shares").write_text(str(SHARES))
-    precedence, ended = Precedence(containers, is_ready), threading.Event()
+    priority, ended = CpuPriority(containers, is_ready), threading.Event()
 
     def keep_up() -> None:
         while not ended.wait(INTERVAL):
-            precedence.sort()
+            priority.sort()
 
-    precedence.sort()
+    priority.sort()
     thread = threading.Thread(target=keep_up)
     thread.start()
     try:
@@ -81,7 +83,7 @@ def servers_first(containers: Collection[str], is_ready: Callable[[str], bool] =
     finally:
         ended.set()
         thread.join()
-        precedence.end()
+        priority.end()
         with contextlib.suppress(OSError):  # a process may still be exiting
             (CPU_GROUPS / GROUP).rmdir()
 
