@@ -31,6 +31,8 @@ from .schema import Pod, PodDisruptionBudget
 PARALLEL_EVICTIONS = 8
 FIRST_PAUSE = 1.0
 LONGEST_PAUSE = 5.0
+CONTROLLER_WAIT = 60.0
+CORDON_TAINT = "node.kubernetes.io/unschedulable"
 _Item = TypeVar("_Item")
 
 
@@ -91,6 +93,8 @@ class Drainer:
         try:
             self._enforce_policy(pods)
             self.cordon()
+            if pods and not self.check_mode:
+                self._wait_for_controller_manager()
             names = [full_name(pod) for pod in pods] if self.check_mode else self._evict_all()
         except QuorumError:
             self.uncordon(own_cordon_only=True)
@@ -104,6 +108,21 @@ class Drainer:
         violations = eviction.policy_violations(pods, self.policy)
         blocked = eviction.blocked_by_budgets(pods, dns_budget.others(self._budgets()))
         return [full_name(pod) for pod in pods], violations, blocked
+
+    def _wait_for_controller_manager(self) -> None:
+        """Wait until the controller manager has tainted the cordoned node, which shows that it has a leader.
+
+        After a restart it is healthy before it leads. Until then, evicted pods stay in their Services' endpoints and
+        are not replaced. The drain proceeds after the limit, so that a broken cluster can still be repaired.
+        """
+        deadline = self.clock() + min(CONTROLLER_WAIT, self.timeout)
+        while self.clock() < deadline:
+            node = self.kubectl.node(self.node)
+            if node is None or Cordon.of(node) != self._expected_cordon:
+                return
+            if any(taint["key"] == CORDON_TAINT for taint in node["spec"].get("taints") or ()):
+                return
+            self.sleep(FIRST_PAUSE)
 
     def _evict_all(self) -> list[str]:
         deadline, pause = self.clock() + self.timeout, FIRST_PAUSE

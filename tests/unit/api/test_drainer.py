@@ -36,6 +36,8 @@ class FakeNode:
         self.evictions: list[str] = []
         self.budgets: list[Json] = []
         self.others: list[Json] = []
+        self.leader_at = 0.0  # when the controller manager starts to work
+        self.first_eviction_at: float | None = None
         self._ends: dict[str, float] = {}
         self._lifetime = lifetime
         self.runner = (
@@ -77,6 +79,8 @@ class FakeNode:
         return bool(self.node and self.node["spec"].get("unschedulable"))
 
     def _get(self, _argv: list[str], _stdin: str | None) -> Result:
+        if self.cordoned and self.clock() >= self.leader_at:
+            self.node["spec"]["taints"] = [{"key": "node.kubernetes.io/unschedulable", "effect": "NoSchedule"}]
         return Result(0, json.dumps(self.node)) if self.node else NOT_FOUND
 
     def _delete(self, _argv: list[str], _stdin: str | None) -> Result:
@@ -96,6 +100,8 @@ class FakeNode:
         assert argv[-3] == f"/api/v1/namespaces/default/pods/{name}/eviction"
         if self.kept.get(name, 0) > self.clock():
             return TOO_MANY
+        if not self.evictions:
+            self.first_eviction_at = self.clock()
         self.evictions.append(name)
         self._ends[name] = self.clock() + self._lifetime
         one = next(one for one in self.pods if one["metadata"]["name"] == name)
@@ -118,6 +124,15 @@ def test_a_drained_node_is_cordoned_and_its_pods_are_gone() -> None:
     assert [one["metadata"]["name"] for one in host.pods] == ["flannel"]
     assert host.cordoned
     assert drainer.steps[0] == "cordon w1"
+
+
+@pytest.mark.parametrize(("election", "timeout", "delay"), [(0, 300, 0), (19, 300, 19), (999, 300, 60), (999, 9, 9)])
+def test_evictions_wait_a_limited_time_for_the_controller_manager(election, timeout, delay):
+    host = FakeNode(pod("web"))
+    start = host.clock()
+    host.leader_at = start + election
+    assert host.drainer(timeout).drain() == ["default/web"]
+    assert host.first_eviction_at == start + delay
 
 
 def test_a_pod_is_waited_for_until_it_is_gone() -> None:
