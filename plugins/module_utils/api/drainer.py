@@ -32,7 +32,6 @@ PARALLEL_EVICTIONS = 8
 FIRST_PAUSE = 1.0
 LONGEST_PAUSE = 5.0
 CONTROLLER_WAIT = 60.0
-CORDON_TAINT = "node.kubernetes.io/unschedulable"
 _Item = TypeVar("_Item")
 
 
@@ -120,7 +119,7 @@ class Drainer:
             node = self.kubectl.node(self.node)
             if node is None or Cordon.of(node) != self._expected_cordon:
                 return
-            if any(taint["key"] == CORDON_TAINT for taint in node["spec"].get("taints") or ()):
+            if any(taint["key"] == eviction.UNSCHEDULABLE for taint in node["spec"].get("taints") or ()):
                 return
             self.sleep(FIRST_PAUSE)
 
