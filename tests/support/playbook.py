@@ -188,8 +188,8 @@ class PlaybookRun:
         return "\n".join(errors or lines)[-characters:]
 
     def _left(self, tree: list[int]) -> str:
-        self._process.poll()  # reap it
-        alive = [pid for pid in tree if _alive(pid)]
+        # Our own child counts until it is reaped: it already looks like a zombie while its threads exit.
+        alive = [pid for pid in tree if (self.running if pid == self.pid else _alive(pid))]
         return f"processes {alive} still run" if alive else ""
 
 
