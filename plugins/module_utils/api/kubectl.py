@@ -11,6 +11,7 @@ from __future__ import annotations
 
 import builtins
 import json
+import re
 import time
 from collections.abc import Mapping, Sequence
 from typing import Callable, cast
@@ -216,7 +217,8 @@ class Kubectl:
 
 def kubectl_error(arguments: Sequence[str], result: Result) -> QuorumError:
     """The error for a failed kubectl call, with a fix that fits the cause."""
-    command = " ".join(word for word in arguments[:3] if not word.startswith("-"))
+    # A long list of resource types would hide the cause.
+    command = " ".join(re.sub(",.*", ",...", word) for word in arguments[:3] if not word.startswith("-"))
     if is_connection_error(result) and "(Forbidden)" not in result.stderr:
         return QuorumError(
             "E2011",

@@ -107,3 +107,8 @@ def test_objects_that_do_not_exist_are_left_out() -> None:
 
 def test_a_kubectl_that_hangs_counts_as_a_connection_error():
     assert api_kubectl.is_connection_error(SubprocessRunner().run(["sleep", "5"], timeout=0.05))
+
+
+def test_an_error_abbreviates_a_list_of_resource_types():
+    with pytest.raises(QuorumError, match=r"kubectl get nodes,\.\.\. failed: denied"):
+        kubectl(FakeRunner().on("get", Result(1, "", "denied"))).list("nodes,deployments.apps,pods")
