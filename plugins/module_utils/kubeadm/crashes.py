@@ -26,6 +26,7 @@ JUST_STARTED_SECONDS = 60.0
 MAX_BACKOFF_SECONDS = 360.0
 MAX_INSPECTED = 12
 SYSTEM = "kube-system"
+TERMINATION_LOG = "/dev/termination-log"  # mounted from the pod's directory
 
 
 class Exited(TypedDict):
@@ -59,6 +60,7 @@ class _Status(TypedDict, total=False):
     exitCode: int
     reason: str
     logPath: str
+    mounts: list[dict[str, str]]
 
 
 def read(runner: Runner, disk: Disk, now: float) -> Containers:
@@ -72,7 +74,8 @@ def read(runner: Runner, disk: Disk, now: float) -> Containers:
         one for one in containers if one.get("state") == "CONTAINER_RUNNING" and _pod_label(one, "namespace") == SYSTEM
     ]
     exited = list(last_exits(containers, now))[:MAX_INSPECTED]
-    statuses = {status["id"]: status for status in _inspect(runner, runtime, [one["id"] for one in exited])}
+    inspected = _inspect(runner, runtime, [one["id"] for one in exited])
+    statuses = {status["id"]: status for status in inspected if not _pod_is_deleted(disk, status)}
     return {
         "running": sorted(set(map(_name, running))),
         "exited": [
@@ -127,6 +130,12 @@ def _inspect(runner: Runner, runtime: Runtime, ids: Sequence[str]) -> list[_Stat
         return [status for one in ids for status in _inspect(runner, runtime, [one])] if len(ids) > 1 else []
     parsed = json.loads(result.stdout)
     return [one["status"] for one in (parsed if isinstance(parsed, list) else [parsed])]
+
+
+def _pod_is_deleted(disk: Disk, status: _Status) -> bool:
+    """The kubelet removes a deleted pod's directory at once, but may leave its killed containers for a minute."""
+    mounts = status.get("mounts") or ()
+    return any(one["containerPath"] == TERMINATION_LOG and not disk.exists(one["hostPath"]) for one in mounts)
 
 
 def _last_log(disk: Disk, status: _Status) -> str:

@@ -92,3 +92,15 @@ def test_a_log_of_json_lines_is_read() -> None:
     assert crashes.parse_log('{"log":"no such flag: --x\\n","stream":"stderr"}\n{"log":"a b c d') == [
         "no such flag: --x"
     ]
+
+
+@pytest.mark.parametrize("pod_exists", [True, False])
+def test_a_container_that_was_killed_because_its_pod_was_deleted_did_not_crash(tmp_path, pod_exists):
+    host, path = Host(tmp_path), "/data/kubelet/pods/u-etcd/containers/etcd/7b66f151"
+    if pod_exists:
+        host.write(path, "")
+    mounts = [
+        {"containerPath": "/data", "hostPath": "/missing"},
+        {"containerPath": "/dev/termination-log", "hostPath": path},
+    ]
+    assert bool(crashes.read(answers(exitCode=137, mounts=mounts), host.disk, NOW)["exited"]) == pod_exists
