@@ -11,8 +11,8 @@ import pytest
 
 from tests.support.addons import PAGE, READY, serve
 from tests.support.figures import Figure
-from tests.support.inventory import Inventory, node_name
-from tests.support.kube_api import KubeApi, nodes_missing
+from tests.support.inventory import Inventory
+from tests.support.kube_api import KubeApi
 from tests.support.nodes import Lab
 from tests.support.waiting import wait_until
 
@@ -25,6 +25,11 @@ def no_page(address: str) -> str:
     with urlopen(f"http://{address}/", timeout=1) as answer:
         text = answer.read().decode().strip()
     return "" if text == PAGE else f"{text!r} is something else"
+
+
+def containers_on(api, node):
+    pods = api.items(f"/api/v1/pods?fieldSelector=spec.nodeName={node},status.phase=Running")
+    return [status for pod in pods for status in pod["status"]["containerStatuses"]]
 
 
 @pytest.fixture(scope="module")
@@ -47,7 +52,7 @@ def test_a_service_responds_at_an_address_from_the_pool(inventory: Inventory, ad
     first, last = map(ip_address, inventory.variable("kube_load_balancer_addresses")[0].split("-"))
     assert int(first) <= int(ip_address(address)) <= int(last)
     seconds = wait_until(lambda: no_page(address), timeout=READY, what=f"a page at {address}")
-    figure(f"a page came from {address} {seconds:.1f} s after the service got this address")
+    figure(f"{address} responded {seconds:.1f} s after it was assigned")
 
 
 def test_the_address_fails_over_when_its_node_dies(
@@ -57,11 +62,17 @@ def test_the_address_fails_over_when_its_node_dies(
         pytest.skip("this kind of cluster has no other node for the address")
     found = [one["status"] for one in api.items("/apis/metallb.io/v1beta1/servicel2statuses")]
     (node,) = {status["node"] for status in found if status["serviceName"] == NAME}
+    killed = {one["containerID"] for one in containers_on(api, node)}
     lab.node("kill", node)
     try:
         seconds = wait_until(lambda: no_page(address), timeout=MOVED, what="the page from another node", interval=0.2)
-        figure(f"a page came again from {address} {seconds:.1f} s after {node}, which had this address, was dead")
+        figure(f"{address} failed over {seconds:.1f} s after {node} was killed")
     finally:
         lab.node("start", node)
-    every = [node_name(host) for host in inventory.kubernetes_hosts]
-    wait_until(lambda: nodes_missing(api.items("/api/v1/nodes"), every), timeout=READY, what="all nodes again")
+
+    def not_recovered() -> str:
+        """After so short an outage, the node and its pods are still Ready in the API."""
+        current = containers_on(api, node)
+        return ", ".join(one["name"] for one in current if one.get("containerID") in killed or not one["ready"])
+
+    wait_until(not_recovered, timeout=READY, what=f"the restart of the containers on {node}")

@@ -15,9 +15,13 @@ KEY = "/var/lib/kubelet/pki/kubelet-server-current.pem"
 
 
 def test_every_node_has_metrics(inventory: Inventory, api: KubeApi) -> None:
-    """It is what `kubectl top nodes` shows."""
-    found = {one["metadata"]["name"] for one in api.items("/apis/metrics.k8s.io/v1beta1/nodes")}
-    assert found == {node_name(host) for host in inventory.kubernetes_hosts}
+    """As in `kubectl top nodes`. A node that an earlier test restarted needs two scrapes, 15 s apart."""
+
+    def mismatch() -> str:
+        found = {one["metadata"]["name"] for one in api.items("/apis/metrics.k8s.io/v1beta1/nodes")}
+        return ", ".join(found ^ {node_name(host) for host in inventory.kubernetes_hosts})
+
+    wait_until(mismatch, timeout=45, what="metrics for exactly the inventory's nodes")
 
 
 def test_a_kubelet_renews_a_certificate_that_the_ca_has_signed(
