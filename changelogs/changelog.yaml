@@ -63,7 +63,7 @@ releases:
       known_issues:
         - Kubernetes 1.38 support is based on the source of 1.38.0-rc.0. The tests
           run 1.36 and 1.37.
-        - The newest known signing key of the Kubernetes package repository expires
+        - The newest known signing key of the Kubernetes package repository expired
           on 2026-12-29. Runs fetch a renewed key with the same fingerprint. Copy
           it to your mirror, if you have one.
         - Ubuntu, real RHEL, arm64, bare metal and the public package repositories
