@@ -1679,6 +1679,12 @@ Drains and maintenance:
   E2505:
     title: The drain was interrupted by someone else
     explanation: Another drain took over, or the node was uncordoned. Find out who else is working on the cluster, then run again.
+  W2506:
+    title: A node was drained without an active controller manager
+    explanation: >-
+      Nothing renewed the Lease `kube-system/kube-controller-manager` while the drain waited. Without a leader, evicted pods
+      stay in their Services' endpoints and are not replaced. `check.yml` shows the cause. If you have disabled leader
+      election, delete that Lease.
   E2510:
     title: No hosts were given for maintenance
     explanation: Name them with `-e kube_maintenance_hosts=HOST`.

@@ -13,6 +13,7 @@ description:
   - Runs on a control plane. Pods are evicted through the Eviction API, which respects PodDisruptionBudgets. A refused
     eviction is retried until O(timeout). The error then names the pods, the budget and its allowed disruptions.
   - DaemonSet pods and static pods are not evicted. The drain succeeds when all other pods have terminated.
+  - Before the first eviction, a drain waits up to 60 s for an active controller manager, and warns if there is none.
   - If a drain fails, the node is uncordoned, unless it was cordoned for another purpose.
   - The annotation C(quorum.kubernetes/cordoned) lets later runs distinguish this module's cordon from a manual one.
     A drain is aborted if another drain takes over or the node is uncordoned.
@@ -115,7 +116,8 @@ def run(drainer: Drainer, state: str, own_only: bool) -> Result:
         pods = drainer.drain()
         if drainer.check_mode:
             blockers = [str(blocker) for blocker in drainer.preview()[2]]
-    return {**changed(drainer.steps), "steps": drainer.steps, "pods": pods, "blockers": blockers}
+    result = {"steps": drainer.steps, "pods": pods, "blockers": blockers, "warnings": drainer.warnings}
+    return {**changed(drainer.steps), **result}
 
 
 def main() -> None:

@@ -22,7 +22,7 @@ from typing import TypeVar
 from urllib.parse import quote
 
 from ..core.errors import QuorumError
-from . import dns_budget, eviction, nodes
+from . import controller_manager, dns_budget, eviction, nodes
 from .eviction import Blocker, Cordon, Policy, full_name
 from .kubectl import Kubectl, is_not_found, kubectl_error
 from .pods import is_terminating
@@ -31,7 +31,6 @@ from .schema import Pod, PodDisruptionBudget
 PARALLEL_EVICTIONS = 8
 FIRST_PAUSE = 1.0
 LONGEST_PAUSE = 5.0
-CONTROLLER_WAIT = 60.0
 _Item = TypeVar("_Item")
 
 
@@ -49,6 +48,7 @@ class Drainer:
     sleep: Callable[[float], None] = time.sleep
     name: str = field(default_factory=lambda: uuid.uuid4().hex)
     steps: list[str] = field(default_factory=list)
+    warnings: list[str] = field(default_factory=list)
     _eviction_errors: dict[str, str] = field(default_factory=dict)
     _expected_cordon: Cordon | None = None
 
@@ -109,19 +109,12 @@ class Drainer:
         return [full_name(pod) for pod in pods], violations, blocked
 
     def _wait_for_controller_manager(self) -> None:
-        """Wait until the controller manager has tainted the cordoned node, which shows that it has a leader.
-
-        After a restart it is healthy before it leads. Until then, evicted pods stay in their Services' endpoints and
-        are not replaced. The drain proceeds after the limit, so that a broken cluster can still be repaired.
-        """
-        deadline = self.clock() + min(CONTROLLER_WAIT, self.timeout)
-        while self.clock() < deadline:
-            node = self.kubectl.node(self.node)
-            if node is None or Cordon.of(node) != self._expected_cordon:
-                return
-            if any(taint["key"] == eviction.UNSCHEDULABLE for taint in node["spec"].get("taints") or ()):
-                return
-            self.sleep(FIRST_PAUSE)
+        """The drain proceeds after a timeout, so that a broken cluster can still be repaired."""
+        if not controller_manager.wait_for_leader(self.kubectl, self.timeout, self.clock, self.sleep):
+            self.warnings.append(
+                f"W2506 {self.node} was drained without an active controller manager, so its pods may not be replaced. "
+                "Fix: run check.yml."
+            )
 
     def _evict_all(self) -> list[str]:
         deadline, pause = self.clock() + self.timeout, FIRST_PAUSE

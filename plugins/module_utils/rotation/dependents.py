@@ -16,7 +16,7 @@ from collections.abc import Callable, Collection, Iterable, Sequence
 from dataclasses import dataclass
 from typing import cast
 
-from ..api import drainer, eviction, pods
+from ..api import controller_manager, drainer, eviction, pods
 from ..api.eviction import full_name
 from ..api.kubectl import Kubectl
 from ..api.schema import Pod, Secret
@@ -84,6 +84,9 @@ class Dependents:
 
         workloads = _by_workload(self._pods())
         required = {name: _ready(group) for name, group in workloads.items() if any(map(is_due, group))}
+        if required:  # the rotation has just restarted it; if it stays down, the loop below times out
+            controller_manager.wait_for_leader(self.kubectl, timeout, self.clock, self.sleep)
+            workloads = _by_workload(self._pods())
         steps, deadline = [f"restart {name}" for name in required], self.clock() + timeout
         while required:
             waiting: dict[str, str] = {}

@@ -12,7 +12,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.api.eviction imp
 from ansible_collections.quorum.kubernetes.plugins.module_utils.api.kubectl import Kubectl
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
-from ansible_collections.quorum.kubernetes.tests.unit.fakes.objects import budget, node, pod
+from ansible_collections.quorum.kubernetes.tests.unit.fakes.objects import budget, leader_lease, node, pod
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeClock, FakeRunner
 
 Json = dict[str, Any]
@@ -21,6 +21,7 @@ TOO_MANY = Result(
     1, "", "Error from server (TooManyRequests): Cannot evict pod as it would violate the pod's disruption budget."
 )
 
+LEASE = "kubectl get lease kube-controller-manager"
 CONTROL_PLANE = {"node-role.kubernetes.io/control-plane": ""}
 NOT_FOUND = Result(1, "", 'Error from server (NotFound): nodes "w1" not found')
 
@@ -36,7 +37,6 @@ class FakeNode:
         self.evictions: list[str] = []
         self.budgets: list[Json] = []
         self.others: list[Json] = []
-        self.leader_at = 0.0  # when the controller manager starts to work
         self.first_eviction_at: float | None = None
         self._ends: dict[str, float] = {}
         self._lifetime = lifetime
@@ -44,6 +44,7 @@ class FakeNode:
             FakeRunner()
             .on("kubectl get node w1", self._get)
             .on("kubectl get nodes", lambda _argv, _stdin: Result(0, json.dumps({"items": [self.node, *self.others]})))
+            .on("kubectl get lease", NOT_FOUND)
             .on("kubectl delete node w1", self._delete)
             .on("kubectl get --raw", self._raw)
             .on("kubectl create --raw", self._evict)
@@ -79,8 +80,6 @@ class FakeNode:
         return bool(self.node and self.node["spec"].get("unschedulable"))
 
     def _get(self, _argv: list[str], _stdin: str | None) -> Result:
-        if self.cordoned and self.clock() >= self.leader_at:
-            self.node["spec"]["taints"] = [{"key": "node.kubernetes.io/unschedulable", "effect": "NoSchedule"}]
         return Result(0, json.dumps(self.node)) if self.node else NOT_FOUND
 
     def _delete(self, _argv: list[str], _stdin: str | None) -> Result:
@@ -126,13 +125,26 @@ def test_a_drained_node_is_cordoned_and_its_pods_are_gone() -> None:
     assert drainer.steps[0] == "cordon w1"
 
 
-@pytest.mark.parametrize(("election", "timeout", "delay"), [(0, 300, 0), (19, 300, 19), (999, 300, 60), (999, 9, 9)])
-def test_evictions_wait_a_limited_time_for_the_controller_manager(election, timeout, delay):
-    host = FakeNode(pod("web"))
-    start = host.clock()
-    host.leader_at = start + election
-    assert host.drainer(timeout).drain() == ["default/web"]
+@pytest.mark.parametrize("cordoned", [False, True])
+@pytest.mark.parametrize(
+    ("election", "timeout", "delay", "codes"),
+    [(-99, 300, 1, []), (19, 300, 29, []), (999, 300, 60, ["W2506"]), (999, 9, 9, ["W2506"])],
+)
+def test_evictions_wait_a_limited_time_for_the_controller_manager(cordoned, election, timeout, delay, codes):
+    host = FakeNode(pod("web"), cordoned=cordoned)
+    start, drainer = host.clock(), host.drainer(timeout)
+    host.runner.on(LEASE, lambda *_: Result(0, json.dumps(leader_lease(election, host.clock() - start))))
+    assert drainer.drain() == ["default/web"]
     assert host.first_eviction_at == start + delay
+    assert [warning.split()[0] for warning in drainer.warnings] == codes
+
+
+@pytest.mark.parametrize("response", [NOT_FOUND, Result(1, "", "Error from server (Forbidden): leases is forbidden")])
+def test_a_drain_does_not_require_the_leader_lease(response):
+    host = FakeNode(pod("web"))
+    host.runner.on(LEASE, response)
+    drainer = host.drainer()
+    assert (drainer.drain(), drainer.warnings) == (["default/web"], [])
 
 
 def test_a_pod_is_waited_for_until_it_is_gone() -> None:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import time
 from typing import Any
 
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
@@ -90,3 +91,10 @@ def container(name: str, created: int = 1, namespace: str = "kube-system", ident
 def items(*objects: Json) -> Result:
     """Return kubectl's answer with these objects."""
     return Result(0, json.dumps({"items": list(objects)}))
+
+
+def leader_lease(election, now):
+    """The Lease at second `now`. The old leader stopped at second 0, and a new one is elected at second `election`."""
+    seconds = (election, now) if now >= election else (-500, 0)
+    acquired, renewed = (time.strftime("%Y-%m-%dT%H:%M:%S.000000Z", time.gmtime(1e9 + one)) for one in seconds)
+    return {"spec": {"acquireTime": acquired, "renewTime": renewed}}

@@ -12,6 +12,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors impo
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
 from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import key_ids
 from ansible_collections.quorum.kubernetes.plugins.module_utils.rotation.dependents import Dependents, move_tokens
+from ansible_collections.quorum.kubernetes.tests.unit.fakes.objects import leader_lease
 
 SWITCH = 1_000_000_000  # in 2001
 TOKEN = {"projected": {"sources": [{"serviceAccountToken": {}}]}}
@@ -39,6 +40,9 @@ class Api:
         replacements = [pod(name, year=2002) for name, at in self.evicted.items() if self.now >= at + self.delay]
         return [one for one in self.running if one["metadata"]["name"] not in self.evicted] + replacements
 
+    def get(self, *_lease):
+        return None
+
     def run_once(self, _arguments, stdin):
         name = json.loads(stdin)["metadata"]["name"]
         if name.startswith("db"):
@@ -65,6 +69,13 @@ def test_a_workload_loses_one_pod_at_a_time():
     api = Api(pod("web-0"), pod("web-1"), pod("web-2"), pod("api-0"))
     api.dependents().restart(bool, timeout=10)
     assert (api.evicted, api.now) == ({"web-0": 0, "api-0": 0, "web-1": 6, "web-2": 12}, 18)
+
+
+def test_evictions_wait_for_the_controller_manager():
+    api = Api(pod("web-0"))
+    api.get = lambda *_: leader_lease(election=15, now=api.now)
+    api.dependents().restart(bool, timeout=30)
+    assert api.evicted == {"web-0": 25}
 
 
 def test_pods_that_would_lose_work_or_data_stay():
