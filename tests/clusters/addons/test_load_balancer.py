@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 from ipaddress import ip_address
+from typing import Any
 from urllib.request import urlopen
 
 import pytest
@@ -27,7 +28,7 @@ def no_page(address: str) -> str:
     return "" if text == PAGE else f"{text!r} is something else"
 
 
-def containers_on(api, node):
+def containers_on(api: KubeApi, node: str) -> list[dict[str, Any]]:
     pods = api.items(f"/api/v1/pods?fieldSelector=spec.nodeName={node},status.phase=Running")
     return [status for pod in pods for status in pod["status"]["containerStatuses"]]
 
