@@ -18,21 +18,21 @@ end
 CONTROL_PLANES = number("QUORUM_CONTROL_PLANES", 3)
 WORKERS = number("QUORUM_WORKERS", 2)
 LOAD_BALANCERS = number("QUORUM_LOAD_BALANCERS", 1)
-ETCD_HOSTS = number("QUORUM_ETCD_HOSTS", 0) # none: etcd runs on the control planes
-ETCD_ON_LOAD_BALANCERS = number("QUORUM_ETCD_ON_LOAD_BALANCERS", 0) # 1: they have the members of etcd
-MEMORY = number("QUORUM_MEMORY", 2048) # MiB of a node; kubeadm wants 1700 of a control plane
+ETCD_HOSTS = number("QUORUM_ETCD_HOSTS", 0) # 0: etcd runs on the control planes
+ETCD_ON_LOAD_BALANCERS = number("QUORUM_ETCD_ON_LOAD_BALANCERS", 0) # 1: they also run etcd
+MEMORY = number("QUORUM_MEMORY", 2048) # MiB per node; kubeadm requires 1700 on a control plane
 CPUS = number("QUORUM_CPUS", 2)
 KUBERNETES = ENV.fetch("QUORUM_KUBERNETES", "1.37.3")
 BOX = ENV.fetch("QUORUM_BOX", "debian/bookworm64")
-NAME = ENV.fetch("QUORUM_NAME", "quorum") # of the network, and in front of the machines' names
-NETWORK = ENV.fetch("QUORUM_NETWORK", "192.168.56") # the first three numbers; VirtualBox allows 192.168.56 to .63
+NAME = ENV.fetch("QUORUM_NAME", "quorum") # network name and VM name prefix
+NETWORK = ENV.fetch("QUORUM_NETWORK", "192.168.56") # the first three octets; VirtualBox allows 192.168.56 to .63
 INVENTORY = ENV.fetch("QUORUM_INVENTORY", File.join(__dir__, "inventory/vagrant/inventory.ini"))
 
 LOAD_BALANCER_MEMORY = 512
 VIRTUAL_ADDRESS = "#{NETWORK}.10"
-LONGEST_BOOT = 900 # seconds, of an emulated machine on a busy host
+BOOT_TIMEOUT = 900 # seconds; enough for an emulated VM on a busy host
 
-# Name => last number of the address, for each group.
+# Name => last octet of the IP address, for each group.
 def machines(kind, count, first)
   (1..count).to_h { |index| ["#{kind}#{index}", first + index] }
 end
@@ -75,7 +75,7 @@ end
 
 Vagrant.configure("2") do |config|
   config.vm.box = BOX
-  config.vm.boot_timeout = LONGEST_BOOT
+  config.vm.boot_timeout = BOOT_TIMEOUT
   config.vm.synced_folder ".", "/vagrant", disabled: true
 
   config.vm.provider :virtualbox do |virtualbox|

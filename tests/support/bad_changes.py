@@ -182,7 +182,7 @@ def _settle(site: Site, before: Mapping[str, object]) -> str:
         return ", ".join(f"{name}: {now}" for name, now in _state(site).items() if now != before[name])
 
     try:
-        wait_until(differences, timeout=RECOVERY, what="the cluster as it was", interval=2)
+        wait_until(differences, timeout=RECOVERY, what="the restored cluster", interval=2)
     except WaitTimeoutError as error:
         return str(error)
     site.wait_healthy()

@@ -54,7 +54,7 @@ def test_a_private_ca_signs_a_certificate(api: KubeApi, folder: str, tmp_path: P
     seconds = wait_until(missing, timeout=READY, what="the certificate", interval=0.2)
     issued.write_bytes(base64.b64decode(api.get(f"{folder}/secrets/shop")["data"]["tls.crt"]))
     assert "OK" in openssl("verify", "-CAfile", ca, "-verify_hostname", NAME, issued)
-    figure(f"a CA signed a certificate {seconds:.1f} s after it was asked for")
+    figure(f"a CA signed a certificate {seconds:.1f} s after the request")
 
 
 def test_the_webhook_rejects_an_invalid_object(api: KubeApi, folder: str) -> None:

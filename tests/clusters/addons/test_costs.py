@@ -41,6 +41,6 @@ def test_every_pod_of_an_add_on_is_measured(api: KubeApi, figure: Figure) -> Non
             )
             return ", ".join(pods.keys() - used.keys())
 
-        wait_until(missing, timeout=MEASURED, what="the measures of all pods", interval=2)
+        wait_until(missing, timeout=MEASURED, what="metrics for all pods", interval=2)
         for name, pod in pods.items():
             figure(f"{namespace}/{name}: memory {' + '.join(used[name])}, ready after {start_seconds(pod):.0f} s")

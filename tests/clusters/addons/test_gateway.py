@@ -77,7 +77,7 @@ def test_an_ingress_of_ingress_nginx_works_as_it_is(
 
     seconds = wait_until(missing, timeout=READY, what=f"the page of {OLD}")
     assert ask(address, OLD, "/old/").startswith(f"308 https://{OLD}/old/ ")
-    figure(f"an Ingress served its page over TLS {seconds:.1f} s after it was made")
+    figure(f"an Ingress served its page over TLS {seconds:.1f} s after its creation")
 
 
 def test_a_route_of_gateway_api_serves_over_tls(
@@ -97,4 +97,4 @@ def test_a_route_of_gateway_api_serves_over_tls(
         return "" if found == f"200  {PAGE}" else found
 
     seconds = wait_until(missing, timeout=READY, what=f"the page of {NEW}")
-    figure(f"a route of Gateway API served its page over TLS {seconds:.1f} s after it was made")
+    figure(f"an HTTPRoute served its page over TLS {seconds:.1f} s after its creation")

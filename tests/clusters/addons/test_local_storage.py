@@ -21,4 +21,4 @@ def test_a_file_outlives_its_pod(api: KubeApi, folder: str, figure: Figure) -> N
     api.apply(f"{folder}/persistentvolumeclaims/data", claim)  # uses the default StorageClass
     seconds = run_pod(api, "writer", "echo kept > /data/file", volumes=VOLUMES)
     run_pod(api, "reader", 'test "$(cat /data/file)" = kept', volumes=VOLUMES)
-    figure(f"a pod with a new claim ran {seconds:.1f} s after it was asked for")
+    figure(f"a pod with a new claim ran {seconds:.1f} s after the request")

@@ -34,5 +34,5 @@ def test_a_kubelet_renews_a_certificate_that_the_ca_has_signed(
     def missing() -> str:
         return "" if certificate_of(host, kubeconfig) != before else "it has the old one"
 
-    seconds = wait_until(missing, timeout=60, what="another certificate")
+    seconds = wait_until(missing, timeout=60, what="a new certificate")
     figure(f"a kubelet has a new certificate {seconds:.1f} s after its restart")

@@ -236,9 +236,7 @@ def test_removed_settings_are_deleted_and_unmanaged_ones_stay(
     for host in inventory.kubernetes_hosts:
         remote.output(host, f"mkdir -p $(dirname {theirs}) && echo 'server = \"https://other.example.com\"' >{theirs}")
     check, real, again = rehearsal.check(), rehearsal.real(), rehearsal.real()
-    figure(
-        f"taken out again: {len(real.changes)} changes in {real.outcome.seconds:.0f} s, {len(again.changes)} after it"
-    )
+    figure(f"reverted: {len(real.changes)} changes in {real.outcome.seconds:.0f} s, {len(again.changes)} after it")
     assert [ran.outcome.rc for ran in (check, real, again)] == [0, 0, 0], (check.printed, real.printed, again.printed)
     assert sorted(real.changes) == sorted(check.changes)
     touched = {line.split(": ")[1] for line in real.touched}

@@ -13,7 +13,7 @@ from tests.support.inventory import Inventory
 def test_every_member_knows_the_same_voters_and_no_learner(inventory: Inventory, figure: Figure) -> None:
     seen = views(inventory)
     members = {host: view.members for host, view in seen.items()}
-    figure(f"etcd {', '.join(sorted({view.version for view in seen.values()}))}: {len(members)} members asked")
+    figure(f"etcd {', '.join(sorted({view.version for view in seen.values()}))}: {len(members)} members queried")
     first = next(iter(members.values()))
     assert members == dict.fromkeys(members, first)
     assert len(first) == len(inventory.etcd_hosts)

@@ -28,4 +28,4 @@ def test_an_etcd_host_takes_a_snapshot_of_its_member(
     name, mode, size = new.pop().split()
     assert mode == "600"
     assert name.endswith(f"-{etcd_host.name}.snapshot.tar")
-    figure(f"{etcd_host.name} saved its member of etcd: {int(size) >> 20} MiB")
+    figure(f"{etcd_host.name} saved an etcd snapshot: {int(size) >> 20} MiB")

@@ -166,7 +166,7 @@ def _only_holder(inventory: Inventory, address: str) -> str:
         found = holders(inventory.load_balancers, address)
         return "" if len(found) == 1 else f"{address} is on {found or 'no host'}"
 
-    wait_until(wrong, timeout=60, what="one holder of the shared address")
+    wait_until(wrong, timeout=60, what="exactly one VIP holder")
     return holders(inventory.load_balancers, address)[0]
 
 
@@ -182,7 +182,7 @@ def _wait_whole(inventory: Inventory, api: KubeApi) -> None:
     def missing() -> str:
         return nodes_missing(api.items("/api/v1/nodes"), wanted) or disagreement(inventory)
 
-    wait_until(missing, timeout=RECOVERY, what="the whole cluster", interval=2)
+    wait_until(missing, timeout=RECOVERY, what="a healthy cluster", interval=2)
 
 
 def _probe_on(host: Host, port: int, reports: dict[str, dict[str, float]]) -> None:

@@ -100,7 +100,7 @@ def test_no_healthy_member_is_removed_at_the_limit_of_fault_tolerance(
             wait_until(
                 lambda: _refusal(_remove(site.inventory, speaker, site.victim, "--check")),
                 timeout=ELECTION,
-                what="leave to remove the dead member",
+                what="permission to remove the failed member",
             )
         finally:
             for host in dead:
@@ -140,7 +140,7 @@ def test_an_interrupted_replacement_is_repaired(site: ReplaceSite, figure: Figur
         lose(site.inventory, [site.victim])
         remote.output(site.inventory.etcd_hosts[0], script, timeout=4 * 60)
         outcome = site.replaced(writer, before)
-    figure(f"{left} of {site.victim.name}: settled in {outcome.seconds:.0f} s, {len(writer.lost())} writes lost")
+    figure(f"{left} of {site.victim.name}: recovered in {outcome.seconds:.0f} s, {len(writer.lost())} writes lost")
     assert writer.lost() == []
 
 

@@ -69,4 +69,4 @@ def test_a_downgrade_is_refused(site: Site, older: list[str], figure: Figure) ->
     assert f"E2312 etcd cannot be upgraded from {AFTER} to {ETCD_BEFORE}" in site.last_log()
     assert snapshot.differences(before, snapshot.take(site.inventory.path)) == []
     assert versions(site) == {AFTER}
-    figure(f"the way back to etcd {ETCD_BEFORE} is refused after {outcome.seconds:.0f} s")
+    figure(f"the downgrade to etcd {ETCD_BEFORE} is refused after {outcome.seconds:.0f} s")

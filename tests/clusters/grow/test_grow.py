@@ -77,7 +77,7 @@ def test_one_control_plane_is_scaled_to_three_behind_load_balancers(site: Growin
         seen = watch.seen()
     lines = snapshot.differences(before, snapshot.take_of(old))
     restarts = [line for line in lines if any(name in line for name in RESTARTS)]
-    figure(f"one became three in {outcome.seconds:.0f} s, {len(restarts)} restarts of API server and etcd: {seen}")
+    figure(f"scaled from 1 to 3 in {outcome.seconds:.0f} s, {len(restarts)} restarts of API server and etcd: {seen}")
     assert restarts == []
     assert seen.lost == ()
     assert seen.failed_of_4000 <= MAY_FAIL

@@ -15,7 +15,7 @@ def test_new_control_planes_join_and_nothing_changes_on_the_other_nodes(life: Li
     before = snapshot.take_of(others)
     life.set_control_planes(*life.every_control_plane)
     outcome, seen = life.watched("cluster.yml")
-    figure(f"three control planes became five in {outcome.seconds:.0f} s: {seen}")
+    figure(f"scaled from 3 to 5 control planes in {outcome.seconds:.0f} s: {seen}")
     assert set(outcome.changed).isdisjoint(host.name for host in others)
     assert snapshot.differences(before, snapshot.take_of(others)) == []
     assert life.versions() == life.expected_versions()

@@ -38,7 +38,7 @@ def dead(life: Life, powerless: Host) -> Host:
     wait_until(
         lambda: f"{powerless.name} is Ready" if node_ready(life.node(powerless)) else "",
         timeout=MISSED,
-        what="a node without power that is not Ready",
+        what="the powered-off node to be NotReady",
         interval=1,
     )
     return powerless
@@ -56,7 +56,7 @@ def test_a_control_plane_that_has_just_died_would_not_be_drained(life: Life, pow
     outcome, errors = life.run("remove_node.yml", remove, "--check")
     assert errors == ""
     assert re.findall(rf'"drain": (\w+),\s+"host": "{powerless.name}"', life.last_log())[:1] == ["false"]
-    figure(f"that {powerless.name} is dead was known after {outcome.seconds:.0f} s")
+    figure(f"the failure of {powerless.name} was detected after {outcome.seconds:.0f} s")
 
 
 def test_an_interrupted_removal_is_resumed_and_the_hosts_are_clean(
@@ -73,7 +73,7 @@ def test_an_interrupted_removal_is_resumed_and_the_hosts_are_clean(
         known = {item["metadata"]["name"] for item in life.api.items("/api/v1/nodes")}
         assert known == {node_name(host) for host in (*staying, leaving[0])}
         wait_until(
-            lambda: other_members(life.host(first), {first, *others}), timeout=30, what="etcd of those that stay"
+            lambda: other_members(life.host(first), {first, *others}), timeout=30, what="the remaining etcd members"
         )
         assert remote.run(leaving[0], "test -e /etc/kubernetes/manifests/etcd.yaml").rc == 0
         outcome, errors = life.run("remove_node.yml", remove)
@@ -86,11 +86,11 @@ def test_an_interrupted_removal_is_resumed_and_the_hosts_are_clean(
         life.succeed("cluster.yml")
         seen = watch.seen()
     figure(
-        f"a worker, a dead control plane and half of a healthy one left in {killed:.0f} s, "
+        f"removal of a worker and two control planes killed after {killed:.0f} s, "
         f"the next run took {outcome.seconds:.0f} s: {seen}"
     )
     # Kubernetes garbage-collects the pods of deleted nodes after about 40 seconds.
-    wait_until(life.version_mismatches, timeout=120, what="the pods of those that left are gone")
+    wait_until(life.version_mismatches, timeout=120, what="the deletion of the removed nodes' pods")
     assert snapshot.differences(before, snapshot.take_of(staying)) == []
     assert balancers.drained(life.inventory) == {}
     assert seen.lost == ()

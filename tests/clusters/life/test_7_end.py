@@ -18,7 +18,7 @@ def test_a_reset_with_the_wrong_cluster_name_is_refused(life: Life) -> None:
 def test_hosts_are_as_they_were_before_the_cluster(life: Life, bare: dict[str, frozenset[str]], figure: Figure) -> None:
     outcome, errors = life.run("reset.yml", "--extra-vars=kube_confirm_reset=kubernetes")
     assert errors == ""
-    figure(f"{len(life.inventory.hosts)} hosts taken apart in {outcome.seconds:.0f} s")
+    figure(f"{len(life.inventory.hosts)} hosts reset in {outcome.seconds:.0f} s")
     left = traces.differences(bare, traces.take(list(life.inventory.hosts.values())))
     assert left == {}, left
     assert not kubeconfig_path(life.inventory).exists()

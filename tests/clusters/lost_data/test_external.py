@@ -32,7 +32,7 @@ def site(inventory: Inventory, scenario_directory: Path) -> Site:
 
 def test_data_wiped_during_a_network_partition(site: Site, figure: Figure) -> None:
     noticed = notice(site, site.inventory.etcd_hosts[0], f"{KILL}rm -rf {DATA}/*\n{START}", cut=True)
-    figure(f"external member, data wiped, cut off from the others: {noticed}")
+    figure(f"external member, data wiped, partitioned: {noticed}")
     assert_clients_unaffected(noticed)
 
 
@@ -43,7 +43,7 @@ def test_stale_data(site: Site, figure: Figure) -> None:
     with site.writer("quorum-since") as writer:
         wait_acknowledged(writer, 20)
     noticed = notice(site, host, f"{KILL}rm -rf {DATA}/member; mv /var/yesterday {DATA}/member\n{START}")
-    figure(f"external member, data set back to an earlier copy: {noticed}")
+    figure(f"external member, data rolled back to an earlier copy: {noticed}")
     assert_clients_unaffected(noticed)
 
 
@@ -65,7 +65,9 @@ def test_an_empty_member_forms_no_quorum_with_one_that_missed_a_write(site: Site
     assert errors == ""
     site.wait_healthy()
     lost = writer.lost()
-    figure(f"two of three members, one without data: no leader; whole {outcome.seconds:.0f} s later, {len(lost)} lost")
+    figure(
+        f"two of three members, one without data: no leader; healthy {outcome.seconds:.0f} s later, {len(lost)} lost"
+    )
     assert "etcd_server_has_leader 1" not in leaders
     assert lost == []
 
@@ -83,7 +85,7 @@ def test_control_planes_get_no_empty_etcd_in_place_of_a_lost_one(site: Site, fig
         remote.on_all(hosts, f"mv /var/aside/member {DATA}/\n{START}")
     seconds = site.wait_healthy()
     figure(
-        f"all members without data: refused after {outcome.seconds:.0f} s; whole {seconds:.0f} s after they came back"
+        f"all members without data: refused after {outcome.seconds:.0f} s; healthy {seconds:.0f} s after they came back"
     )
 
 

@@ -48,7 +48,7 @@ def test_a_new_disk_after_a_manual_upgrade(site: Site, figure: Figure) -> None:
     remote.output(host, BY_HAND.format(""), timeout=300)
     site.wait_healthy()
     noticed = notice(site, host, f"{POWER_OFF}rm -rf {STACKED}/*; mkdir {STACKED}/lost+found\n{POWER_ON}", cut=True)
-    figure(f"manifest written by hand, new disk, cut off from the others: {noticed}")
+    figure(f"manifest written by hand, new disk, partitioned: {noticed}")
     assert_clients_unaffected(noticed)
 
 
@@ -66,7 +66,7 @@ def test_an_unmounted_disk_is_reported_and_nothing_is_changed(site: Site, figure
     assert f"is unavailable: {STACKED}" in site.last_log()
     seconds = site.wait_healthy()
     figure(
-        f"disk not mounted: refused after {outcome.seconds:.0f} s, nothing changed; whole {seconds:.0f} s after mount"
+        f"disk not mounted: refused after {outcome.seconds:.0f} s, nothing changed; healthy {seconds:.0f} s after mount"
     )
 
 
@@ -77,7 +77,7 @@ def test_stale_data(site: Site, figure: Figure) -> None:
         site.wait_healthy()
     loss = f"{POWER_OFF}rm -rf {STACKED}/member; mv /mnt/yesterday {STACKED}/member\n{POWER_ON}"
     noticed = notice(site, host, loss)
-    figure(f"data set back to an earlier copy: {noticed}")
+    figure(f"data rolled back to an earlier copy: {noticed}")
     assert_clients_unaffected(noticed)
 
 

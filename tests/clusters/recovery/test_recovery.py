@@ -58,7 +58,7 @@ def test_a_bad_backup_is_refused_before_anything_is_touched(
 def test_a_check_run_touches_nothing(restore_site: RestoreSite, backup: Path, figure: Figure) -> None:
     outcome, errors = untouched(restore_site, backup, "--check", CONFIRMED)
     assert errors == ""
-    figure(f"restore.yml as a check: ends after {outcome.seconds:.0f} s, nothing touched")
+    figure(f"restore.yml --check: ends after {outcome.seconds:.0f} s, nothing touched")
 
 
 def test_control_planes_are_restored_while_external_etcd_is_intact(
@@ -73,7 +73,7 @@ def test_control_planes_are_restored_while_external_etcd_is_intact(
     assert "with restore.yml" in restore_site.last_log()
     outcome = restore_site.restore(backup, "--extra-vars=kube_restore_keep_etcd=true")
     writes = f"{len(restore_site.saved)} writes are there, those since the backup too"
-    figure(f"all control planes lost beside etcd, whole {outcome.seconds:.0f} s after restore.yml began; {writes}")
+    figure(f"all control planes lost, etcd intact: healthy {outcome.seconds:.0f} s after restore.yml began; {writes}")
 
 
 def test_a_cluster_is_restored_after_the_loss_of_all_etcd_members(
@@ -92,7 +92,7 @@ def test_a_cluster_is_restored_after_the_loss_of_all_etcd_members(
     outcome = restore_site.restore(backup, *more)
     kind = "etcd hosts" if external else "control planes"
     writes = f"{len(restore_site.saved)} writes of before are there, {later} later ones are gone"
-    figure(f"all {len(hosts)} {kind} lost, whole again {outcome.seconds:.0f} s after restore.yml began; {writes}")
+    figure(f"all {len(hosts)} {kind} lost, recovered {outcome.seconds:.0f} s after restore.yml began; {writes}")
 
 
 def test_the_next_run_changes_nothing(restore_site: RestoreSite, backup: Path) -> None:

@@ -80,7 +80,7 @@ def test_a_playbook_of_that_release_runs_with_todays_roles(site: RestoreSite, re
 def test_a_control_plane_that_then_loses_its_data_does_not_affect_the_others(site: RestoreSite, figure: Figure) -> None:
     loss = f"{POWER_OFF}rm -rf {STACKED}/*\n{POWER_ON}"
     noticed = notice(site, site.inventory.control_planes[0], loss, cut=True)
-    figure(f"cluster of the first release, data wiped, cut off from the others: {noticed}")
+    figure(f"cluster of the first release, data wiped, partitioned: {noticed}")
     assert_clients_unaffected(noticed)
 
 

@@ -43,7 +43,7 @@ def test_a_killed_run_is_resumed_and_a_third_run_changes_nothing(
     assert_whole(inventory)
     third = harness.complete("cluster.yml", point.hosts)
     figure(
-        f"{point.name}: struck on {point.node} after {moment:.0f} s, second run {second.seconds:.0f} s, "
+        f"{point.name}: interrupted on {point.node} after {moment:.0f} s, second run {second.seconds:.0f} s, "
         f"third run {third.seconds:.0f} s with changes on {third.changed or 'no host'}"
     )
     assert third.changed == {}, harness.changes()
@@ -71,4 +71,4 @@ def assert_whole(inventory: Inventory) -> None:
     def missing() -> str:
         return nodes_missing(api.items("/api/v1/nodes"), wanted) or disagreement(inventory)
 
-    wait_until(missing, timeout=READY, what="the whole cluster", interval=1)
+    wait_until(missing, timeout=READY, what="a healthy cluster", interval=1)

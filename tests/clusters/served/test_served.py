@@ -43,6 +43,6 @@ def test_a_service_responds_while_kubernetes_is_upgraded(
         begin = time.monotonic()
         outcome = site.succeed("upgrade.yml")
         seen = client.report(begin)
-    figure(f"{before} upgraded in {outcome.seconds:.0f} s; a service, asked every 100 ms: {seen}")
+    figure(f"{before} upgraded in {outcome.seconds:.0f} s; a Service, polled every 100 ms: {seen}")
     assert kubelets(site.api) == {f"v{DEFAULT_KUBERNETES}"} != before
     assert 4000 * seen.failed / max(seen.sent, 4000) <= MAY_FAIL

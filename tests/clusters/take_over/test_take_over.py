@@ -75,7 +75,7 @@ def test_clients_hardly_notice_it(site: RestoreSite, administrator: KubeConfig, 
         outcome = site.succeed("cluster.yml")
         seen = watch.seen()
     restarted = len(before - containers(site.inventory))
-    figure(f"taken over in {outcome.seconds:.0f} s, {restarted} static pods restarted; {seen}")
+    figure(f"adopted in {outcome.seconds:.0f} s, {restarted} static pods restarted; {seen}")
     assert seen.lost == ()
     if len(site.inventory.control_planes) == 1:
         assert seen.longest_gap <= AWAY

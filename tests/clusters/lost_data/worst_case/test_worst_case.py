@@ -22,5 +22,5 @@ def test_it_bootstraps_no_empty_cluster_and_recovers(
     site = Site("worst-case", inventory, scenario_directory)
     loss = f"{POWER_OFF}rm -rf {STACKED}/*\n{POWER_ON}"
     noticed = notice(site, inventory.control_planes[0], loss, cut=True)
-    figure(f"etcd's data wiped on the first control plane, cut off from the others: {noticed}")
+    figure(f"etcd's data wiped on the first control plane, partitioned: {noticed}")
     assert_clients_unaffected(noticed)
