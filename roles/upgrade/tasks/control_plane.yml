@@ -27,6 +27,14 @@
         drained: "{{ upgrade_load_balancers | length > 0 }}"
         timeout: "{{ upgrade_timeout }}"
 
+    # kubeadm starts this rollout on the last control plane. A node without kube-proxy keeps routing to evicted pods.
+    - name: Control plane | Wait for the rollout of kube-proxy
+      quorum.kubernetes.kube_health:
+        kube_proxy: true
+        timeout: 60
+      failed_when: false  # it takes longer in a large cluster; the final health check requires it
+      when: __upgrade_step.drain
+
     - name: Control plane | Drain the node
       quorum.kubernetes.kube_drain:
         node: "{{ upgrade_node_name }}"
