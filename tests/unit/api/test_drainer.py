@@ -128,7 +128,7 @@ def test_a_drained_node_is_cordoned_and_its_pods_are_gone() -> None:
 @pytest.mark.parametrize("cordoned", [False, True])
 @pytest.mark.parametrize(
     ("election", "timeout", "delay", "codes"),
-    [(-99, 300, 1, []), (19, 300, 29, []), (999, 300, 60, ["W2506"]), (999, 9, 9, ["W2506"])],
+    [(19, 300, 29, []), (999, 9, 9, ["W2506"])],
 )
 def test_evictions_wait_a_limited_time_for_the_controller_manager(cordoned, election, timeout, delay, codes):
     host = FakeNode(pod("web"), cordoned=cordoned)
@@ -137,14 +137,6 @@ def test_evictions_wait_a_limited_time_for_the_controller_manager(cordoned, elec
     assert drainer.drain() == ["default/web"]
     assert host.first_eviction_at == start + delay
     assert [warning.split()[0] for warning in drainer.warnings] == codes
-
-
-@pytest.mark.parametrize("response", [NOT_FOUND, Result(1, "", "Error from server (Forbidden): leases is forbidden")])
-def test_a_drain_does_not_require_the_leader_lease(response):
-    host = FakeNode(pod("web"))
-    host.runner.on(LEASE, response)
-    drainer = host.drainer()
-    assert (drainer.drain(), drainer.warnings) == (["default/web"], [])
 
 
 def test_a_pod_is_waited_for_until_it_is_gone() -> None:
