@@ -14,9 +14,11 @@ import pytest
 
 from lab.sources import CONTAINERD, CONTAINERD_BEFORE
 from tests.support import remote
+from tests.support.cpu_priority import prioritize_servers
 from tests.support.figures import Figure
 from tests.support.inventory import Inventory
 from tests.support.losing import POWER_OFF, POWER_ON, STACKED, assert_clients_unaffected, notice
+from tests.support.nodes import Lab
 from tests.support.released import ReleasedSite
 from tests.support.restoring import RestoreSite, passphrase
 from tests.support.watch import Watch
@@ -57,8 +59,8 @@ def site(released: ReleasedSite, inventory: Inventory, scenario_directory: Path)
 
 
 @pytest.mark.usefixtures("old_backup")
-def test_one_run_protects_every_control_plane_in_turn(site: RestoreSite, figure: Figure) -> None:
-    with Watch(site.config) as watch:
+def test_one_run_protects_every_control_plane_in_turn(site: RestoreSite, lab: Lab, figure: Figure) -> None:
+    with prioritize_servers(lab.containers()), Watch(site.config) as watch:
         outcome = site.succeed("cluster.yml")
         seen = watch.seen()
     figure(f"cluster of the first release, today's cluster.yml: {outcome.seconds:.0f} s, {seen}")
