@@ -70,7 +70,7 @@ WORK: dict[str, tuple[str, str, dict[str, Any], list[str]]] = {
         "upgrade",
         "control_plane",
         {"upgrade_load_balancers": BALANCERS, "__upgrade_plan": {"hosts": {"cp1": {"drain": True}}}},
-        ["kubeadm_upgrade", "kube_drain drained", "new_kubelet", "kube_health"],
+        ["kubeadm_upgrade", "kube_health", "kube_drain drained", "new_kubelet", "kube_health"],
     ),
 }
 LEAVE = ["etcd_info", *["load_balancer_server drained"] * 2, "etcd_member follower"]
@@ -250,5 +250,11 @@ def test_a_failed_hook_keeps_the_cordon_but_not_the_api_server_out_of_service(ru
     before, after, last = (f"kubeadm_config {point}" for point in points)
     calls, told = run("upgrade", fails=last, kube_hooks=dict.fromkeys(points, str(hook)))
     steps = WORK["upgrade"][3]
-    assert calls == [before, *LEAVE, *steps[:2], after, *steps[2:], last, *BACK]
+    assert calls == [before, *LEAVE, *steps[:3], after, *steps[3:], last, *BACK]
     assert "E2810" in told
+
+
+def test_an_unfinished_rollout_of_kube_proxy_does_not_prevent_the_drain(run):
+    """Both health checks fail, but only the second one stops the upgrade."""
+    calls, _ = run("upgrade", fails="kube_health")
+    assert calls == expected("upgrade", WORK["upgrade"][3])
