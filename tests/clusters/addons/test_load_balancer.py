@@ -12,8 +12,8 @@ import pytest
 
 from tests.support.addons import PAGE, READY, serve
 from tests.support.figures import Figure
-from tests.support.inventory import Inventory
-from tests.support.kube_api import KubeApi
+from tests.support.inventory import Inventory, node_name
+from tests.support.kube_api import KubeApi, nodes_missing
 from tests.support.nodes import Lab
 from tests.support.waiting import wait_until
 
@@ -77,3 +77,5 @@ def test_the_address_fails_over_when_its_node_dies(
         return ", ".join(one["name"] for one in current if one.get("containerID") in killed or not one["ready"])
 
     wait_until(not_recovered, timeout=READY, what=f"the restart of the containers on {node}")
+    every = [node_name(host) for host in inventory.kubernetes_hosts]
+    wait_until(lambda: nodes_missing(api.items("/api/v1/nodes"), every), timeout=READY, what="all nodes to be Ready")
