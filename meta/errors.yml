@@ -1668,7 +1668,9 @@ Drains and maintenance:
       message names.
   E2502:
     title: The drain timed out
-    explanation: A PodDisruptionBudget usually blocks the eviction. Add replicas, lower `minAvailable`, or raise `kube_drain_timeout`.
+    explanation: >-
+      A PodDisruptionBudget usually blocks the eviction. Add replicas, lower `minAvailable`, or raise `kube_drain_timeout`.
+      If evicted pods are not replaced, run `check.yml`: the controller manager or the scheduler may be down.
   E2503:
     title: The node to drain does not exist
     explanation: Compare the name with `kubectl get nodes`.
@@ -1682,9 +1684,9 @@ Drains and maintenance:
   W2506:
     title: A node was drained without an active controller manager
     explanation: >-
-      Nothing renewed the Lease `kube-system/kube-controller-manager` while the drain waited. Without a leader, evicted pods
-      stay in their Services' endpoints and are not replaced. `check.yml` shows the cause. If you have disabled leader
-      election, delete that Lease.
+      While the drain waited, nothing renewed the Lease `kube-system/kube-controller-manager`, or no leader kept it for 10
+      seconds, as in a crash loop. Without a leader, evicted pods stay in their Services' endpoints and are not replaced.
+      `check.yml` shows the cause. If you have disabled leader election, delete that Lease.
   E2510:
     title: No hosts were given for maintenance
     explanation: Name them with `-e kube_maintenance_hosts=HOST`.
