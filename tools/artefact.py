@@ -103,8 +103,8 @@ def syntax_check_all() -> int:
         print("The artefact has no playbooks")
         return 1
     inventory = COLLECTION / "inventory" / "sample" / "inventory.ini"
-    for name in playbooks:
-        run("ansible-playbook", "--syntax-check", "-i", str(inventory), f"quorum.kubernetes.{name}")
+    names = [f"quorum.kubernetes.{name}" for name in playbooks]
+    run("ansible-playbook", "--syntax-check", "-i", str(inventory), *names)
     print(f"{len(playbooks)} playbooks found by their full name: {', '.join(playbooks)}")
     return 0
 
