@@ -50,7 +50,8 @@ def lay_out(tarball: Path) -> None:
     """Unpack the artefact below `build/ansible_collections`, with the ignore files of `tests/sanity`."""
     shutil.rmtree(BUILD / "ansible_collections", ignore_errors=True)
     CHECKOUT.mkdir(parents=True)
-    shutil.unpack_archive(tarball, CHECKOUT, filter="data")
+    # Not tarfile: Debian 12's Python lacks its extraction filters, and later versions warn without one.
+    subprocess.run(["tar", "-xf", tarball, "-C", CHECKOUT], check=True)
     for name in ("MANIFEST.json", "FILES.json"):
         CHECKOUT.joinpath(name).unlink()
     shutil.copy(ROOT / "galaxy.yml", CHECKOUT)

@@ -5,11 +5,9 @@
 
 from __future__ import annotations
 
-import io
 import re
 import subprocess
 import sys
-import tarfile
 import tempfile
 from pathlib import Path
 from typing import Any
@@ -88,8 +86,8 @@ def docs_of(path: Path) -> dict[str, Any]:
 def main() -> None:
     """Print the interface of a commit."""
     files = subprocess.run(["git", "archive", sys.argv[1]], check=True, stdout=subprocess.PIPE).stdout
-    with tempfile.TemporaryDirectory() as folder, tarfile.open(fileobj=io.BytesIO(files)) as archive:
-        archive.extractall(folder, filter="data")
+    with tempfile.TemporaryDirectory() as folder:
+        subprocess.run(["tar", "-xf", "-", "-C", folder], input=files, check=True)
         print("# yamllint disable-file")
         print(f"# What commit {sys.argv[1]} promised to its users; written by tests/unit/project/interface.py.\n---")
         print(yaml.safe_dump(read(Path(folder)), width=118, default_flow_style=None, sort_keys=False), end="")
