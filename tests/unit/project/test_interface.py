@@ -10,8 +10,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.project.project import loa
 
 from tools.collection_link import ROOT
 
-COMMIT = "70bc996"
-PROMISED: dict[str, Any] = load(ROOT / "tests" / "unit" / "project" / f"{COMMIT}.yml")
+PROMISED = {commit: load(ROOT / "tests/unit/project" / f"{commit}.yml") for commit in ("70bc996", "922012a")}
 NOW = interface.read(ROOT)
 #: Role variables that never had an effect. Ansible accepts unknown variables for a role.
 WITHOUT_EFFECT = {"preflight_node_ip", "remove_node_control_planes"}
@@ -33,9 +32,10 @@ def missing(promised: Any, now: Any, place: str = "") -> list[str]:
     return [] if kinds <= there | {"required"} and "required" not in there - kinds else [f"{place} is {now}"]
 
 
-@pytest.mark.parametrize("kind", PROMISED)
-def test_the_released_interface_still_exists(kind: str) -> None:
-    broken = missing(PROMISED[kind], NOW[kind])
+@pytest.mark.parametrize("commit", PROMISED)
+@pytest.mark.parametrize("kind", NOW)
+def test_the_released_interface_still_exists(commit: str, kind: str) -> None:
+    broken = missing(PROMISED[commit][kind], NOW[kind])
     assert [one for one in broken if not WITHOUT_EFFECT & set(one.split())] == []
 
 
