@@ -1,8 +1,9 @@
-# The current playbooks run on a cluster and a backup of the first release. The tests run both versions.
+# The current playbooks run on a cluster and a backup of commit 70bc996. The tests run both versions.
 ---
 ansible:
   env:
     LAB_TOPOLOGY: ha
+    QUORUM_RELEASED_COMMIT: 70bc996
 scenario:
   test_sequence:
     - destroy

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The collection's first release. Its clusters and backups must work with every later one."""
+"""An earlier release of the collection. Its clusters and backups must work with every later one."""
 
 from __future__ import annotations
 
@@ -17,20 +17,18 @@ from tests.support.nodes import ROOT
 from tests.support.playbook import PlaybookRun
 from tests.support.restoring import RestoreSite
 
-COMMIT = "70bc996"
-
 
 class ReleasedSite(RestoreSite):
-    """A cluster on which the playbooks of that commit run."""
+    """A cluster on which the playbooks of a released commit run."""
 
-    def __init__(self, name: str, inventory: Inventory, folder: Path) -> None:
-        super().__init__(name, inventory, folder)
+    def __init__(self, commit: str, inventory: Inventory, folder: Path) -> None:
+        super().__init__(commit, inventory, folder)
         self._collections = folder / "released"
         self._tree = self._collections / "ansible_collections" / "quorum" / "kubernetes"
         self._tree.mkdir(parents=True)
-        files = subprocess.run(["git", "archive", COMMIT], cwd=ROOT, check=True, stdout=subprocess.PIPE).stdout
+        files = subprocess.run(["git", "archive", commit], cwd=ROOT, check=True, stdout=subprocess.PIPE).stdout
         subprocess.run(["tar", "--extract", "--directory", str(self._tree)], input=files, check=True)
-        # That commit installs containerd 2.3 by default.
+        # The released commits install containerd 2.3 by default.
         subprocess.run([sys.executable, "-m", "lab", "mirror", "--containerd", CONTAINERD_BEFORE], cwd=ROOT, check=True)
 
     def playbook(self, name: str) -> str:

@@ -1,12 +1,13 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The current playbooks work with a cluster and a backup of the first release, and add the data loss guard.
+"""The current playbooks work with a cluster and a backup of the commit in QUORUM_RELEASED_COMMIT.
 
 The tests run in order on one cluster.
 """
 
 from __future__ import annotations
 
+import os
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -37,16 +38,16 @@ def containerd_versions(site: RestoreSite) -> set[str]:
 
 @pytest.fixture(scope="module")
 def released(inventory: Inventory, scenario_directory: Path) -> Iterator[ReleasedSite]:
-    """The cluster, built by the first release."""
+    """The cluster, built by the earlier release."""
     with passphrase():
-        site = ReleasedSite("first-release", inventory, scenario_directory)
+        site = ReleasedSite(os.environ["QUORUM_RELEASED_COMMIT"], inventory, scenario_directory)
         site.succeed("cluster.yml")
         yield site
 
 
 @pytest.fixture(scope="module")
 def old_backup(released: ReleasedSite) -> Path:
-    """A backup that the first release wrote."""
+    """A backup that the earlier release wrote."""
     return released.back_up()
 
 
@@ -63,7 +64,7 @@ def test_one_run_protects_every_control_plane_in_turn(site: RestoreSite, lab: La
     with prioritize_servers(lab.containers()), Watch(site.config) as watch:
         outcome = site.succeed("cluster.yml")
         seen = watch.seen()
-    figure(f"cluster of the first release, today's cluster.yml: {outcome.seconds:.0f} s, {seen}")
+    figure(f"cluster of the earlier release, today's cluster.yml: {outcome.seconds:.0f} s, {seen}")
     assert seen.lost == ()
     assert max(report.failed for report in seen.reports.values()) <= MAY_FAIL
     started = remote.on_all(site.inventory.control_planes, ETCD_STARTED)
@@ -82,14 +83,14 @@ def test_a_playbook_of_that_release_runs_with_todays_roles(site: RestoreSite, re
 def test_a_control_plane_that_then_loses_its_data_does_not_affect_the_others(site: RestoreSite, figure: Figure) -> None:
     loss = f"{POWER_OFF}rm -rf {STACKED}/*\n{POWER_ON}"
     noticed = notice(site, site.inventory.control_planes[0], loss, cut=True)
-    figure(f"cluster of the first release, data wiped, partitioned: {noticed}")
+    figure(f"cluster of the earlier release, data wiped, partitioned: {noticed}")
     assert_clients_unaffected(noticed)
 
 
 def test_its_backup_is_restored(site: RestoreSite, old_backup: Path, figure: Figure) -> None:
     later = site.write_since()
     outcome = site.restore(old_backup)
-    figure(f"backup of the first release restored in {outcome.seconds:.0f} s, {later} later writes are gone")
+    figure(f"backup of the earlier release restored in {outcome.seconds:.0f} s, {later} later writes are gone")
 
 
 def test_containerd_is_upgraded_on_request_and_never_downgraded(site: RestoreSite, figure: Figure) -> None:

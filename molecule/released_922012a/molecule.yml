@@ -1,0 +1,14 @@
+# The current playbooks run on a cluster and a backup of commit 922012a. The tests run both versions.
+---
+ansible:
+  env:
+    LAB_TOPOLOGY: ha
+    QUORUM_RELEASED_COMMIT: 922012a
+scenario:
+  test_sequence:
+    - destroy
+    - create
+    - verify
+    - destroy
+verifier:
+  directory: ../../tests/clusters/released
