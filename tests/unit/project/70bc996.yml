@@ -42,6 +42,7 @@ codes: [E0101, E0103, E0110, E0111, E0112, E0113, E0116, E0117, E0201, E0202, E0
   E1012, E1013, E1014, E1020, E1021, E1022, E1023, E1024, E1026, E1028, E1029, E1030, W0102, W0104, W0216, W0217, W0317,
   W0414, W0417, W0506, W0509, W0514, W0602, W0611, W0707, W0711, W0802, W0807, W0819, W0823, W0829, W0908, W1011, W1025,
   W1027]
+conditions: []
 roles:
   backup:
     main: {backup_cluster: str, backup_directory: str, backup_keep: int, backup_passphrase: str, backup_fetch_directory: str,

@@ -62,6 +62,12 @@ codes: [E0101, E0103, E0110, E0111, E0112, E0113, E0116, E0117, E0118, E0119, E0
   W0418, W0475, W0506, W0509, W0514, W0516, W0531, W0602, W0611, W0616, W0707, W0711, W0802, W0807, W0819, W0823, W0829,
   W0838, W0908, W0925, W0927, W0940, W0942, W0943, W0944, W0945, W1011, W1025, W1027, W1033, W1034, W1036, W1051, W1056,
   W1057, W1060]
+conditions: [AddressIsHeld, ApiAnswers, ApiServersAreReady, ApisAreServed, ApisStay, ApplicationsRun, BalancersServeAll,
+  CertificatesAreValid, ClocksAgree, ComponentsRun, ConnectionsHaveRoom, ContainerdRuns, ControllersWork, DisksHaveRoom,
+  DisksMounted, DnsAnswers, DnsHasNoLoop, EndpointAnswers, EtcdHasQuorum, EtcdIsSaved, EtcdMembersConnect, EtcdMembersWork,
+  EtcdRuns, EtcdWritesFast, HaproxyRuns, HostsAnswer, HostsAreNodes, InventoryAgrees, KeepalivedRuns, KernelForwards, KubeletRuns,
+  KubeletsAnswer, ManifestsAreRead, MemoryIsLeft, NameServersAnswer, NamespacesEnd, NodesAreReady, NodesTakePods, PodNetworkConnects,
+  PodRoutesExist, PodsReachOthers, PodsStart, PoliciesHold, ServiceAnswers, SwapIsOff, SystemPodsRun, VersionsAgree, WebhooksAnswer]
 roles:
   addons:
     main: {addons_names: list, addons_mirror: str, addons_load_balancer_addresses: list, addons_control_planes_answer: bool,

@@ -22,6 +22,7 @@ def read(root: Path) -> dict[str, Any]:
         "playbooks": {path.name: tags(path) for path in sorted(root.glob("playbooks/*.yml"))},
         "variables": variables(root),
         "codes": sorted(set(re.findall(r"\b[EW]\d{4}\b", text(root / "docs/errors.md")))),
+        "conditions": conditions(root / "docs/check.md"),
         "roles": {path.parts[-3]: role(path) for path in sorted(root.glob("roles/*/meta/argument_specs.yml"))},
         "modules": {path.stem: plugin(path) for path in sorted(root.glob("plugins/modules/*.py"))},
         "filters": {path.stem: plugin(path) for path in sorted(root.glob("plugins/filter/*.py"))},
@@ -35,6 +36,11 @@ def variables(root: Path) -> dict[str, str]:
     (table,) = (path for path in root.glob("plugins/module_utils/**/variables.py") if path.parent.name != "checks")
     kinds = dict(re.findall(r'Variable\(\s*"(kube_\w+)",\s*"(\w+)"', text(table)))
     return {name: kinds.get(name, "bool") for name in names if name in kinds or name.startswith("kube_allow_")}
+
+
+def conditions(page: Path) -> list[str]:
+    """Return the condition names of check.yml, which the first release lacks."""
+    return sorted(re.findall(r"^\| `([A-Z]\w+)` \|", text(page), re.MULTILINE)) if page.exists() else []
 
 
 def text(path: Path) -> str:
