@@ -23,7 +23,7 @@ _COPY_FIX = "copy the missing files to the control planes"
 
 
 def secret_parts(value: object) -> list[str]:
-    """The parts of the variable to redact. Short runs of base64 would match ordinary words."""
+    """The parts of PEM content to redact. Short runs of base64 would match ordinary words."""
     return re.findall(r"[A-Za-z0-9]{16,}", str(value))
 
 

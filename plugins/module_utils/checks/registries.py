@@ -13,6 +13,7 @@ from ..host import registry_access
 from ..host.registry_access import KEYS, Access
 from ..inventory.model import Inventory
 from ..inventory.spelling import closest
+from . import authorities
 from .common import Rule, about, is_host, is_url
 from .findings import Finding
 
@@ -35,7 +36,8 @@ def secret_parts(value: object) -> list[object]:
     parts: list[object] = []
     for entry in value.values():
         items = entry.items() if isinstance(entry, Mapping) else [("", entry)]
-        parts += [_PEM_MARKER.sub("", str(item)).split() for key, item in items if key not in _PUBLIC_KEYS]
+        texts = [str(item) for key, item in items if key not in _PUBLIC_KEYS]
+        parts += [authorities.secret_parts(text) if _PEM_MARKER.search(text) else text.split() for text in texts]
     return parts
 
 

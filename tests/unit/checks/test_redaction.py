@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.checks import redaction
 from ansible_collections.quorum.kubernetes.plugins.module_utils.checks.findings import Finding
+from ansible_collections.quorum.kubernetes.plugins.module_utils.host import authority
 from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.model import Inventory
 from ansible_collections.quorum.kubernetes.tests.unit.checks.test_real_playbook import Site
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import world
@@ -29,6 +30,15 @@ def test_a_finding_describes_a_secret_without_showing_it(secret: str, subject: s
     inventory = Inventory({}, {}, secrets={"kube_node_ip": [secret, {"more": [secret]}]})
     [finding] = redaction.redact([Finding("E0209", subject, observed, "is not an address", "write another")], inventory)
     assert str(finding) == f"E0209 {subject}: {said}"
+
+
+@pytest.mark.parametrize("subject", ["kube_registries", authority.VARIABLE])
+@pytest.mark.parametrize(("problem", "shown"), [("is not a pair", True), ("has MIGHAgEAMBMGByqGSM49", False)])
+def test_a_word_that_occurs_in_a_key_by_chance_is_not_a_secret(subject: str, problem: str, shown: bool) -> None:
+    key = "-----BEGIN PRIVATE KEY-----\nAgEG+A/MIGHAgEAMBMGByqGSM49/pAir+\nis==\n-----END PRIVATE KEY-----\n"
+    inventory = Inventory({}, {}, secrets={subject: [{"r.example.com": {"client_key": key}}]})
+    [finding] = redaction.redact([Finding("E0723", subject, "", problem, "use another")], inventory)
+    assert (finding.problem == problem) == shown
 
 
 SECRET = "hunter2.hunter2hunter2"
