@@ -34,7 +34,7 @@ there is an error, and otherwise 0, so that cron and monitoring notice.
 |---|---|
 | `-e kube_check_service=shop/web` | diagnoses this Service, from its DNS name to its pods |
 | `-e kube_check_page=cluster.html` | writes an HTML report with a diagram of the cluster |
-| `-e kube_check_json=cluster.json` | writes a JSON report |
+| `-e kube_check_json=cluster.json` | writes a [JSON report](modules.md#check_report) |
 | `-e kube_check_metrics=cluster.prom` | writes [Prometheus metrics](monitoring.md#alert-on-health-checks) |
 | `-e kube_version=1.37.1` | also shows what an upgrade to this version would do, and what blocks it |
 | `-e kube_check_strict=true` | fails on warnings too |

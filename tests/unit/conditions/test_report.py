@@ -39,3 +39,17 @@ def test_the_json_report_has_the_same_content() -> None:
     assert trouble["effects"][0]["condition"] == "EtcdHasQuorum"
     broken = {name for name, state in document["conditions"].items() if state == "error"}
     assert {"HostsAnswer", "EtcdHasQuorum", "ApiAnswers"} <= broken
+
+
+def test_the_json_report_keeps_the_fields_of_922012a() -> None:
+    world = World()
+    lose_quorum(world)
+    document = report.document(world.cluster, world.look(), [])
+    (problem,) = document["troubles"]
+    fault = {"condition": str, "state": str, "hosts": list, "seen": str, "detail": str}
+    for part, released in (
+        (document, {"checked": str, "state": str, "conditions": dict, "troubles": list}),
+        (problem, {**fault, "why": str, "fix": str, "effects": list}),
+        (problem["effects"][0], fault),
+    ):
+        assert {name: type(part.get(name)) for name in released} == released

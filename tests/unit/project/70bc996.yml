@@ -3,6 +3,18 @@
 ---
 make: [bench, bench-upgrade, bench-validator, clean, docs, help, lab, lab-down, lint, sanity, test, test-resume-all, test-unit,
   test-vm, venv]
+lab:
+  up: [--topology, external-etcd, five-etcd, ha, life, local-lb, pair, single, small, --name, --kubernetes, 1.36.3, 1.37.1,
+    --os, debian12, debian13, mixed]
+  down: [--topology, external-etcd, five-etcd, ha, life, local-lb, pair, single, small, --name]
+  inventory: [--topology, external-etcd, five-etcd, ha, life, local-lb, pair, single, small, --name]
+  kubectl: [--topology, external-etcd, five-etcd, ha, life, local-lb, pair, single, small, --name]
+  exec: [--topology, external-etcd, five-etcd, ha, life, local-lb, pair, single, small, --name, node]
+  node: [--topology, external-etcd, five-etcd, ha, life, local-lb, pair, single, small, --name, stop, kill, start, restart,
+    replace, node]
+  mirror: [--kubernetes, 1.36.3, 1.37.1]
+  controller: []
+  status: []
 playbooks:
   backup.yml: []
   cluster.yml: []

@@ -3,6 +3,18 @@
 ---
 make: [bench, bench-backup, bench-scale, bench-upgrade, bench-validator, clean, docs, help, lab, lab-down, lint, lock, release,
   sanity, test, test-long, test-newest, test-resume-all, test-unit, test-vm, venv]
+lab:
+  up: [--topology, dual-stack, external-etcd, five-etcd, ha, life, local-lb, pair, single, small, workers, --name, --kubernetes,
+    1.38.0, 1.37.1, 1.36.3, 1.35.12, before, --os, debian12, debian13, mixed, --network, flannel, cilium, --addons]
+  down: [--topology, dual-stack, external-etcd, five-etcd, ha, life, local-lb, pair, single, small, workers, --name]
+  inventory: [--topology, dual-stack, external-etcd, five-etcd, ha, life, local-lb, pair, single, small, workers, --name]
+  kubectl: [--topology, dual-stack, external-etcd, five-etcd, ha, life, local-lb, pair, single, small, workers, --name]
+  exec: [--topology, dual-stack, external-etcd, five-etcd, ha, life, local-lb, pair, single, small, workers, --name, node]
+  node: [--topology, dual-stack, external-etcd, five-etcd, ha, life, local-lb, pair, single, small, workers, --name, stop,
+    kill, start, restart, replace, node]
+  mirror: [--kubernetes, 1.38.0, 1.37.1, 1.36.3, 1.35.12, before]
+  controller: []
+  status: []
 playbooks:
   backup.yml: []
   check.yml: []

@@ -1,4 +1,4 @@
-"""The documented interface of a tree of this project, read from its documentation alone.
+"""The documented interface of a tree of this project.
 
 `python -m tests.unit.project.interface COMMIT > tests/unit/project/COMMIT.yml` writes down what users were promised.
 """
@@ -14,11 +14,19 @@ from typing import Any
 
 import yaml
 
+_LAB_USAGE = """
+from lab.cli import parser
+(commands,) = parser()._subparsers._group_actions
+for name, command in commands.choices.items():
+    print(name, *command.format_usage().partition("[-h]")[2].split())
+"""
+
 
 def read(root: Path) -> dict[str, Any]:
     """Return what users of that tree may rely on, by kind and name."""
     return {
         "make": sorted(re.findall(r"^([a-z][a-z-]*):.*## ", text(root / "Makefile"), re.MULTILINE)),
+        "lab": lab_commands(root),
         "playbooks": {path.name: tags(path) for path in sorted(root.glob("playbooks/*.yml"))},
         "variables": variables(root),
         "codes": sorted(set(re.findall(r"\b[EW]\d{4}\b", text(root / "docs/errors.md")))),
@@ -28,6 +36,12 @@ def read(root: Path) -> dict[str, Any]:
         "filters": {path.stem: plugin(path) for path in sorted(root.glob("plugins/filter/*.py"))},
         "callbacks": {path.stem: plugin(path) for path in sorted(root.glob("plugins/callback/*.py"))},
     }
+
+
+def lab_commands(root: Path) -> dict[str, list[str]]:
+    """Return the commands of `python -m lab`, each with the options and choices of its usage line."""
+    usage = subprocess.run([sys.executable, "-c", _LAB_USAGE], cwd=root, check=True, stdout=subprocess.PIPE, text=True)
+    return {name: words for name, *words in (re.findall(r"[a-z0-9.-]+", line) for line in usage.stdout.splitlines())}
 
 
 def variables(root: Path) -> dict[str, str]:

@@ -27,7 +27,7 @@ def missing(promised: Any, now: Any, place: str = "") -> list[str]:
             one for name, kind in promised.items() for one in missing(kind, now.get(name), f"{place} {name}")
         ]
     if isinstance(promised, list):
-        return [f"{place} {name}" for name in promised if name not in (now or [])]
+        return [place] if now is None else [f"{place} {name}" for name in promised if name not in now]
     kinds, there = set(str(promised).split()), set(str(now).split())
     return [] if kinds <= there | {"required"} and "required" not in there - kinds else [f"{place} is {now}"]
 
@@ -43,6 +43,7 @@ def test_a_breaking_change_is_detected() -> None:
     promised = {"module": {"options": {"name": "str a b", "free": "int"}, "returns": ["x"]}}
     broken = {"module": {"options": {"name": "str a", "free": "int required", "new": "str required"}, "returns": []}}
     assert missing(promised, promised) == []
+    assert missing({"untagged.yml": []}, {}) == [" untagged.yml"]
     assert missing(promised, broken) == [
         " module options new is required now",
         " module options name is str a",
