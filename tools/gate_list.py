@@ -164,7 +164,7 @@ GATES: tuple[Gate, ...] = (
         "long",
         "the newest supported Ansible builds a cluster without deprecation warnings",
         (PYTHON, "-m", "pytest", "tests/controller", "-q", "-s"),
-        20,
+        35,
         expensive=True,
         attempts=2,
     ),

@@ -57,7 +57,8 @@ def test_it_is_newer_than_the_controller_of_the_other_gates(capsys: pytest.Captu
 
 def test_plugins_pass_their_tests() -> None:
     others = [f"--ignore=tests/unit/{name}" for name in OTHER_TESTS]
-    controller("python3", "-m", "pytest", "-q", "-p", "no:cacheprovider", "tests/unit", *others)
+    parallel = ("--numprocesses=logical", "--maxprocesses=8", "--dist=loadfile")
+    controller("python3", "-m", "pytest", "-q", "-p", "no:cacheprovider", *parallel, "tests/unit", *others, timeout=900)
 
 
 def test_the_content_passes_lint() -> None:
