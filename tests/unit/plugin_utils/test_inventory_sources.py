@@ -48,6 +48,7 @@ def read(folder: Path, files: Files, *given: str) -> dict[str, Any]:
     os.chdir(folder)
     named = [name if "," in name else str(folder / name) for name in given or [next(iter(files)).split("/")[0]]]
     loader = DataLoader()
+    loader.set_basedir(str(folder / "playbooks"))  # as in a run; by default, ./group_vars can count as the playbook's
     manager = InventoryManager(loader, named)
     hostvars = HostVars(manager, VariableManager(loader, manager), loader)
     return {"ansible_inventory_sources": named, "hostvars": hostvars, "groups": manager.get_groups_dict()}
