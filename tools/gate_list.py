@@ -131,7 +131,7 @@ def _scenario(name: str, group: str, proves: str, minutes: float, attempts: int 
 # mypy's cache goes stale when files are added or removed, so it is disabled. Each module needs a unique name,
 # so plugins are checked through the collection link, and the rest through the clone.
 _TYPED = (str(LINK.relative_to(ROOT) / "plugins"), "lab", "tools", "tests/support", "tests/clusters", "bench")
-_UNIT = (PYTHON, "-m", "pytest", "tests/unit", "-q", "--numprocesses=logical", "--maxprocesses=8", "--dist=loadfile")
+UNIT_TESTS = ("-m", "pytest", "tests/unit", "-q", "--numprocesses=logical", "--maxprocesses=8", "--dist=loadfile")
 
 GATES: tuple[Gate, ...] = (
     Gate("ruff-format", "lint", "Python is formatted", ("ruff", "format", "--check", "--diff", "."), 2),
@@ -139,7 +139,7 @@ GATES: tuple[Gate, ...] = (
     Gate("yamllint", "lint", "YAML passes the linter", ("yamllint", "--strict", "."), 2),
     Gate("mypy", "lint", "Python passes strict type checking", ("mypy", "--no-incremental", *_TYPED), 5),
     Gate("ansible-lint", "lint", "Ansible content meets the production profile", ("ansible-lint", "--nocolor"), 8),
-    Gate("unit", "unit", "the unit tests pass", _UNIT, 20),
+    Gate("unit", "unit", "the unit tests pass", (PYTHON, *UNIT_TESTS), 20),
     Gate("artefact", "artefact", "the collection builds, installs and is found", (PYTHON, "-m", "tools.artefact"), 3),
     Gate("sanity", "sanity", "plugins meet Ansible's own conventions", (PYTHON, "-m", "tools.sanity"), 12),
     Gate(

@@ -13,6 +13,8 @@ from pathlib import Path
 
 import pytest
 
+from tools.gate_list import UNIT_TESTS
+
 ROOT = Path(__file__).resolve().parents[2]
 LAB = (sys.executable, "-m", "lab")
 NODES = ("--topology", "single", "--name", "controller")
@@ -57,8 +59,7 @@ def test_it_is_newer_than_the_controller_of_the_other_gates(capsys: pytest.Captu
 
 def test_plugins_pass_their_tests() -> None:
     others = [f"--ignore=tests/unit/{name}" for name in OTHER_TESTS]
-    parallel = ("--numprocesses=logical", "--maxprocesses=8", "--dist=loadfile")
-    controller("python3", "-m", "pytest", "-q", "-p", "no:cacheprovider", *parallel, "tests/unit", *others, timeout=900)
+    controller("python3", *UNIT_TESTS, "-p", "no:cacheprovider", *others, timeout=900)
 
 
 def test_the_content_passes_lint() -> None:
