@@ -193,5 +193,13 @@ def report(outcomes: Sequence[Outcome]) -> int:
     return 1 if failed else 0
 
 
+def exit_on_signals() -> None:
+    """Turn signals into SystemExit, so that the running gate is stopped: its own session does not receive them."""
+    for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
+        if signal.getsignal(number) != signal.SIG_IGN:  # as under nohup
+            signal.signal(number, lambda received, _frame: sys.exit(128 + received))
+
+
 if __name__ == "__main__":
+    exit_on_signals()
     sys.exit(main())

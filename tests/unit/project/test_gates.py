@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import os
 import re
+import signal
+import subprocess
 import sys
 import time
 from dataclasses import replace
@@ -110,6 +112,21 @@ def test_a_hanging_gate_is_killed_with_its_children(monkeypatch: pytest.MonkeyPa
     while is_running(child) and time.monotonic() - started < 20:
         time.sleep(0.05)
     assert not is_running(child)
+
+
+@pytest.mark.parametrize("number", [signal.SIGINT, signal.SIGTERM, signal.SIGHUP])
+def test_a_signal_to_the_runner_stops_its_gate(tmp_path, number):
+    stage = f"echo $$; sleep 0.5; kill -{number:d} $PPID; exec sleep 10"
+    runner = (
+        "import pathlib, signal; from tools import gates;"
+        f"signal.signal({number:d}, signal.SIG_DFL);"
+        f"gates.LOGS = pathlib.Path({str(tmp_path)!r});"
+        f"gates.GATES = [gates.Gate('stage', 'test', 'a test', ('sh', '-c', {stage!r}), 1)];"
+        "gates.exit_on_signals(); gates.main([])"
+    )
+    result = subprocess.run([sys.executable, "-c", runner], cwd=ROOT, capture_output=True, check=False)
+    assert not is_running(int((tmp_path / "stage.log").read_text()))
+    assert (result.returncode, result.stderr) == (128 + number, b"")
 
 
 def test_an_unknown_gate_is_named() -> None:
