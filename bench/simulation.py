@@ -12,13 +12,13 @@ from typing import Any
 
 from ansible.inventory.manager import InventoryManager
 from ansible.parsing.dataloader import DataLoader
-from ansible.plugins.loader import init_plugin_loader
 from ansible.template import Templar
 from ansible.vars.hostvars import HostVars
 from ansible.vars.manager import VariableManager
 
 from bench.validator import write_inventory
 from tools.collection_link import ensure_link
+from tools.plugin_loader import load_plugins
 
 sys.path.insert(0, str(ensure_link()))
 
@@ -71,7 +71,7 @@ def write(folder: Path, hosts: int) -> Path:
 
 def read(inventory: Path) -> RawInventory:
     """The inventory as a run reads it."""
-    init_plugin_loader()
+    load_plugins()
     loader = DataLoader()
     manager = InventoryManager(loader, sources=[str(inventory)])
     variables = VariableManager(loader, manager)

@@ -5,23 +5,21 @@
 
 from __future__ import annotations
 
-import importlib
-from functools import cache
 from pathlib import Path
 from typing import Any
 
 from ansible.parsing.dataloader import DataLoader
-from ansible.plugins.loader import init_plugin_loader
 from ansible.template import Templar, trust_as_template
 
 from tools.collection_link import ROOT
+from tools.plugin_loader import load_plugins
 
 MAGIC = {"ansible_managed": "Ansible managed", "inventory_hostname": "h1", "inventory_dir": "/inventory"}
 
 
 def render(role: str, expression: str, vars_file: str = "", **given: Any) -> Any:
     """The value of a Jinja expression in the role's scope: its defaults, `given`, its vars, and one more vars file."""
-    _load_plugins()
+    load_plugins()
     folder, decisions = ROOT / "roles" / role, ROOT / "roles" / "decisions"  # every role depends on that one
     loader = DataLoader()
     loader.set_basedir(str(folder))
@@ -37,10 +35,3 @@ def render(role: str, expression: str, vars_file: str = "", **given: Any) -> Any
 
 def _read(loader: DataLoader, path: Path) -> dict[str, Any]:
     return dict(loader.load_from_file(str(path), trusted_as_template=True) or {}) if path.exists() else {}
-
-
-@cache
-def _load_plugins() -> None:
-    # Ansible's loader cannot import into packages that were imported without it, so resolve the lazy import first.
-    importlib.import_module("ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.kubernetes")
-    init_plugin_loader()
