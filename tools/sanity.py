@@ -19,7 +19,7 @@ from ansible_test._internal.python_requirements import get_venv_packages
 from tools.artefact import BUILD, build
 
 ROOT = Path(__file__).resolve().parent.parent
-HOME = BUILD / "sanity-home"
+HOMES = BUILD / "sanity-home"
 CHECKOUT = BUILD / "ansible_collections" / "quorum" / "kubernetes"
 
 #: Sanity tests that are left out, and why.
@@ -31,19 +31,21 @@ EXCLUDED = {
 def main() -> int:
     """Lay the collection out, run every sanity test but the excluded ones, and return the exit status."""
     lay_out(build())
-    provide_pip()
     for name, reason in EXCLUDED.items():
         print(f"not run: {name} ({reason})")
     version = f"{sys.version_info[0]}.{sys.version_info[1]}"
     argv = ["ansible-test", "sanity", "--python", version, "--color", "no"]
     for name in EXCLUDED:
         argv += ["--skip-test", name]
-    environment = {**os.environ, "HOME": str(HOME)}
     # ansible-test uses one core, so the slowest test runs next to all others.
-    parts = [
-        subprocess.Popen([*argv, flag, "import"], cwd=CHECKOUT, env=environment) for flag in ("--test", "--skip-test")
-    ]
+    parts = [start([*argv, f"--{option}", "import"], HOMES / option) for option in ("test", "skip-test")]
     return max(abs(part.wait()) for part in parts)
+
+
+def start(argv: list[str], home: Path) -> subprocess.Popen[bytes]:
+    """Start ansible-test. Concurrent runs need separate homes, or one deletes the other's unfinished environment."""
+    provide_pip(home)
+    return subprocess.Popen(argv, cwd=CHECKOUT, env={**os.environ, "HOME": str(home)})
 
 
 def lay_out(tarball: Path) -> None:
@@ -62,11 +64,11 @@ def lay_out(tarball: Path) -> None:
         shutil.copytree(ignores, CHECKOUT / "tests" / "sanity")
 
 
-def provide_pip() -> None:
+def provide_pip(home: Path) -> None:
     """Put a bootstrap script based on `ensurepip` where ansible-test caches the one it would download."""
     python = SimpleNamespace(version=f"{sys.version_info[0]}.{sys.version_info[1]}")
     version = get_venv_packages(python)["pip"].replace(".", "_")
-    script = HOME / ".ansible" / "test" / "cache" / f"get_pip_{version}.py"
+    script = home / ".ansible" / "test" / "cache" / f"get_pip_{version}.py"
     script.parent.mkdir(parents=True, exist_ok=True)
     script.write_text("import ensurepip\n\nensurepip.bootstrap()\n", encoding="utf-8")
 
