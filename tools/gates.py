@@ -32,7 +32,9 @@ ROOT = Path(__file__).resolve().parent.parent
 LOGS = ROOT / "build" / "logs"
 BUDGET = 87.0  # minutes; just below the limit of CI, so that the summary is still printed
 TAIL_LINES = 80
-FAILURES = ("FAILED ", "ERROR ", "E   ", "fatal: ")  # prefixes of pytest's and Ansible's error lines
+ERROR_WIDTH = 400
+# Prefixes of the error lines of pytest, Ansible and ansible-test.
+FAILURES = ("FAILED ", "ERROR ", "ERROR: ", "FATAL: ", "E   ", "fatal: ")
 PASSED, PASSED_AGAIN, TIMEOUT, SKIPPED = "passed", "passed at a second attempt", "timeout", "skipped"
 KILL_AFTER = 30.0  # seconds between SIGTERM and SIGKILL
 
@@ -44,6 +46,7 @@ class Outcome:
     gate: Gate
     verdict: str  # PASSED, PASSED_AGAIN, TIMEOUT, SKIPPED, failed or not run
     seconds: float
+    error: str = ""  # the first error line in the log
 
     @property
     def passed(self) -> bool:
@@ -89,7 +92,7 @@ def attempt(gate: Gate, deadline: float) -> Outcome:
             return Outcome(gate, PASSED if number == 1 else PASSED_AGAIN, seconds)
         if number < gate.attempts:
             print(f"    {gate.name} gets another attempt", flush=True)
-    return Outcome(gate, outcome.verdict, seconds)
+    return Outcome(gate, outcome.verdict, seconds, outcome.error)
 
 
 def parse(arguments: Sequence[str] | None) -> argparse.Namespace:
@@ -128,8 +131,10 @@ def run(gate: Gate, deadline: float, log: Path) -> Outcome:
             env=environment(gate), start_new_session=True,
         )  # fmt: skip
         verdict = wait(process, limit)
-    outcome = Outcome(gate, verdict, time.monotonic() - started)
-    show(outcome, log)
+    lines = log.read_text(encoding="utf-8", errors="replace").splitlines()
+    error = next((line for line in lines if line.startswith(FAILURES)), "")
+    outcome = Outcome(gate, verdict, time.monotonic() - started, error)
+    show(outcome, log, lines)
     return outcome
 
 
@@ -165,9 +170,8 @@ def end_group(process: subprocess.Popen[bytes]) -> None:
             continue
 
 
-def show(outcome: Outcome, log: Path) -> None:
+def show(outcome: Outcome, log: Path, lines: Sequence[str]) -> None:
     """Print a gate's result, with the tail of its log after a failure, or its figures after a success."""
-    lines = log.read_text(encoding="utf-8", errors="replace").splitlines()
     if not outcome.passed:
         # A scenario destroys its cluster after the tests, so the failure is far from the end of the log.
         print(*(line for line in lines if line.startswith(FAILURES)), sep="\n")
@@ -180,12 +184,15 @@ def show(outcome: Outcome, log: Path) -> None:
 
 
 def report(outcomes: Sequence[Outcome]) -> int:
-    """Print the summary table and the counts; return the exit status."""
+    """Print the summary table, the first error of each failed gate, and the counts; return the exit status."""
     width = max(len(outcome.gate.name) for outcome in outcomes)
     print("\nGate".ljust(width + 1), "  seconds  result")
     for outcome in outcomes:
         print(f"{outcome.gate.name:<{width}}  {outcome.seconds:>8.1f}  {outcome.verdict}")
     print(f"{'total':<{width}}  {sum(outcome.seconds for outcome in outcomes):>8.1f}")
+    for outcome in outcomes:
+        if outcome.error:
+            print(f"\n{outcome.gate.name}: {outcome.error[:ERROR_WIDTH]}")
     passed = sum(outcome.passed for outcome in outcomes)
     skipped = sum(outcome.verdict == SKIPPED for outcome in outcomes)
     failed = len(outcomes) - passed - skipped

@@ -94,7 +94,9 @@ def test_a_failure_is_reported_regardless_of_later_output(
     reason = "FAILED tests/clusters/cluster/test_pods.py::test_pods_run - assert 'Evicted' == 'Running'"
     code = f"print({reason!r}); {noise}; raise SystemExit(1)"
     assert run_all(monkeypatch, replace(gate("shaky", code), attempts=2)) == 1
-    assert capsys.readouterr().out.count(f"{reason}\n") == 2
+    lines = capsys.readouterr().out.splitlines()
+    assert lines.count(reason) == 2
+    assert lines[-3] == f"shaky: {reason}"
     assert sorted(path.name for path in logs.glob("*.log")) == ["shaky-2.log", "shaky.log"]
     assert all(reason in path.read_text(encoding="utf-8") for path in logs.glob("*.log"))
 
