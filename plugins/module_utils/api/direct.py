@@ -113,9 +113,11 @@ class DirectKubectl(Kubectl):
         """GET all paths on one connection, because a TLS handshake takes longer than a request."""
         server, context = self._connection_settings
         url = urlsplit(self._server or server)
+        # A retry through the endpoint may reach another server. For a specific one, kubectl would only add load.
+        timeout = self._request_timeout if self._server else TIMEOUT_SECONDS
         bodies = []
         with contextlib.closing(
-            http.client.HTTPSConnection(url.netloc, timeout=TIMEOUT_SECONDS, context=context)
+            http.client.HTTPSConnection(url.netloc, timeout=timeout, context=context)
         ) as connection:
             for path in paths:
                 connection.request("GET", url.path.rstrip("/") + path)

@@ -88,6 +88,7 @@ class Kubectl:
         self._base_command = ["kubectl", "--kubeconfig", kubeconfig, f"--request-timeout={request_timeout}s"]
         if server:
             self._base_command += ["--server", server]
+        self._request_timeout = request_timeout
         self._process_timeout = request_timeout * 6.0
         self._retry_seconds = retry_seconds
         self._clock = clock

@@ -63,6 +63,8 @@ RESOLVE_SECONDS = 6.0
 COMMAND_SECONDS = 60.0
 # This is below COMMAND_SECONDS, so that a hanging query is reported by name before the whole module times out.
 QUERY_SECONDS = 50.0
+# This allows for a busy host, where the queries compete with all other probes.
+REQUEST_SECONDS = 15
 
 T = TypeVar("T")
 
@@ -232,7 +234,7 @@ def kubeadm_state(on_disk: OnDisk, current: host_state.State, node: str) -> Kube
 def query_cluster(runner: Runner, disk: Disk, api: tuple[str, str], wait_seconds: float) -> ClusterFacts:
     """Query this host's API server and etcd. Wait up to `wait_seconds` for an API server that is starting."""
     probe = Probes()
-    kubectl = cluster_facts.local_kubectl(runner, api, kind=DirectKubectl)
+    kubectl = cluster_facts.local_kubectl(runner, api, REQUEST_SECONDS, kind=DirectKubectl)
     manifest = disk.read(paths.API_SERVER_MANIFEST)
     has_key = secret_encryption.PATH in manifest or disk.exists(secret_encryption.PATH)
     readyz = partial(cluster_facts.readyz, *api, disk.path(paths.CA_CERTIFICATE))

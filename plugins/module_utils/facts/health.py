@@ -188,8 +188,10 @@ def cluster_probes(
 ) -> Callable[[], ClusterHealth]:
     """Return a builder (see `Probes.run`) that probes this control plane's API server, etcd and kubelet."""
     readyz = partial(cluster_facts.readyz, *api, disk.path(paths.CA_CERTIFICATE))
-    new_kubectl = partial(cluster_facts.local_kubectl, runner, api)
-    kubectl, admission_kubectl = new_kubectl(), new_kubectl(health_api.ADMISSION_SECONDS)
+    # A raised timeout is meant for slow hosts, so each request gets more time too.
+    request_seconds = cluster_facts.REQUEST_SECONDS * max(options.timeout, TIMEOUT_SECONDS) // TIMEOUT_SECONDS
+    new_kubectl = partial(cluster_facts.local_kubectl, runner, api, timeout=request_seconds)
+    kubectl, admission_kubectl = new_kubectl(), new_kubectl(timeout=max(request_seconds, health_api.ADMISSION_SECONDS))
     cluster_probe = _only_if(not has_delegate(options.delegate_address, api, disk), probe)
     flannel_probe, service_probe = _only_if(disk.exists(overlay.LEASE), cluster_probe), _only_if(options.service, probe)
     name_server = cluster_dns(kubelet_config.read(disk))

@@ -8,6 +8,7 @@ import json
 import ssl
 import subprocess
 import threading
+import time
 from http.server import BaseHTTPRequestHandler, HTTPServer
 
 import pytest
@@ -20,6 +21,7 @@ MAP = {"kind": "ConfigMap", "metadata": {"name": "a"}}
 MAPS = "/api/v1/namespaces/shop/configmaps"
 ANSWERS = {
     f"{MAPS}/a": (200, MAP),
+    f"{MAPS}/slow": (200, MAP),
     f"{MAPS}/forbidden": (403, {"kind": "Status"}),
     f"{MAPS}/of-another-server": (404, {}),
     "/api/v1/nodes": (200, {"apiVersion": "v1", "kind": "NodeList", "items": [{"metadata": {"name": "cp1"}}]}),
@@ -30,6 +32,8 @@ OF_KUBECTL = {"items": [{"metadata": {"name": "of-kubectl"}}]}
 
 class Api(BaseHTTPRequestHandler):
     def do_GET(self):
+        if self.path.endswith("/slow"):
+            time.sleep(0.5)
         status, body = ANSWERS.get(self.path, (404, {"kind": "Status"}))
         self.send_response(status)
         self.end_headers()
@@ -91,6 +95,12 @@ def test_the_given_server_is_queried_instead_of_the_endpoint(tmp_path, api):
     cluster, user = api
     direct = kubectl(tmp_path, cluster | {"server": f"{cluster['server']}/elsewhere"}, user, server=cluster["server"])
     assert direct.get("configmap", "a", "shop") == MAP
+
+
+def test_a_slow_server_is_awaited_unless_the_endpoint_may_lead_to_another(tmp_path, api, monkeypatch):
+    monkeypatch.setattr(f"{DirectKubectl.__module__}.TIMEOUT_SECONDS", 0.1)
+    assert kubectl(tmp_path, *api).get("configmap", "slow", "shop") == OF_KUBECTL
+    assert kubectl(tmp_path, *api, server=api[0]["server"]).get("configmap", "slow", "shop") == MAP
 
 
 @pytest.mark.parametrize("name", ["forbidden", "of-another-server"])

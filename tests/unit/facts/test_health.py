@@ -124,6 +124,18 @@ def test_one_control_plane_gathers_the_cluster_wide_facts(
     assert (cluster.pod_problems is not NOT_REPORTED, cluster.objects is not NOT_REPORTED) == (tells, True)
 
 
+@pytest.mark.parametrize(("timeout", "expected"), [(3, {5, 11}), (25, {5, 11}), (300, {60})])
+def test_request_timeouts_grow_with_the_check_timeout(tmp_path, monkeypatch, timeout, expected):
+    monkeypatch.setattr(health.cluster_facts, "readyz", lambda *_arguments: "")
+    monkeypatch.setattr(health.cluster_facts, "etcd_status", lambda _manifest: None)
+    monkeypatch.setattr(health.kubelet, "pods", lambda _disk: [])
+    probe, runner = health.Probes(), FakeRunner().on("kubectl", Result(0, '{"items": []}'))
+    disk = Host(tmp_path).control_plane().disk
+    probe.run(health.cluster_probes(probe, runner, disk, ("127.0.0.1", "1"), Options([], timeout=timeout)), 60)
+    flags = {word for call in runner.calls for word in call.argv if word.startswith("--request-timeout")}
+    assert flags == {f"--request-timeout={seconds}s" for seconds in expected}
+
+
 def test_only_a_hanging_probe_is_named(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     end = threading.Event()
     monkeypatch.setattr(health, "seconds_left", lambda _timeout: 0.2)
