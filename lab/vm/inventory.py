@@ -25,7 +25,7 @@ def variables(network: IPv4Network, release: Release, mirror: Mirror, *, emulate
 
 
 def emulation_overrides() -> Mapping[str, object]:
-    """Return the settings for a CPU that is ten times slower: longer timeouts and leases, and cheaper keys."""
+    """Return the settings for a CPU that is ten times slower: longer timeouts and leases, and less work."""
     return {
         "kube_timeouts": {
             "controlPlaneComponentHealthCheck": "15m",
@@ -38,6 +38,7 @@ def emulation_overrides() -> Mapping[str, object]:
         "kube_leader_election": {"leaseDuration": "3m", "renewDeadline": "2m", "retryPeriod": "20s"},
         "kube_controller_manager_extra_args": [{"name": "node-monitor-grace-period", "value": "4m0s"}],
         "kube_kubelet_config": {"runtimeRequestTimeout": "15m"},
+        "kube_containerd_config": {"plugins": {"io.containerd.cri.v1.runtime": {"stats_collect_period": "30s"}}},
         "kube_cluster_configuration": {"encryptionAlgorithm": "ECDSA-P256"},
         "kube_check_timeout": 300,
         "control_plane_timeout": 3000,

@@ -10,10 +10,13 @@ import sysconfig
 from collections.abc import Iterable, Iterator
 from pathlib import Path
 
+from ansible.utils.vars import merge_hash
+
 from lab import build, nodeimage, nodes, rootfs, sources, yaml
 from lab.archives import ETCD_PATH
 from lab.cache import CACHE, CLUSTERS, KEYS, MIRROR
 from lab.debian import DEBIAN_12, mirror_url
+from lab.inventory import container_overrides
 from lab.podman import command
 from lab.process import run
 from lab.repository import CONTAINERD_PATH, FILES, kubernetes_path
@@ -28,6 +31,7 @@ TOPOLOGY = "single"
 _SOURCES = ("Makefile", "ansible.cfg", "galaxy.yml", "lab", "locks", "meta", "playbooks", "plugins", "roles", "tools")
 _UNUSED_PACKAGES = ("mypy", "sphinx", "babel", "pip", "pygments", "docutils", "ansible_test", "hypothesis")
 _MANIFEST_BYTES = 65536
+_CONTAINERD = "kube_containerd_config"
 # The cache has the same path as here, because the fingerprints of packages and images contain paths.
 _ENVIRONMENT = (
     f"QUORUM_LAB_CACHE={CACHE}",
@@ -66,8 +70,9 @@ def _copy_clone(vm: Host) -> None:
 
 def _copy_cache(vm: Host) -> None:
     _copy(vm, CACHE, _built(sources.release_of(sources.DEFAULT_KUBERNETES)), str(CACHE))
-    # A second kube_kubelet_config would replace the one that the lab writes.
-    timeouts = {name: value for name, value in emulation_overrides().items() if name != "kube_kubelet_config"}
+    # These variables replace those that the lab writes. Its kubelet settings depend on the machine, so they must stay.
+    timeouts = merge_hash({_CONTAINERD: container_overrides()[_CONTAINERD]}, emulation_overrides())
+    del timeouts["kube_kubelet_config"]
     _write(vm, f"{CLUSTERS}/{TOPOLOGY}/group_vars/all/timeouts.yml", yaml.dump(timeouts))
 
 
