@@ -11,6 +11,7 @@ import sys
 from pathlib import Path
 
 import pytest
+import yaml
 
 from lab.sources import DEFAULT_KUBERNETES, KUBERNETES_BEFORE
 from tests.support import tutorial
@@ -58,6 +59,18 @@ def test_an_example_copied_over_the_sample_is_valid(example: Path, tmp_path: Pat
     for source in (SAMPLE, example):
         shutil.copytree(source, tmp_path, dirs_exist_ok=True)
     assert validate(tmp_path) == []
+
+
+def test_the_sample_sets_no_default_that_would_override_other_files():
+    defaults = yaml.safe_load((ROOT / "roles/decisions/defaults/main.yml").read_text())
+    values = yaml.safe_load((SAMPLE / "group_vars/all/cluster.yml").read_text())
+    assert [name for name, value in values.items() if value == defaults.get(name)] == []
+
+
+@pytest.mark.parametrize("example", EXAMPLES, ids=lambda path: path.name)
+def test_an_example_keeps_the_encryption_and_audit_log_of_the_sample(example):
+    values = yaml.safe_load((example / "group_vars/all/cluster.yml").read_text())
+    assert values.get("kube_hardening") == "cis" or (values["kube_encrypt_secrets"] and values["kube_audit"])
 
 
 def test_the_inventory_of_the_tutorial_is_valid(tmp_path: Path) -> None:
