@@ -7,9 +7,9 @@ releases:
         - A run that would discard manual changes to static pods, containerd or the
           CNI plugin stops, and prints the inventory lines that keep them (E1061,
           E1070, E1090). To discard them, pass ``-e kube_overwrite_manual_changes=true``.
-        - Coming from 70bc996, pass ``kube_confirm_reset`` and ``kube_confirm_restore``
+        - If you used 70bc996, pass ``kube_confirm_reset`` and ``kube_confirm_restore``
           with ``-e``. They are refused in the inventory.
-        - Coming from 70bc996, the first ``cluster.yml`` restarts each stacked etcd
+        - If you used 70bc996, the first ``cluster.yml`` restarts each stacked etcd
           member and its API server, so that no member can start without its data.
           With one control plane, this interrupts the API.
         - Hosts without a time daemon get chrony, which corrects their clocks at once.
