@@ -89,7 +89,6 @@ class Kubectl:
         if server:
             self._base_command += ["--server", server]
         self._request_timeout = request_timeout
-        self._process_timeout = request_timeout * 6.0
         self._retry_seconds = retry_seconds
         self._clock = clock
         self._sleep = sleep
@@ -107,7 +106,7 @@ class Kubectl:
 
     def run_once(self, arguments: Sequence[str], stdin: str | None = None) -> Result:
         """Run kubectl exactly once, for calls that must not be repeated."""
-        return self._runner.run(self._base_command + list(arguments), stdin=stdin, timeout=self._process_timeout)
+        return self._runner.run(self._base_command + list(arguments), stdin=stdin, timeout=self._request_timeout * 6.0)
 
     def checked(self, arguments: Sequence[str], stdin: str | None = None) -> Result:
         """Like `run`, but raise QuorumError if kubectl fails."""
