@@ -10,7 +10,7 @@ from lab.process import run
 
 BOOT_SECTOR = "/usr/lib/grub/i386-pc/boot.img"
 # norandmaps lets QEMU reuse its translation of a library in the next process. highres=off batches the Go runtime's
-# timers, which halves the context switches.
+# timers, to save context switches.
 _COMMAND_LINE = (
     "root=/dev/vda1 rw console=ttyS0 net.ifnames=0 quiet mitigations=off tsc=reliable no5lvl "
     "apparmor=0 audit=0 random.trust_cpu=on norandmaps highres=off"
