@@ -13,7 +13,7 @@ import yaml
 from tests.support.nodes import ROOT
 
 PAGE = ROOT / "docs" / "operations.md"
-HEADING = "Join a host by hand"
+HEADING = "Join a host manually"
 BLOCK = re.compile(r"(?:^ {4}.*\n|^\n(?= {4}))+", re.MULTILINE)
 
 
