@@ -695,7 +695,7 @@ Variables and their values:
     explanation: The variable takes one of a fixed set of values.
   E0903:
     title: A value has the wrong type
-    explanation: docs/variables.md lists the type of each variable.
+    explanation: The [variable reference](variables.md) lists the type of each variable.
   E0904:
     title: A value cannot be templated
     explanation: Its Jinja expression fails, for example because it uses an undefined variable.
@@ -1365,7 +1365,8 @@ etcd members:
   E2305:
     title: etcd did not become ready in time
     explanation: >-
-      A member did not start or stop, or it lags behind the others. Read its log. docs/etcd.md explains how to replace a member.
+      A member did not start or stop, or it lags behind the others. Read its log.
+      If it cannot be repaired, [replace it](disaster-recovery.md#a-member-or-a-host-is-lost).
   E2306:
     title: No other healthy etcd voting member
     explanation: No member could take over from this one. Repair the other members first.
@@ -1412,7 +1413,8 @@ etcd binaries, data and certificates:
     explanation: Install openssl on the host, or check the file that the message names.
   E2321:
     title: The etcd certificates cannot be issued
-    explanation: The message gives the reason. docs/etcd.md describes the certificates and their CA.
+    explanation: >-
+      The message gives the reason. If the CA key is lost, [restore it](disaster-recovery.md#the-first-etcd-host-is-lost).
   E2330:
     title: An etcd member is incompletely specified
     explanation: Each member needs a name, and either `peer_url` or `address`.
@@ -1439,7 +1441,7 @@ etcd binaries, data and certificates:
   E2337:
     title: The host is still a member of a larger etcd cluster
     explanation: >-
-      Remove the member first, with `etcd_member` and `state: absent` on another host, or remove the whole cluster.
+      [Remove the member](etcd.md#remove-an-external-member) first, or reset the whole cluster.
   E2338:
     title: All etcd members have lost their data
     explanation: The control plane nodes still exist, so an empty etcd is not started. Mount any missing disks, or use restore.yml.
@@ -1447,7 +1449,8 @@ etcd binaries, data and certificates:
 Snapshots, backups and restores:
   E2340:
     title: No etcd member is healthy enough for a snapshot
-    explanation: A snapshot of an unhealthy member or a learner may be incomplete. Repair the members first; see docs/etcd.md.
+    explanation: >-
+      A snapshot of an unhealthy member or a learner may be incomplete. [Repair the members](disaster-recovery.md) first.
   E2341:
     title: The snapshot is truncated or is not a snapshot
     explanation: Use another snapshot or backup.
@@ -2084,7 +2087,8 @@ Rotating keys:
   E2919:
     title: A key cannot be rotated
     explanation: >-
-      The key must be in kubeadm's place, be the same on all hosts, and include its private part. The message names what differs.
+      A CA or key pair must be at kubeadm's default path, be the same on all hosts, and include its private key.
+      The message names what differs.
   E2920:
     title: The cluster did not publish its CAs
     explanation: >-

@@ -17,7 +17,7 @@ TARGET = ROOT / "docs" / "coming-from.md"
 
 HEAD = """# Coming from kubespray, k3s-ansible or kubeadm
 
-Written by `make docs`; do not edit.
+<!-- Written by `make docs`; do not edit. -->
 
 Keep your inventory, and validate it to see what to rename. This command connects to no host:
 

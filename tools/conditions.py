@@ -13,7 +13,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.conditions.diagn
 TARGET = ROOT / "docs" / "check.md"
 HEAD = """# Check a cluster's health
 
-Written by `make docs`; do not edit.
+<!-- Written by `make docs`; do not edit. -->
 
     ansible-playbook -i inventory.ini quorum.kubernetes.check
 

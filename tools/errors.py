@@ -22,7 +22,7 @@ TARGET = ROOT / "docs" / "errors.md"
 
 HEAD = """# Errors and warnings
 
-Written by `make docs` from `meta/errors.yml`; do not edit.
+<!-- Written by `make docs` from `meta/errors.yml`; do not edit. -->
 
 Every error and warning is one line with a code, which never changes its meaning. Codes that begin with **E** stop the
 run; **W** warns, and the run continues. Values of secrets are never shown.

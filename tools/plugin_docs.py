@@ -26,7 +26,7 @@ MODULES, FILTERS = ROOT / "docs" / "modules.md", ROOT / "docs" / "filters.md"
 
 MODULES_HEAD = """# Modules
 
-Written by `make docs`; do not edit.
+<!-- Written by `make docs`; do not edit. -->
 
 The roles call these modules. In a playbook of your own, call one as `quorum.kubernetes.NAME`.
 `ansible-doc quorum.kubernetes.NAME` shows the same text. Below, `a.b` is the key `b` of the dict `a`, and `a[].b` is
@@ -35,7 +35,7 @@ that key in each element of the list `a`. For a dict by hostname, `a.b` is that 
 
 FILTERS_HEAD = """# Filters, lookups and callbacks
 
-Written by `make docs`; do not edit.
+<!-- Written by `make docs`; do not edit. -->
 
 Use these plugins as `quorum.kubernetes.NAME`. `ansible-doc -t TYPE quorum.kubernetes.NAME` shows the same text.
 `_input` is the value before a filter's `|`, and `_terms` are a lookup's positional arguments.

@@ -25,7 +25,7 @@ MADE = {PUBLIC.name, ROLES.name, "errors.md", "coming-from.md", "modules.md", "f
 
 PUBLIC_HEAD = """# Variables
 
-Written by `make docs`; do not edit.
+<!-- Written by `make docs`; do not edit. -->
 
 Only `kube_version` is required. A misspelled `kube_*` variable is an error that names the variable you probably meant.
 The column "for" says where a variable can be set:
@@ -37,7 +37,7 @@ INI files and `-e NAME=VALUE` pass strings. They work for numbers, `false`, `tru
 lists and dicts belong in a YAML file.
 """
 
-PERMISSIONS = """## Permissions
+OVERRIDES_HEAD = """## Overrides of preflight checks
 
 Each variable overrides a check that usually indicates a mistake. Set it to `true`.
 """
@@ -49,7 +49,7 @@ All variables of the roles are listed on [a separate page](roles.md). The guides
 
 ROLES_HEAD = """# Variables of the roles
 
-Written by `make docs`; do not edit.
+<!-- Written by `make docs`; do not edit. -->
 
 The playbooks set most of these variables. You need them if you use a role in a playbook of your own. A default such as
 `kube_version` or `inventory_hostname` is the value of that variable. Set `kube_*` variables instead of those that have
@@ -96,7 +96,7 @@ def pages() -> dict[Path, str]:
 
 def hosts_page() -> str:
     """Return docs/hosts.md with its table of ports regenerated."""
-    head = "port | protocol | program | listens on | connections come from | variable"
+    head = "port | protocol | component | listens on | connections come from | variable"
     rows = (
         (
             str(flow.port if isinstance(flow.port, int) else variables.default_of(flow.port)) if flow.port else "",
@@ -107,7 +107,10 @@ def hosts_page() -> str:
         for flow in ports.FLOWS
     )
     text = HOSTS.read_text(encoding="utf-8")
-    return re.sub(rf"\| {re.escape(head)} \|\n(\|.*\n)+", lambda _match: table(head, rows), text)
+    page, found = re.subn(rf"\| {re.escape(head)} \|\n(\|.*\n)+", lambda _match: table(head, rows), text)
+    if not found:
+        raise SystemExit(f"{HOSTS.name} has no table with the columns {head}")
+    return page
 
 
 def public_page(manual: set[str]) -> str:
@@ -116,7 +119,7 @@ def public_page(manual: set[str]) -> str:
     for title, section in variables.SECTIONS.items():
         parts += [f"## {title}\n", table("variable | for | type | default | description", map(public_row, section))]
     allowed = ((f"`{name}`", meaning, links(name)) for name, meaning in codes.OVERRIDES.items())
-    parts += [PERMISSIONS, table("variable | what it allows | code", allowed)]
+    parts += [OVERRIDES_HEAD, table("variable | what it allows | code", allowed)]
     named = (
         (f"`{one.name}`", f"[{role}](roles.md#{role})", one.default, one.description)
         for role in roles()
