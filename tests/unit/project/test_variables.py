@@ -37,6 +37,14 @@ def test_no_markup_of_ansible_is_left(path: Path) -> None:
     assert re.findall(r"\b[A-Z]\([^)]*\)", PAGES[path]) == []
 
 
+def test_a_missing_table_of_ports_is_an_error(tmp_path, monkeypatch):
+    hosts = tmp_path / "hosts.md"
+    hosts.write_text(PAGES[page.HOSTS].replace("| port |", "| Port |"), encoding="utf-8")
+    monkeypatch.setattr(page, "HOSTS", hosts)
+    with pytest.raises(SystemExit, match="has no table"):
+        page.hosts_page()
+
+
 def test_every_variable_has_one_row() -> None:
     public = PAGES[page.PUBLIC].partition(page.NAMED)[0]  # the variables of the role kube_packages begin alike
     assert sorted(re.findall(r"^\| `(kube_\w+)`", public, re.MULTILINE)) == sorted(VARIABLES)
