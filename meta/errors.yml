@@ -1414,7 +1414,7 @@ etcd binaries, data and certificates:
   E2321:
     title: The etcd certificates cannot be issued
     explanation: >-
-      The message gives the reason. If the CA key is lost, [restore it](disaster-recovery.md#the-first-etcd-host-is-lost).
+      The message gives the reason. If the CA key is lost, [restore it](disaster-recovery.md#the-etcd-ca-key-is-lost).
   E2330:
     title: An etcd member is incompletely specified
     explanation: Each member needs a name, and either `peer_url` or `address`.
@@ -1507,7 +1507,7 @@ Snapshots, backups and restores:
     explanation: Check `systemctl status` for the unit that the message names, and run again.
   E2357:
     title: The backup lacks the etcd CA
-    explanation: Use a backup that was taken while the first etcd host was reachable and had the CA key.
+    explanation: Use a backup that was taken while the etcd host with the CA key was reachable.
   E2358:
     title: A disk is mounted inside the etcd data directory
     explanation: >-
