@@ -82,7 +82,7 @@ def internal(report: checks_report.Report) -> list[str]:
 
 
 @seed(5)
-@settings(max_examples=100, deadline=None)
+@settings(max_examples=100)
 @given(INVENTORIES)
 def test_no_inventory_crashes_the_checks(raw: RawInventory) -> None:
     report = checks_report.check_inventory(raw, TODAY)
@@ -105,7 +105,7 @@ PATHS = [path for path in paths(deployed().facts) if len(path) > 1]
 
 
 @seed(6)
-@settings(max_examples=100, deadline=None)
+@settings(max_examples=100)
 @given(
     st.lists(st.tuples(st.sampled_from(PATHS), VALUES), min_size=1, max_size=5), st.sampled_from(["build", "upgrade"])
 )
@@ -125,7 +125,7 @@ def test_no_host_facts_crash_the_checks(changes: list[tuple[tuple[Any, ...], Any
 
 
 @seed(7)
-@settings(max_examples=60, deadline=None)
+@settings(max_examples=60)
 @given(INVENTORIES)
 def test_any_inventory_without_errors_can_be_planned(raw: RawInventory) -> None:
     if checks_report.check_inventory(raw, TODAY).errors:
@@ -145,7 +145,7 @@ def flags_of(component: str) -> st.SearchStrategy[list[dict[str, str]]]:
 
 
 @seed(1)
-@settings(max_examples=60, deadline=None)
+@settings(max_examples=60)
 @given(
     flags_of("kube-apiserver"),
     flags_of("kubelet"),
@@ -183,7 +183,7 @@ CIDRS = st.sampled_from([cidrs("172.16.0.0/12", 10, 30), cidrs("fd00:1::/106", 1
 
 
 @seed(2)
-@settings(max_examples=150, deadline=None)
+@settings(max_examples=150)
 @given(st.data(), CIDRS)
 def test_overlaps_and_sizes_are_those_that_netaddr_finds(data: st.DataObject, family: st.SearchStrategy[Any]) -> None:
     pods, services = data.draw(family), data.draw(family)
@@ -195,7 +195,7 @@ def test_overlaps_and_sizes_are_those_that_netaddr_finds(data: st.DataObject, fa
 
 
 @seed(3)
-@settings(max_examples=100, deadline=None)
+@settings(max_examples=100)
 @given(cidrs("172.16.0.0/12", 16, 26), st.integers(1, 4), st.sampled_from([14, 15, 62, 63, 126, 127, 254, 255]))
 def test_node_and_pod_capacity_matches_netaddr(pods: Any, bits: int, max_pods: int) -> None:
     mask = pods.prefixlen + bits
@@ -206,7 +206,7 @@ def test_node_and_pod_capacity_matches_netaddr(pods: Any, bits: int, max_pods: i
 
 
 @seed(4)
-@settings(max_examples=100, deadline=None)
+@settings(max_examples=100)
 @given(st.data(), cidrs("172.16.0.0/12", 14, 20))
 def test_overlaps_of_the_service_address_range_match_netaddr(data: st.DataObject, pods: Any) -> None:
     first, last = sorted((data.draw(edges(pods)), data.draw(edges(pods))))

@@ -113,7 +113,7 @@ def test_no_wrong_inventory_breaks_the_plan() -> None:
         can_go_on(made)
 
 
-@settings(max_examples=200, deadline=None)
+@settings(max_examples=200)
 @given(st.dictionaries(st.sampled_from(sorted(VARIABLES)), VALUES, min_size=1, max_size=4))
 def test_no_value_breaks_the_plan(values: dict[str, object]) -> None:
     made = deployed()
