@@ -5,6 +5,8 @@
 from __future__ import annotations
 
 import json
+import math
+import os
 from pathlib import Path
 
 from tests.support.figures import Figure
@@ -12,10 +14,22 @@ from tests.support.inventory import Inventory
 from tests.support.playbook import PlaybookRun
 from tests.support.waiting import PATIENCE
 
+DEFAULT_TIMEOUT = 25  # seconds; the default of kube_check_timeout
+
+
+def host_timeout(inventory: Inventory) -> int:
+    """The inventory's kube_check_timeout, or the default times the number of lab nodes that share a CPU.
+
+    The scenario `check` tests the default on seven hosts.
+    """
+    hosts_per_cpu = math.ceil(len(inventory.hosts) / len(os.sched_getaffinity(0)))
+    return int(inventory.variable("kube_check_timeout", DEFAULT_TIMEOUT * hosts_per_cpu))
+
 
 def test_a_healthy_cluster_has_no_problems(inventory: Inventory, tmp_path: Path, figure: Figure) -> None:
     report = tmp_path / "report.json"
-    with PlaybookRun(inventory.path, "check.yml", tmp_path / "check.log", "-e", f"kube_check_json={report}") as run:
+    options = ("-e", f"kube_check_json={report}", "-e", f"kube_check_timeout={host_timeout(inventory)}")
+    with PlaybookRun(inventory.path, "check.yml", tmp_path / "check.log", *options) as run:
         outcome = run.wait(timeout=120 * PATIENCE)
         assert report.exists(), run.tail()
     figure(f"check.yml: {len(inventory.hosts)} hosts in {outcome.seconds:.0f} s")
