@@ -10,17 +10,18 @@ from tools.collection_link import LINK, ROOT
 PYTHON = sys.executable
 
 #: Molecule scenarios of `make test`, in the order in which they run; each builds, checks and removes its own cluster.
+#: `make test` has 70 minutes on a new machine, including the build, so further scenarios belong in `LONG`.
 SCENARIOS = {
     "default": ("a highly available cluster builds, survives the loss of nodes, and a second run changes nothing", 30),
     "single_node": ("one machine becomes a cluster, recovers from expired certificates, and is hardened", 20),
-    "check_mode": ("check mode predicts what the real run changes, and changes nothing itself", 20),
-    "local_load_balancer": ("three control planes without load balancer hosts survive the loss of one", 20),
-    "external_etcd": ("a cluster with external etcd is built, backed up and restored", 20),
-    "reset": ("a cluster is reset, leaves nothing behind, and is built again; a worker joins manually", 15),
+    "external_etcd": ("a cluster with external etcd is built, backed up, restored and reset", 25),
 }
 
 #: Scenarios of `make test-long`.
 LONG = {
+    "check_mode": ("check mode predicts what the real run changes, and changes nothing itself", 20),
+    "local_load_balancer": ("three control planes without load balancer hosts survive the loss of one", 20),
+    "reset": ("a cluster is reset, leaves nothing behind, and is built again; a worker joins manually", 15),
     "bad_changes": ("a wrong change costs one host at most and is rolled back; dead workers and --limit work", 75),
     "nodes": ("runtimes, kubelet settings of single nodes and graceful shutdown survive upgrade and restore", 30),
     "hardened": ("an HA cluster is hardened under load, and stays so through replacement, upgrade and restore", 75),

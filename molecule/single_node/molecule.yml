@@ -9,6 +9,7 @@ scenario:
     - destroy
     - syntax
     - create
+    - check
     - prepare
     - converge
     - side_effect
