@@ -24,6 +24,8 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd.members imp
 # The certificates' SANs. A restarted member keeps its port.
 SAN = "subjectAltName=IP:127.0.0.1,DNS:localhost\nextendedKeyUsage=serverAuth,clientAuth\n"
 
+_issued_ports: set[int] = set()
+
 
 def openssl(*arguments: str | Path, stdin: str | None = None) -> None:
     """Run openssl, which must succeed."""
@@ -52,10 +54,14 @@ def make_pki(directory: Path) -> Credentials:
 
 
 def free_port() -> int:
-    """A currently unused port."""
-    with socket.socket() as probe:
-        probe.bind(("127.0.0.1", 0))
-        return int(probe.getsockname()[1])
+    """An unused port that no earlier call returned. The kernel would offer a port again until a server binds it."""
+    while True:
+        with socket.socket() as probe:
+            probe.bind(("127.0.0.1", 0))
+            port: int = probe.getsockname()[1]
+        if port not in _issued_ports:
+            _issued_ports.add(port)
+            return port
 
 
 @dataclass
