@@ -122,7 +122,8 @@ def arguments(site: Site, variables: Mapping[str, Any]) -> list[str]:
 def apply(site: Site, lab: Lab, change: BadChange) -> Damage:
     """Run cluster.yml with the change while clients read from the API and use a Service every 100 ms.
 
-    Clients, haproxy and etcd have CPU priority. Otherwise requests fail on a busy machine before any change.
+    Clients, haproxy and etcd have CPU priority, and so have the API servers unless the change restarts them. Otherwise
+    Ansible's workers take their CPU time on a busy machine.
     """
     hosts = list(site.inventory.hosts.values())
     service = node_ip(site.inventory.control_planes[-1]), Workload(site.api).serve()
@@ -133,7 +134,7 @@ def apply(site: Site, lab: Lab, change: BadChange) -> Damage:
     wait_until(lambda: _starting(site), timeout=STARTING, what="the DaemonSets' pods", interval=2)
     touched, state = remote.on_all(hosts, _TOUCHED), _state(site)
     with contextlib.ExitStack() as running:
-        running.enter_context(prioritize_servers(lab.containers()))
+        running.enter_context(prioritize_servers(lab.containers(), is_ready=lambda _: not change.control_plane))
         for client in clients:
             running.enter_context(client)
         for client in clients:
