@@ -14,7 +14,7 @@ PYTHON = sys.executable
 SCENARIOS = {
     "default": ("a highly available cluster builds, survives the loss of nodes, and a second run changes nothing", 30),
     "single_node": ("one machine becomes a cluster, recovers from expired certificates, and is hardened", 20),
-    "external_etcd": ("a cluster with external etcd is built, backed up, restored and reset", 25),
+    "external_etcd": ("a cluster with external etcd is built, backed up, restored and reset", 20),
 }
 
 #: Scenarios of `make test-long`.

@@ -123,7 +123,7 @@ def apply(site: Site, lab: Lab, change: BadChange) -> Damage:
     """Run cluster.yml with the change while clients read from the API and use a Service every 100 ms.
 
     Clients, haproxy and etcd have CPU priority, and so have the API servers unless the change restarts them. Otherwise
-    Ansible's workers take their CPU time on a busy machine.
+    requests can time out on a busy machine.
     """
     hosts = list(site.inventory.hosts.values())
     service = node_ip(site.inventory.control_planes[-1]), Workload(site.api).serve()
