@@ -103,6 +103,8 @@ def find(running: Running, stored: Configuration, desired: Configuration | None 
     """The manual settings of each static pod, except those in `desired`. Empty without a stored configuration."""
     manual = {}
     for name, settings in running.components.items() if stored.cluster else ():
+        if name not in drift.COMPONENTS:
+            continue
         defaults, host_specific = _defaults(name, running, stored.cluster)
         configured = [
             *drift.component_settings(stored.cluster, name),

@@ -16,7 +16,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.other_
 from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.variables import GROUPS, VARIABLES
 from ansible_collections.quorum.kubernetes.plugins.module_utils.plan import cluster
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import TODAY, deployed, world
-from hypothesis import given, seed, settings
+from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
 SCALARS = st.one_of(
@@ -81,7 +81,6 @@ def internal(report: checks_report.Report) -> list[str]:
     return [str(finding) for finding in report.findings if finding.code == "E0999"]
 
 
-@seed(5)
 @settings(max_examples=100)
 @given(INVENTORIES)
 def test_no_inventory_crashes_the_checks(raw: RawInventory) -> None:
@@ -104,11 +103,11 @@ def paths(data: Any, prefix: tuple[Any, ...] = ()) -> list[tuple[Any, ...]]:
 PATHS = [path for path in paths(deployed().facts) if len(path) > 1]
 
 
-@seed(6)
 @settings(max_examples=100)
 @given(
     st.lists(st.tuples(st.sampled_from(PATHS), VALUES), min_size=1, max_size=5), st.sampled_from(["build", "upgrade"])
 )
+@example([(("cp1", "configuration", "components"), {"unknown-component": []})], "build")
 def test_no_host_facts_crash_the_checks(changes: list[tuple[tuple[Any, ...], Any]], purpose: str) -> None:
     made = deployed()
     made.purpose = purpose
@@ -124,7 +123,6 @@ def test_no_host_facts_crash_the_checks(changes: list[tuple[tuple[Any, ...], Any
     made.plan()
 
 
-@seed(7)
 @settings(max_examples=60)
 @given(INVENTORIES)
 def test_any_inventory_without_errors_can_be_planned(raw: RawInventory) -> None:
@@ -144,7 +142,6 @@ def flags_of(component: str) -> st.SearchStrategy[list[dict[str, str]]]:
     return st.lists(st.fixed_dictionaries({"name": names, "value": TEXTS}), max_size=40)
 
 
-@seed(1)
 @settings(max_examples=60)
 @given(
     flags_of("kube-apiserver"),
@@ -182,7 +179,6 @@ def codes(**variables: object) -> set[str]:
 CIDRS = st.sampled_from([cidrs("172.16.0.0/12", 10, 30), cidrs("fd00:1::/106", 104, 126)])
 
 
-@seed(2)
 @settings(max_examples=150)
 @given(st.data(), CIDRS)
 def test_overlaps_and_sizes_are_those_that_netaddr_finds(data: st.DataObject, family: st.SearchStrategy[Any]) -> None:
@@ -194,7 +190,6 @@ def test_overlaps_and_sizes_are_those_that_netaddr_finds(data: st.DataObject, fa
     assert ("E0307" in found) == (not 10 <= services.size <= 2**20)
 
 
-@seed(3)
 @settings(max_examples=100)
 @given(cidrs("172.16.0.0/12", 16, 26), st.integers(1, 4), st.sampled_from([14, 15, 62, 63, 126, 127, 254, 255]))
 def test_node_and_pod_capacity_matches_netaddr(pods: Any, bits: int, max_pods: int) -> None:
@@ -205,7 +200,6 @@ def test_node_and_pod_capacity_matches_netaddr(pods: Any, bits: int, max_pods: i
     assert ("E0310" in found) == (len(list(parts[0].iter_hosts())) < max_pods)
 
 
-@seed(4)
 @settings(max_examples=100)
 @given(st.data(), cidrs("172.16.0.0/12", 14, 20))
 def test_overlaps_of_the_service_address_range_match_netaddr(data: st.DataObject, pods: Any) -> None:
