@@ -34,6 +34,7 @@ build_ignore:
   - .yamllint
   - "*.kubeconfig"
   - "*.retry"
+  - "*.tar"
   - "*.tar.gz"
   - ansible.cfg
   - bench
@@ -41,6 +42,7 @@ build_ignore:
   - changelogs/.plugin-cache.yaml
   - inventory/vagrant
   - lab
+  - lists
   - locks
   - .vagrant
   - Makefile
@@ -50,5 +52,6 @@ build_ignore:
   - requirements-dev.txt
   - tests
   - tools
+  - wheels
   - "*.pyc"
   - __pycache__

@@ -69,8 +69,8 @@ def names_in(tarball: Path) -> list[str]:
 
 
 def unexpected(names: list[str]) -> list[str]:
-    """Return the members that must not be packaged: development files, hidden files and temporary files."""
-    leftovers = (".pyc", ".kubeconfig", ".retry", ".orig", ".rej", "~")
+    """Return the members that must not be packaged: development files, credentials, backups and temporary files."""
+    leftovers = (".pyc", ".kubeconfig", ".tar", ".retry", ".orig", ".rej", "~")
     return [name for name in names if _is_stray(name.split("/")) or name.endswith(leftovers)]
 
 

@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+from fnmatch import fnmatch
 from pathlib import Path
 
 import pytest
+import yaml
 
-from tools.artefact import dead_links, unexpected
+from tools.artefact import ROOT, dead_links, unexpected
 
 
 @pytest.mark.parametrize(
@@ -19,12 +21,30 @@ from tools.artefact import dead_links, unexpected
         "plugins/modules/__pycache__/x.cpython-311",
         "roles/node/tasks/main.yml.orig",
         "inventory/sample/kubernetes.kubeconfig",
+        "inventory/sample/backups/kubernetes-20261129T013000Z.tar",
         "inventory/vagrant/inventory.ini",
         "playbooks/cluster.retry",
     ],
 )
 def test_a_development_file_is_a_leak(name: str) -> None:
     assert unexpected(["README.md", name]) == [name]
+
+
+@pytest.mark.parametrize(
+    "name",
+    [
+        "inventory/sample/kubernetes.kubeconfig",
+        "inventory/sample/backups/kubernetes-20261129T013000Z.tar",
+        "etcd.snapshot.tar",
+        "lists",
+        "wheels",
+    ],
+)
+def test_output_of_the_documented_commands_is_neither_packaged_nor_committed(name: str) -> None:
+    not_packaged = yaml.safe_load((ROOT / "galaxy.yml").read_text(encoding="utf-8"))["build_ignore"]
+    not_committed = [line.strip("/") for line in (ROOT / ".gitignore").read_text(encoding="utf-8").splitlines()]
+    assert any(fnmatch(name, pattern) for pattern in not_packaged)
+    assert any(fnmatch(name, pattern) for pattern in not_committed)
 
 
 def test_a_user_file_is_not_a_leak() -> None:
