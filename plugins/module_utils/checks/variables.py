@@ -136,6 +136,10 @@ def check_broken_values(raw: RawInventory) -> Iterator[Finding]:
             if "decrypt" in reason:
                 problem = "cannot be decrypted"
                 fix = "pass the vault password with --ask-vault-pass or --vault-password-file"
+            elif "Unable to access the file" in reason:
+                if name in raw.hidden:
+                    problem = "looks up a file that is missing or unreadable"
+                fix = "correct the path; the file must be on the controller"
             elif missing and _PLAY_VARIABLE.fullmatch(missing[1]):
                 problem = f"uses {missing[1]}, which has a different value in each play"
                 fix = "use groups['kube_node'] or another group, or a literal value"

@@ -75,6 +75,17 @@ def test_nothing_of_an_encrypted_value_is_shown(site: Site) -> None:
     assert [line for line in own.splitlines() if line[10:].isdigit() and line.strip()[:12] in site.output] == []
 
 
+def test_a_missing_file_in_a_secret_variable_is_reported_without_its_path(site: Site) -> None:
+    registries = "kube_registries: {registry.example.com: {ca: \"{{ lookup('file', 'Hunter2') }}\"}}"
+    site.write("group_vars/all/cluster.yml", f"kube_version: 1.37.1\n{registries}\n")
+    assert site.run() == 2
+    assert site.lines == [
+        "E0904 kube_registries (group_vars/all/cluster.yml): looks up a file that is missing or unreadable."
+        " Fix: correct the path; the file must be on the controller."
+    ]
+    assert "Hunter2" not in site.output
+
+
 def test_a_coerced_value_is_reported_with_its_parsed_form(site: Site) -> None:
     written = {
         "kube_api_port: 06443": "06443 is read as the number 3363. Fix: change it to 6443.",
