@@ -64,8 +64,8 @@ releases:
         - Kubernetes 1.38 support is based on the source of 1.38.0-rc.0. The tests
           run 1.36 and 1.37.
         - The newest known signing key of the Kubernetes package repository expired
-          on 2026-12-29. Runs fetch a renewed key with the same fingerprint. Copy
-          it to your mirror, if you have one.
+          on 2026-12-29. If upstream has extended it, runs fetch the extended key;
+          copy it to your mirror, if you have one. An extension has not been verified.
         - Ubuntu, real RHEL, arm64, bare metal and the public package repositories
           are not tested. The support policy has the full list.
       major_changes:
@@ -411,4 +411,4 @@ releases:
         - description: Read control plane files from the controller
           name: control_plane_files
           namespace: null
-    release_date: '2026-12-28'
+    release_date: '2026-12-31'
