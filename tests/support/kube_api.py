@@ -51,6 +51,7 @@ class KubeConfig:
         context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
         context.load_verify_locations(cadata=self.ca.decode())
         context.verify_flags |= ssl.VERIFY_X509_PARTIAL_CHAIN  # the CA may be an intermediate
+        context.set_ecdh_curve("prime256v1")  # with X25519, the probes need up to twice the CPU time
         return context
 
     def login(self) -> ssl.SSLContext:
