@@ -9,10 +9,12 @@ from __future__ import annotations
 
 import os
 from collections.abc import Iterator
+from functools import partial
 from pathlib import Path
 
 import pytest
 
+from bench.upgrade import is_ready
 from lab.sources import CONTAINERD, CONTAINERD_BEFORE
 from tests.support import remote
 from tests.support.cpu_priority import prioritize_servers
@@ -61,8 +63,11 @@ def site(released: ReleasedSite, inventory: Inventory, scenario_directory: Path)
 
 @pytest.mark.usefixtures("old_backup")
 def test_one_run_protects_every_control_plane_in_turn(site: RestoreSite, lab: Lab, figure: Figure) -> None:
-    with prioritize_servers(lab.containers()), Watch(site.config) as watch:
-        outcome = site.succeed("cluster.yml")
+    # Without priority, Ansible's forks starve the API servers while they render the settings of all hosts at once.
+    with prioritize_servers(lab.containers(), partial(is_ready, site.config)), Watch(site.config) as watch:
+        outcome, errors = site.run("cluster.yml", minutes=25)
+        assert errors == ""
+        site.wait_healthy()
         seen = watch.seen()
     figure(f"cluster of the earlier release, today's cluster.yml: {outcome.seconds:.0f} s, {seen}")
     assert seen.lost == ()
