@@ -18,6 +18,7 @@ from tests.support.waiting import wait_until
 from tests.support.writer import Writer
 
 MINUTE = 60.0
+RUN_MINUTES = 12  # default timeout of a playbook
 HEALTH_TIMEOUT = 300.0  # seconds for the cluster to become healthy after a playbook or a host's restart
 WRITING = 180.0  # seconds for some writes; the API may be busy with what has just changed
 
@@ -60,15 +61,15 @@ class Site:
         self.logs.append(log)
         return PlaybookRun(self.inventory.path, playbook, log, *arguments, more=more)
 
-    def run(self, playbook: str, *arguments: str, minutes: float = 12) -> tuple[Outcome, str]:
+    def run(self, playbook: str, *arguments: str, minutes: float = RUN_MINUTES) -> tuple[Outcome, str]:
         """Run a playbook, and return its outcome and any errors."""
         with self.start(playbook, *arguments) as run:
             outcome = run.wait(minutes * MINUTE)
             return outcome, "" if outcome.rc == 0 else run.tail()
 
-    def succeed(self, playbook: str, *arguments: str) -> Outcome:
+    def succeed(self, playbook: str, *arguments: str, minutes: float = RUN_MINUTES) -> Outcome:
         """Run a playbook, which must succeed, and wait for a healthy cluster."""
-        outcome, errors = self.run(playbook, *arguments)
+        outcome, errors = self.run(playbook, *arguments, minutes=minutes)
         assert errors == ""
         self.wait_healthy()
         return outcome

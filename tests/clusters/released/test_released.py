@@ -63,11 +63,9 @@ def site(released: ReleasedSite, inventory: Inventory, scenario_directory: Path)
 
 @pytest.mark.usefixtures("old_backup")
 def test_one_run_protects_every_control_plane_in_turn(site: RestoreSite, lab: Lab, figure: Figure) -> None:
-    # Without priority, Ansible's forks starve the API servers while they render the settings of all hosts at once.
+    # Without priority, the API servers can time out while Ansible's forks work on all hosts at once.
     with prioritize_servers(lab.containers(), partial(is_ready, site.config)), Watch(site.config) as watch:
-        outcome, errors = site.run("cluster.yml", minutes=25)
-        assert errors == ""
-        site.wait_healthy()
+        outcome = site.succeed("cluster.yml", minutes=25)
         seen = watch.seen()
     figure(f"cluster of the earlier release, today's cluster.yml: {outcome.seconds:.0f} s, {seen}")
     assert seen.lost == ()
