@@ -81,6 +81,7 @@ def variables(cluster: Cluster, release: Release, mirror: Mirror | None) -> dict
         # They are deleted with the cluster, so that the next one with these addresses reuses no stale connection.
         "ansible_control_path_dir": str(cluster.folder / "ssh"),
         **({"kube_api_vip": address(cluster.network, VIRTUAL_IP_HOST)} if cluster.topology.virtual_ip else {}),
+        **({"kube_load_balancer_port": 8443} if cluster.topology.has_haproxy_on_control_planes else {}),
         **(site(gateway, release, mirror) if mirror else {"kube_version": release.kubernetes}),
         # Tests start the service themselves, so that no timer fires while they compare.
         **({"kube_etcd_snapshot_schedule": "yearly"} if cluster.topology.saves_etcd else {}),

@@ -49,6 +49,11 @@ class Topology:
     saves_etcd: bool = False
     dual_stack: bool = False
 
+    @property
+    def has_haproxy_on_control_planes(self) -> bool:
+        """Return whether a load balancer is also a control plane, so that haproxy needs a port of its own."""
+        return any({LOAD_BALANCER, CONTROL_PLANE} <= set(node.groups) for node in self.nodes)
+
     def systems(self, releases: Sequence[Debian]) -> dict[str, Debian]:
         """Return each node's operating system. Releases alternate, so that two nodes with the same role differ."""
         return dict(zip((node.name for node in self.nodes), cycle(releases), strict=False))
@@ -92,6 +97,12 @@ TOPOLOGIES = {
             "balanced",
             "two load balancers with a virtual IP, a control plane, a worker",
             _nodes("lb", 2, LOAD_BALANCER) + _nodes("cp", 1, CONTROL_PLANE) + _nodes("w", 1, WORKER),
+            virtual_ip=True,
+        ),
+        Topology(
+            "compact",
+            "three hosts that are each control plane, worker and load balancer, with a virtual IP",
+            _nodes("cp", 3, LOAD_BALANCER, CONTROL_PLANE, WORKER),
             virtual_ip=True,
         ),
         Topology(
