@@ -214,7 +214,7 @@ def static_pod_problems(disk: Disk, containers: static_pods.Containers, check_mo
         desired, running = kubelet.pods(disk), containers.running()
         if not check_mode:
             replaced = static_pods.component_containers(kubelet.replaced_containers(desired, running), paths.API_SERVER)
-            containers.stop_by_id([str(item.get("id")) for item in replaced], static_pods.API_SERVER_SECONDS)
+            containers.stop_by_id([str(item.get("id")) for item in replaced], static_pods.api_server_grace(disk))
             containers.reset_backoff(kubelet.in_backoff(desired, running))
         return kubelet.pending_restarts(desired, running, manifests)
     except QuorumError as error:

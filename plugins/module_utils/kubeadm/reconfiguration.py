@@ -279,7 +279,7 @@ class Host:
     def _restart_pod(self, name: str) -> None:
         """Restart a component with its current manifest, and wait until it is ready."""
         stopped_at = time.time()
-        self._containers.stop([name], static_pods.API_SERVER_SECONDS)
+        self._containers.stop([name], static_pods.api_server_grace(self._disk))
         self._verifier.static_pod(name, stopped_at)
 
     def _restart_other_readers(self, part: str) -> None:

@@ -109,8 +109,8 @@ class Certs:
         if not (stale or not_running):
             return
         for name in stale:
-            is_api_server = name == paths.API_SERVER
-            self._containers.stop([name], static_pods.API_SERVER_SECONDS if is_api_server else STOP_TIMEOUT_SECONDS)
+            grace = static_pods.api_server_grace(self._disk) if name == paths.API_SERVER else STOP_TIMEOUT_SECONDS
+            self._containers.stop([name], grace)
         if not_running:
             kubelet.restart(self._runner)
 

@@ -16,6 +16,7 @@ from __future__ import annotations
 
 import contextlib
 import json
+import math
 import time
 from collections.abc import Callable, Sequence
 from typing import TypedDict
@@ -25,14 +26,14 @@ from ..core.disk import Disk
 from ..core.errors import QuorumError
 from ..core.runner import Runner, run_checked
 from ..host.runtime import Runtime
-from . import disk_facts
+from . import disk_facts, documents, pod_manifest
 
 NAMESPACE = "kube-system"
 NANOSECONDS = 1e9
 #: The grace period in which a terminating API server finishes its in-flight requests.
 API_SERVER_SECONDS = 5
-#: The API server's grace period, by the component whose manifest changed. Without etcd no request can finish.
-API_SERVER_GRACE = {"etcd": 1, paths.API_SERVER: API_SERVER_SECONDS}
+#: The components whose restart interrupts the API on their host.
+API_COMPONENTS = ("etcd", paths.API_SERVER)
 RESTART_POLLS, RESTART_POLL_SECONDS = 20, 0.25  # the kubelet restarts a container within a second or two
 
 
@@ -54,6 +55,15 @@ class CriContainer(TypedDict, total=False):
 
 def fix(runtime: Runtime) -> str:
     return f"check the container runtime: {runtime.log_command}"
+
+
+def api_server_grace(disk: Disk) -> int:
+    """The API server's grace period in seconds, including its --shutdown-delay-duration.
+
+    During that delay it fails /readyz but still serves, so that a load balancer's health check can take it out.
+    """
+    delay = pod_manifest.flags(disk.read(paths.API_SERVER_MANIFEST)).get("shutdown-delay-duration")
+    return API_SERVER_SECONDS + math.ceil(documents.seconds(delay) or 0)
 
 
 def parse(text: str, runtime: Runtime) -> list[CriContainer]:
@@ -131,15 +141,16 @@ class Containers:
         It finishes in-flight requests and closes all connections. If its manifest is unchanged, it restarts at once.
         """
         with contextlib.suppress(QuorumError):  # best effort: the connections then close when etcd stops
-            self.stop([paths.API_SERVER], API_SERVER_SECONDS)
+            self.stop([paths.API_SERVER], api_server_grace(Disk()))
 
     def stop_api_server_for(self, component: str) -> None:
         """Stop the old API server if it would delay the restart of the component whose manifest has changed."""
-        if component in API_SERVER_GRACE:
+        if component == paths.API_SERVER:
+            self.drain_api_server()
+        elif component in API_COMPONENTS:
             with contextlib.suppress(QuorumError):  # best effort: the kubelet stops it later
-                self.stop([paths.API_SERVER], API_SERVER_GRACE[component])
-                if component != paths.API_SERVER:
-                    self._force_api_server_backoff()
+                self.stop([paths.API_SERVER], 1)  # without etcd no request can finish
+                self._force_api_server_backoff()
 
     def _force_api_server_backoff(self) -> None:
         """Stop the API server again as soon as the kubelet restarts it, so that it cannot block requests without etcd.

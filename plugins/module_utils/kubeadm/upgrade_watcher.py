@@ -15,7 +15,7 @@ from ..core import paths
 from ..core.disk import Disk
 from ..core.runner import Runner
 from . import kubelet
-from .static_pods import API_SERVER_GRACE, Containers
+from .static_pods import API_COMPONENTS, Containers
 
 
 class UpgradeWatcher:
@@ -40,4 +40,4 @@ class UpgradeWatcher:
             kubelet.restart(self._runner)
 
     def _read(self) -> dict[str, str]:
-        return {name: self._disk.read(paths.manifest(name)) for name in API_SERVER_GRACE}
+        return {name: self._disk.read(paths.manifest(name)) for name in API_COMPONENTS}

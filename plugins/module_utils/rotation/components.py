@@ -40,7 +40,8 @@ class Components:
         if pods and static_pods.start_times(containers.running(), pods).keys() != set(pods):
             kubelet.restart(self.runner)  # resets a CrashLoopBackOff, which could outlast the timeout
         for name in pods:
-            containers.stop([name], renewal.STOP_TIMEOUT_SECONDS if name == ETCD else static_pods.API_SERVER_SECONDS)
+            grace = renewal.STOP_TIMEOUT_SECONDS if name == ETCD else static_pods.api_server_grace(self.disk)
+            containers.stop([name], grace)
         if ETCD in names and ETCD not in pods:
             run_checked(self.runner, ["systemctl", "restart", "etcd.service"], "E2913", _FIX, timeout=self.timeout)
         if pods:

@@ -6,6 +6,7 @@ import json
 from typing import Any
 
 import pytest
+from ansible_collections.quorum.kubernetes.plugins.module_utils.core.disk import Disk
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host.runtime import CONTAINERD, DOCKER
@@ -86,3 +87,14 @@ def test_only_truncated_creation_times_are_rounded_up() -> None:
         "7000000000",
         "7999999999",
     ]
+
+
+@pytest.mark.parametrize(("delay", "grace"), [("15s", "20"), ("1500ms", "7"), ("0", "5")])
+def test_the_api_server_is_not_killed_during_its_shutdown_delay(tmp_path, monkeypatch, delay, grace):
+    manifest = tmp_path / "etc/kubernetes/manifests/kube-apiserver.yaml"
+    manifest.parent.mkdir(parents=True)
+    manifest.write_text(f"    - --shutdown-delay-duration={delay}\n")
+    monkeypatch.setattr(static_pods, "Disk", lambda: Disk(str(tmp_path)))
+    runner = FakeRunner().on("crictl ps", Result(0, json.dumps({"containers": CONTAINERS}))).on("crictl stop")
+    static_pods.Containers(runner).stop_api_server_for("kube-apiserver")
+    assert ended(runner) == [[grace, "b"]]
