@@ -177,7 +177,9 @@ API endpoint and load balancer:
     explanation: Write it as `host:port`.
   E0402:
     title: A virtual IP needs hosts in the group load_balancer
-    explanation: keepalived holds the address on those hosts. For a load balancer of your own, set `kube_api_endpoint` instead.
+    explanation: >-
+      keepalived holds the address on those hosts, which may be the control planes. For a load balancer of your own, set
+      `kube_api_endpoint` instead.
   E0403:
     title: Invalid port
     explanation: A port is a number from 1 to 65535.
@@ -1951,7 +1953,7 @@ Patching and hooks:
   E2805:
     title: The virtual IP could not be handed over
     explanation: >-
-      Patching its holder would take the API down. Check keepalived and haproxy on all load balancers.
+      Stopping its holder would take the API down. Check keepalived and haproxy on all load balancers.
   E2806:
     title: Another host of the batch failed
     explanation: >-

@@ -39,6 +39,16 @@ class Seen:
         return f"{requests}; {self.acknowledged} writes acknowledged, {self.refused} refused, {len(self.lost)} lost"
 
     @property
+    def sent(self) -> int:
+        """The number of requests of all types."""
+        return self.acknowledged + self.refused + sum(report.sent for report in self.reports.values())
+
+    @property
+    def failed(self) -> int:
+        """The number of failed requests of all types."""
+        return self.refused + sum(report.failed for report in self.reports.values())
+
+    @property
     def failed_of_4000(self) -> float:
         """Failures per 4,000 requests, for the worst request type. Fewer requests count as 4,000.
 

@@ -118,7 +118,7 @@ def check_virtual_ip(inventory: Inventory) -> Iterator[Finding]:
         fix = correction_fix(text, _is_assignable, "use an unused address in the load balancers' subnet")
         yield about(inventory, "E0404", "kube_api_vip", problem, fix)
     if not inventory.load_balancers:
-        fix = "add hosts to load_balancer, or set kube_api_endpoint instead if the address is managed elsewhere"
+        fix = _load_balancer_fix(inventory)
         yield about(
             inventory, "E0402", "kube_api_vip", "cannot be assigned, because the load_balancer group is empty", fix
         )
@@ -128,6 +128,19 @@ def check_virtual_ip(inventory: Inventory) -> Iterator[Finding]:
         ]:
             problem = f"is already the address of {host}"
             yield about(inventory, "E0408", "kube_api_vip", problem, "choose an unused address in the same subnet")
+
+
+def _load_balancer_fix(inventory: Inventory) -> str:
+    """The lines that make the control planes load balancers, and the alternatives."""
+    taken = {*NODE_PORTS, inventory.number("kube_api_port")}
+    lines = "the two lines '[load_balancer:children]' and 'kube_control_plane' to the inventory"
+    if inventory.number("kube_load_balancer_port") in taken:
+        port = next(port for port in _COMMON_PORTS if port not in taken)
+        lines += f", and 'kube_load_balancer_port: {port}' to group_vars/all"
+    return (
+        f"to run it on the control planes, add {lines}. "
+        "Or add other hosts to load_balancer, or set kube_api_endpoint instead if the address is managed elsewhere"
+    )
 
 
 def _is_assignable(text: str) -> bool:

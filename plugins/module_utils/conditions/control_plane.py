@@ -218,8 +218,11 @@ def misplaced_vip(cluster: Cluster) -> Iterator[Fault]:
 
 
 def unused_api_servers(cluster: Cluster) -> Iterator[Fault]:
-    """Ready API servers that receive no connections from a load balancer."""
-    ready = {host for host, view in cluster.views.items() if view.api_error == ""}
+    """Ready API servers that receive no connections from a load balancer. Maintenance drains them on purpose."""
+    cordoned = {
+        host for node in cluster.objects.nodes if node["unschedulable"] for host in cluster.host_of(node["name"])
+    }
+    ready = {host for host, view in cluster.views.items() if view.api_error == ""} - cordoned
     for host, facts in cluster.facts_of(cluster.hosts):
         servers = facts.haproxy_servers or {}
         used = {backend for name, is_up in servers.items() if is_up for backend in cluster.host_of(name)}

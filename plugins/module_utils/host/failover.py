@@ -1,17 +1,50 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Moves the virtual IP away from a load balancer before it is patched."""
+"""Moves the virtual IP away from a load balancer before it is taken out of service."""
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
+from ipaddress import ip_address, ip_interface
 
+from ..core.addresses import join_host_port
+from ..core.disk import Disk
 from ..core.errors import QuorumError
 from ..core.runner import Runner, run_checked
 from ..core.waiter import wait_until
+from . import balancer_files, network
 
 #: A peer takes over within a second. The API is down until this time has passed if none does.
 TAKEOVER_SECONDS = 10.0
+
+
+def held_endpoints(runner: Runner, disk: Disk) -> list[str]:
+    """The ``host:port`` of the API on each virtual IP that this host holds now."""
+    listeners = balancer_files.read(disk)
+    assigned = {ip_address(one["address"]) for one in network.addresses(runner)}
+    vips = [ip_interface(line.split()[0]).ip for line in listeners["addresses"] if not line.startswith(("#", "!"))]
+    ports = [bind.rpartition(":")[2] for bind in listeners["binds"][:1]]
+    return [join_host_port(str(vip), port) for vip in vips if vip in assigned for port in ports]
+
+
+def hand_over(
+    runner: Runner, disk: Disk, peers: Sequence[str], api_problem: Callable[[str], str], check_mode: bool
+) -> list[str]:
+    """Move this host's virtual IPs to one of the `peers`, and return the endpoints that moved."""
+    endpoints = held_endpoints(runner, disk)
+    if not endpoints:
+        return []
+    problems = [api_problem(peer) for peer in peers]
+    if all(problems):
+        raise QuorumError(
+            "E2805",
+            f"no other load balancer can serve {endpoints[0]}: {'; '.join(problems) or 'this host is the only one'}",
+            "repair another load balancer, or add a host to load_balancer and run cluster.yml; then run again",
+        )
+    if not check_mode:
+        leave(runner, lambda: "it is still on this host" if held_endpoints(runner, disk) else api_problem(endpoints[0]))
+        rejoin(runner)
+    return endpoints
 
 
 def leave(runner: Runner, endpoint_problem: Callable[[], str], timeout: float = TAKEOVER_SECONDS) -> None:
@@ -24,7 +57,7 @@ def leave(runner: Runner, endpoint_problem: Callable[[], str], timeout: float = 
             timeout,
             "E2805",
             "repair keepalived on another load balancer (check.yml shows the cause), then run again",
-            summary="this host was not patched, because no other load balancer took over the virtual IP",
+            summary="this host keeps the virtual IP, because no other load balancer took it over",
         )
     except QuorumError:
         rejoin(runner)

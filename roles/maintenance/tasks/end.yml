@@ -6,6 +6,11 @@
     timeout: "{{ maintenance_timeout }}"
   delegate_to: "{{ maintenance_speaker }}"
 
+- name: End maintenance | Enable the API server in the load balancers
+  ansible.builtin.import_tasks: api_server.yml
+  vars:
+    __maintenance_api_server: ready
+
 - name: End maintenance | Run the before_uncordon hooks
   ansible.builtin.import_role:
     name: quorum.kubernetes.hooks

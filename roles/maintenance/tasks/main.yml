@@ -35,6 +35,24 @@
     timeout: "{{ maintenance_timeout }}"
   delegate_to: "{{ maintenance_speaker }}"
 
+# This precedes the hooks, which may power the host off.
+- name: Move the virtual IP to another load balancer
+  quorum.kubernetes.load_balancer_failover:
+    peers: "{{ __maintenance_load_balancer_peers }}"
+  when: __maintenance_load_balancer_peers | length > 0
+
+- name: Drain the API server in the load balancers
+  ansible.builtin.import_tasks: api_server.yml
+  vars:
+    __maintenance_api_server: drained
+
+- name: Transfer etcd leadership to another member
+  quorum.kubernetes.etcd_member:
+    name: "{{ maintenance_node_name }}"
+    state: follower
+  delegate_to: "{{ maintenance_speaker }}"
+  when: __maintenance_is_control_plane and maintenance_local_etcd | bool
+
 - name: Run the after_drain hooks
   ansible.builtin.import_role:
     name: quorum.kubernetes.hooks

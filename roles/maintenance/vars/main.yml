@@ -4,3 +4,4 @@ __maintenance_unknown: "{{ __maintenance_hosts | reject('in', maintenance_nodes)
 __maintenance_chosen_control_planes: "{{ __maintenance_hosts | select('in', maintenance_control_planes) }}"
 __maintenance_is_control_plane: "{{ inventory_hostname in maintenance_control_planes }}"
 __maintenance_example: "{{ maintenance_nodes | last | default('w1') }}"
+__maintenance_load_balancer_peers: "{{ quorum_host.rollout.probes.load_balancer_peers | default([]) }}"

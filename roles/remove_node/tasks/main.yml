@@ -1,4 +1,10 @@
 ---
+# This comes first, so that the host stays as it is if no other load balancer takes over.
+- name: Move the virtual IP to another load balancer
+  quorum.kubernetes.load_balancer_failover:
+    peers: "{{ quorum_host.rollout.probes.load_balancer_peers }}"
+  when: __remove_node_steps.reset and quorum_host.rollout.probes.load_balancer_peers is defined
+
 - name: Run the before_drain hooks
   ansible.builtin.import_role:
     name: quorum.kubernetes.hooks

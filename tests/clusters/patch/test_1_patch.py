@@ -85,8 +85,7 @@ def test_all_hosts_are_patched_under_load_although_the_run_is_killed(site: Patch
     assert list(calls) == NODES
     assert calls["cp2"] == calls["w1"] == calls["w2"] == AROUND_A_DRAIN
     assert api.lost == ()
-    failed = api.refused + sum(report.failed for report in api.reports.values())
-    assert failed * 1000 <= api.acknowledged + api.refused + sum(report.sent for report in api.reports.values())
+    assert api.failed * 1000 <= api.sent
     assert service.failed * 1000 <= service.sent
 
 

@@ -36,6 +36,13 @@ WRONG = [
             both(unset("kube_api_vip"), value("kube_api_endpoint", "10.0.0.100:6443")),
         ),
     ),
+    Case(
+        "E0402",
+        value("kube_api_vip", "10.0.0.100"),
+        "kube_api_vip",
+        "'[load_balancer:children]' and 'kube_control_plane' to the inventory, and 'kube_load_balancer_port: 8443'",
+        fix=(both(grouped("load_balancer", "cp1", "cp2", "cp3"), value("kube_load_balancer_port", 8443)),),
+    ),
     Case("E0403", value("kube_api_port", 0), "kube_api_port", "1-65535"),
     Case("E0403", value("kube_api_port", 70000), "kube_api_port", "1-65535"),
     Case("E0403", value("kube_load_balancer_port", -1), "kube_load_balancer_port", "1-65535", behind_a_vip),

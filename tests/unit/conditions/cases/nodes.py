@@ -25,6 +25,12 @@ def state(**changes: object) -> Callable[[World], object]:
     return lambda world: world.facts["w1"]["kubeadm"].update(changes)
 
 
+def control_plane_in_maintenance(world: World) -> None:
+    nodes = [{**node(name), "unschedulable": name == "cp1"} for name in NODES]
+    world.on_control_planes("objects", {"nodes": nodes, "coredns": []})
+    world.facts["lb1"]["haproxy_servers"] = {"cp1": False, "cp2": True, "cp3": True}
+
+
 def known_apis(world: World) -> None:
     """One API server has clients of an API that the upgrade removes."""
     world.facts["cp2"]["cluster"]["objects"]["removed_apis"] = ["a/v1/b"]
@@ -61,6 +67,7 @@ CASES = (
     Case("VersionsAgree", "w1", "1.36.3 is older", known(version="1.36.3"), WARNING),
     Case("VersionsAgree", "w1", "1.38.0 is newer", known(version="1.38.0"), WARNING),
     Case("NodesTakePods", "w1", "cordoned", known(unschedulable=True), WARNING),
+    Case("NodesTakePods", "cp1", "is cordoned", control_plane_in_maintenance, WARNING),
     Case("PodsStart", "w1", "shop/web does not start: ErrImagePull: not found", waiting("shop/web"), WARNING),
     Case("PodsStart", "w1", "pod kube-system/one does not start", waiting("kube-system/one")),
     Case("PodsStart", "w1", "a/b is running but not ready: 500", waiting("a/b", running=True, message="500"), WARNING),

@@ -1,0 +1,8 @@
+---
+minor_changes:
+  - The virtual IP can run on the control planes, so that three machines are highly available. See the example ``three-nodes``.
+  - >-
+    ``maintenance.yml`` moves the virtual IP, API traffic and etcd leadership away from a node, and ``remove_node.yml`` verifies
+    that another host has taken over the virtual IP.
+bugfixes:
+  - A restart of the API server respects its ``shutdown-delay-duration``. It was killed after five seconds.
