@@ -110,6 +110,12 @@ def names(send: Socket, backend: str) -> list[str]:
     return [state.name for state in parse(send(f"show servers state {backend}"))]
 
 
+def close_connections(send: Socket) -> None:
+    """Close the connections to all API servers."""
+    for name in names(send, BACKEND):
+        send(f"shutdown sessions server {BACKEND}/{name}")
+
+
 @dataclass
 class Server:
     """One server of a backend. Times are in seconds."""

@@ -5,6 +5,8 @@
 from __future__ import annotations
 
 import json
+import select
+import socket
 
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.disk import Disk
@@ -68,3 +70,16 @@ def test_the_last_working_load_balancer_keeps_the_virtual_ip(tmp_path, peers):
     with pytest.raises(QuorumError, match="E2805"):
         failover.hand_over(runner, load_balancer(tmp_path), peers, lambda _: "refused", False)
     assert verbs(runner) == []
+
+
+def test_new_connections_are_delayed_and_open_ones_keep_working():
+    with socket.create_server(("", 0), reuse_port=True) as server, socket.socket() as late:
+        address = ("127.0.0.1", server.getsockname()[1])
+        with socket.create_connection(address) as early, server.accept()[0] as accepted:
+            with failover.ignoring_connections("{}:{}".format(*address)):
+                late.setblocking(False)
+                late.connect_ex(address)
+                early.sendall(b"x")
+                assert accepted.recv(1) == b"x"
+                assert select.select([server], [late], [], 0.2) == ([], [], [])
+            assert select.select([server], [], [], 10)[0] == [server]
