@@ -140,8 +140,8 @@ def _fingerprint(contents: Sequence[bytes], settings: bytes, salt: str) -> str:
     digest = hashlib.sha256(b"".join(hashlib.sha256(content).digest() for content in contents)).digest()
     if not settings:
         return digest.hex()
-    # Settings may contain passwords, and facts may be logged. So this is a salted, memory-hard password hash.
-    key = hashlib.scrypt(digest + settings, salt=salt.encode(), n=1 << 15, r=8, p=1, maxmem=1 << 26, dklen=16)
+    # Settings may contain passwords, and facts may be logged. So this is a salted, FIPS-approved password hash.
+    key = hashlib.pbkdf2_hmac("sha256", digest + settings, salt.encode(), 600_000)
     return f"{key.hex()}:{salt}"
 
 

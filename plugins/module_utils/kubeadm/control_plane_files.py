@@ -38,6 +38,7 @@ RELOAD = "reloaded files"  # the API server reloads them
 RESTART = {name: f"{name} files" for name in paths.COMPONENTS}  # the component must restart
 PARTS = (WRITE, RELOAD, *RESTART.values())
 
+_SCRYPT_BYTES = 16
 _ANONYMOUS = re.compile(r"^anonymous:.*?(?=^\w|\Z)", re.MULTILINE | re.DOTALL)
 
 
@@ -62,11 +63,24 @@ class FileState:
 
 @cache
 def fingerprint(path: str, content: str) -> str:
-    """Hash a file's content for the facts. User-defined files may contain passwords, so they use scrypt."""
+    """Hash a file's content for the facts. User-defined files may contain passwords, so they use PBKDF2."""
     data = content.encode(errors="surrogateescape")
     if is_inside(path, paths.MANAGED_FILES):
         return hashlib.sha256(data).hexdigest()[:32]
-    return hashlib.scrypt(data, salt=path.encode(), n=1 << 14, r=8, p=1, dklen=16).hex()
+    # FIPS providers reject short passwords and salts.
+    password, salt = hashlib.sha256(data).digest(), hashlib.sha256(path.encode()).digest()
+    return hashlib.pbkdf2_hmac("sha256", password, salt, 200_000).hex()
+
+
+def _matches_scrypt(file: File, recorded: str) -> bool:
+    """Whether `recorded` is this file's fingerprint as version 1.0 wrote it."""
+    if len(recorded) != 2 * _SCRYPT_BYTES or is_inside(file["path"], paths.MANAGED_FILES):
+        return False
+    data, salt = file["content"].encode(errors="surrogateescape"), file["path"].encode()
+    try:
+        return recorded == hashlib.scrypt(data, salt=salt, n=1 << 14, r=8, p=1, dklen=_SCRYPT_BYTES).hex()
+    except (ValueError, AttributeError):  # FIPS mode has no scrypt, so the file counts as unverified
+        return False
 
 
 def _anonymous_section(content: str) -> str:
@@ -111,6 +125,8 @@ def _state(file: File | None, recorded: str) -> FileState:
     if file is None:
         return FileState(recorded=recorded)
     content = file["content"]
+    if _matches_scrypt(file, recorded):
+        recorded = fingerprint(file["path"], content)
     return FileState(fingerprint(file["path"], content), int(file["mode"], 8), recorded, _anonymous_section(content))
 
 

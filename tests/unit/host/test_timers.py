@@ -86,3 +86,8 @@ def test_removal_leaves_no_file(disk: Disk) -> None:
     timers.remove(TIMER.name, HostConfig(systemd(), KernelView(), False), systemd(), disk, False)
     assert not any(map(disk.exists, (*PATHS, timers.SETTINGS)))
     assert not differs(disk, None)
+
+
+def test_fingerprints_need_no_scrypt(disk: Disk, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.delattr("hashlib.scrypt")
+    assert not differs(disk)

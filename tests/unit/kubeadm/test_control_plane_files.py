@@ -1,7 +1,11 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+import json
+from unittest.mock import Mock
+
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.disk import Disk
+from ansible_collections.quorum.kubernetes.plugins.module_utils.core.paths import FILE_INDEX
 from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import control_plane_files as files
 
 DIRECTORY = "/etc/kubernetes/config"
@@ -66,3 +70,28 @@ def test_a_reset_removes_only_managed_files(disk):
     files.write(disk, file("", path=f"{DIRECTORY}/unmanaged"))
     assert files.remove_all(disk, True) == files.remove_all(disk, False) == [PATH, "/etc/kubernetes/quorum"]
     assert (disk.names("/etc/kubernetes"), disk.names(DIRECTORY)) == (["config"], ["unmanaged"])
+
+
+@pytest.fixture
+def released(disk):
+    """A host whose index has the scrypt fingerprint that version 1.0 wrote."""
+    files.write(disk, file(json.dumps({PATH: "f6ebe0d65abf568424fd41071ae3327c"}), path=FILE_INDEX))
+    return disk
+
+
+def test_an_scrypt_fingerprint_causes_no_change_and_still_reveals_edits(released):
+    states = files.states(released, [])
+    assert files.changes([file(OLD)], states, {"kube-apiserver": [MOUNT]}) == {}
+    assert not files.has_manual_change(file(NEW), states[PATH])
+    files.write(released, file("edited"))
+    assert files.has_manual_change(file(NEW), files.states(released, [])[PATH])
+
+
+def test_fips_mode_replaces_an_scrypt_fingerprint_with_one_restart(released, monkeypatch):
+    monkeypatch.setattr("hashlib.scrypt", Mock(side_effect=ValueError("unsupported")))
+    files.fingerprint.cache_clear()
+    states, components = files.states(released, []), {"kube-apiserver": [MOUNT]}
+    assert not files.has_manual_change(file(OLD), states[PATH])
+    assert list(files.changes([file(OLD)], states, components)) == [RESTART]
+    files.record(released, [file(OLD)])
+    assert files.changes([file(OLD)], files.states(released, []), components) == {}
