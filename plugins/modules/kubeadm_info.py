@@ -124,6 +124,15 @@ host:
     cgroup_version:
       description: V(1) or V(2).
       type: int
+    missing_cgroups:
+      description: The cgroup v2 controllers that kubeadm requires and the host lacks.
+      type: list
+      elements: str
+      version_added: 1.1.0
+    forwarding_overrides:
+      description: The forwarding sysctls that another file turns off at each reload, each with that file.
+      type: dict
+      version_added: 1.1.0
     python:
       description: Version of the Python that runs modules.
       type: str

@@ -5,8 +5,9 @@
 from __future__ import annotations
 
 import ipaddress
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 
+from ..facts.model import Address
 from ..host.packet_filter import Chain, Packet, refused_by
 from ..inventory.model import Inventory, IPNetwork
 from ..kubeadm.host_state import NONE
@@ -32,6 +33,10 @@ _COMMANDS = {
     ),
 }
 _NFT_ALLOW_REPLIES = "nft insert rule {chain} ip{ipv6_suffix} daddr {source} accept"
+_VXLAN_PORTS = (4789, 8472)
+# Documentation addresses, which stand for any outside source when rules are evaluated.
+_OUTSIDERS = {4: "198.51.100.1", 6: "2001:db8::1"}
+_LOCAL_BRIDGES = ("docker", "br-", "virbr", "podman", "cni", "flannel", "cilium", "vxlan", "kube-")
 
 
 def check_blocked_traffic(context: Context) -> Iterator[Finding]:
@@ -110,6 +115,32 @@ def _allow_command(rules: Mapping[str, Chain], chain: str, packet: Packet, sourc
     )
 
 
+def check_exposed_overlay(context: Context) -> Iterator[Finding]:
+    """Warn if a new node accepts VXLAN on a public address. The kernel listens on all of them, not only the node IP."""
+    inventory = context.inventory
+    port = next((int(flow.port) for flow in ports.flows(inventory) if flow.port in _VXLAN_PORTS), 0)
+    for host, facts in context.joining() if port else ():
+        if facts.state != NONE or "packet_filter" in facts.failed:  # its rules are not among the facts
+            continue
+        node_ips = context.addresses(host)
+        families = {6 if ":" in address else 4 for address in node_ips}
+        for link in facts.addresses or ():
+            if not (link.ip and link.ip.is_global and link.ip.version in families):
+                continue
+            packet = Packet("udp", port, _OUTSIDERS[link.ip.version], link.address, link.interface)
+            if not refused_by(facts.packet_filter or {}, packet):
+                problem = f"has a public address, on which unauthenticated VXLAN ({port}/udp) appears to be open"
+                fix = "allow that port only between nodes, in the provider's firewall or the host's"
+                if link.address in node_ips and (private := _private_address(facts.addresses or (), link.ip.version)):
+                    fix += f"; consider the private address {private} for kube_node_ip"
+                yield Finding("W0218", link.interface, "", problem, fix, host)
+
+
+def _private_address(links: Sequence[Address], version: int) -> str:
+    private = (one for one in links if one.ip and one.ip.version == version and not one.ip.is_global)
+    return next((one.address for one in private if not one.interface.startswith(_LOCAL_BRIDGES)), "")
+
+
 def check_api_clients(inventory: Inventory) -> Iterator[Finding]:
     """Check that the API clients are addresses or CIDRs."""
     for client in inventory.strings(firewall.API_CLIENTS):
@@ -136,4 +167,8 @@ def check_skipped_firewalls(context: Context) -> Iterator[Finding]:
 
 
 RULES = (Rule("E1270", check_api_clients),)
-HOST_RULES = (Rule("E0850", check_blocked_traffic), Rule("E1271", check_skipped_firewalls))
+HOST_RULES = (
+    Rule("E0850", check_blocked_traffic),
+    Rule("E1271", check_skipped_firewalls),
+    Rule("W0218", check_exposed_overlay),
+)

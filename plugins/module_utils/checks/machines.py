@@ -120,6 +120,35 @@ def check_cgroups(context: Context) -> Iterator[Finding]:
             yield Finding("E0817", "", "cgroup v1", problem, fix, host)
 
 
+def check_cgroup_controllers(context: Context) -> Iterator[Finding]:
+    """Check that a new node has the cgroup controllers that kubeadm requires."""
+    for host, facts in context.joining():
+        missing = facts.machine["missing_cgroups"] if facts.machine else []
+        if missing and not context.ignores(host, "SystemVerification"):
+            fix = "remove cgroup_disable from the kernel command line and reboot; in a container, delegate them"
+            if "memory" in missing:
+                fix += "; on Raspberry Pi OS, append cgroup_enable=memory to /boot/firmware/cmdline.txt and reboot"
+            yield Finding(
+                "E0862",
+                "cgroup controllers",
+                "",
+                f"the host lacks {', '.join(missing)}, which kubeadm requires",
+                fix,
+                host,
+            )
+
+
+def check_forwarding_overrides(context: Context) -> Iterator[Finding]:
+    """Warn of sysctl files that turn forwarding off again, as hardening roles write them."""
+    versions_in_use = {network.version for network in context.inventory.pod_networks()}
+    for host, facts in context.found(context.inventory.nodes):
+        for name, path in facts.machine["forwarding_overrides"].items() if facts.machine else ():
+            if (6 if ".ipv6." in name else 4) in versions_in_use:
+                problem = "overrides 90-kubernetes.conf, so a reboot or a sysctl reload can break pod traffic"
+                fix = "delete this line, also in the tool that writes the file"
+                yield Finding("W0863", path, f"{name} = 0", problem, fix, host)
+
+
 def check_kernel(context: Context) -> Iterator[Finding]:
     """Check that the kernel is new enough for kube-proxy's nftables mode."""
     if context.inventory.text("kube_proxy_mode") != "nftables":
@@ -276,6 +305,8 @@ RULES = (
     Rule("E0813", check_reserved_memory),
     Rule("E0814", check_swap),
     Rule("E0817", check_cgroups),
+    Rule("E0862", check_cgroup_controllers),
+    Rule("W0863", check_forwarding_overrides),
     Rule("E0832", check_kernel),
     Rule("E0818", check_clocks),
     Rule("E0820", check_free_ports),

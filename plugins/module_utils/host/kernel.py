@@ -17,6 +17,14 @@ MODULE_FILES: dict[str, tuple[str, ...]] = {
     "ip_vs": ("/proc/net/ip_vs",),
 }
 
+_SYSCTL_DIRECTORIES = [f"{root}/sysctl.d" for root in ("/usr/lib", "/usr/local/lib", "/run", "/etc")]
+_SYSCTL_LINE = re.compile(r"^[ \t]*-?([\w./-]+)[ \t]*=[ \t]*(\S+)", re.MULTILINE)
+_FORWARDING = (
+    "net.ipv4.ip_forward",
+    "net.ipv4.conf.all.forwarding",
+    "net.ipv6.conf.all.forwarding",
+    "net.bridge.bridge-nf-call-iptables",
+)
 _FSTAB_SWAP = re.compile(r"^\s*[^#\s]\S*\s+\S+\s+swap\s", re.MULTILINE)
 
 COMMENT = "# commented out by quorum.kubernetes: "
@@ -59,6 +67,18 @@ def sysctl_path(name: str) -> str:
     """
     first = next((separator for separator in name if separator in "./"), "/")
     return "/proc/sys/" + (name if first == "/" else name.translate(str.maketrans("./", "/.")))
+
+
+def forwarding_overrides(disk: Disk) -> dict[str, str]:
+    """The forwarding sysctls that ``sysctl --system`` turns off after the node role's file, each with the file."""
+    by_name = {name: f"{directory}/{name}" for directory in _SYSCTL_DIRECTORIES for name in disk.names(directory)}
+    later = [by_name[name] for name in sorted(by_name) if name.endswith(".conf") and name > "90-kubernetes.conf"]
+    last = {
+        name.replace("/", "."): (value, path)
+        for path in (*later, "/etc/sysctl.conf")
+        for name, value in _SYSCTL_LINE.findall(disk.read(path))
+    }
+    return {name: path for name, (value, path) in last.items() if name in _FORWARDING and value == "0"}
 
 
 def same_value(desired: str, current: str) -> bool:

@@ -14,7 +14,7 @@ from typing import TypedDict
 from ..core.disk import Disk
 from ..core.runner import RC_TIMEOUT, Runner
 from . import apparmor, os_family
-from .kernel import swap_devices
+from .kernel import forwarding_overrides, swap_devices
 from .runtime import CONTAINERD
 
 MIB = 1024 * 1024
@@ -35,6 +35,8 @@ PACKAGES = (
 # Search only the administrator's mount units. Mount units from packages are for virtual file systems, not disks.
 _UNIT_DIRECTORY = "/etc/systemd/system"
 _MOUNT_UNIT_PATH = re.compile(r"^Where=(/\S*)", re.MULTILINE)
+_CGROUP_CONTROLLERS = "/sys/fs/cgroup/cgroup.controllers"
+_REQUIRED_CGROUPS = ("cpu", "cpuset", "memory", "pids")  # kubeadm's preflight check SystemVerification
 _VERSION_OPTIONS = {"kubeadm": ("version", "--output=short"), "kubelet": ("--version",), "containerd": ("--version",)}
 _VERSION = re.compile(r"v?(\d+\.\d+\.\d+\S*)")
 
@@ -58,6 +60,8 @@ class Machine(TypedDict):
     memory_mib: int
     swap: list[str]
     cgroup_version: int
+    missing_cgroups: list[str]
+    forwarding_overrides: dict[str, str]
     apparmor: str
     python: str
 
@@ -98,6 +102,7 @@ def operating_system(disk: Disk) -> OperatingSystem:
 
 def machine(disk: Disk) -> Machine:
     uname = platform.uname()
+    has_v2, controllers = disk.exists(_CGROUP_CONTROLLERS), disk.read(_CGROUP_CONTROLLERS).split()
     return {
         "machine_id": disk.read("/etc/machine-id").strip(),
         "arch": ARCHITECTURES.get(uname.machine, uname.machine),
@@ -105,7 +110,9 @@ def machine(disk: Disk) -> Machine:
         "cpus": len(os.sched_getaffinity(0)),
         "memory_mib": memory_mib(disk.read("/proc/meminfo")),
         "swap": swap_devices(disk.read("/proc/swaps")),
-        "cgroup_version": 2 if disk.exists("/sys/fs/cgroup/cgroup.controllers") else 1,
+        "cgroup_version": 2 if has_v2 else 1,
+        "missing_cgroups": [name for name in _REQUIRED_CGROUPS if has_v2 and name not in controllers],
+        "forwarding_overrides": forwarding_overrides(disk),
         "apparmor": apparmor.state(disk),
         "python": platform.python_version(),
     }

@@ -85,3 +85,29 @@ def test_packages(abbreviation: str, status: str, hold: bool) -> None:
 )
 def test_versions(text: str, version: str) -> None:
     assert system.parse_version(text) == version
+
+
+def test_missing_cgroup_controllers(tmp_path: Path) -> None:
+    host = Host(tmp_path)
+    assert system.machine(host.disk)["missing_cgroups"] == []
+    host.write("/sys/fs/cgroup/cgroup.controllers", "cpuset cpu io pids\n")
+    assert system.machine(host.disk)["missing_cgroups"] == ["memory"]
+
+
+@pytest.mark.parametrize(
+    ("files", "culprit"),
+    [
+        ({"/etc/sysctl.conf": "net.ipv4.ip_forward=0"}, "/etc/sysctl.conf"),
+        ({"/usr/lib/sysctl.d/cis.conf": " -net/ipv4/ip_forward = 0 "}, "/usr/lib/sysctl.d/cis.conf"),
+        ({"/usr/lib/sysctl.d/cis.conf": "net.ipv4.ip_forward=0", "/etc/sysctl.d/cis.conf": ""}, None),
+        ({"/etc/sysctl.d/95.conf": "net.ipv4.ip_forward=0", "/run/sysctl.d/96.conf": "net.ipv4.ip_forward=1"}, None),
+        ({"/etc/sysctl.d/60-cis.conf": "net.ipv4.ip_forward=0", "/etc/sysctl.conf": "#net.ipv4.ip_forward=0"}, None),
+    ],
+)
+def test_only_the_last_sysctl_file_overrides_forwarding(
+    tmp_path: Path, files: dict[str, str], culprit: str | None
+) -> None:
+    host = Host(tmp_path)
+    for path, text in files.items():
+        host.write(path, text)
+    assert system.machine(host.disk)["forwarding_overrides"].get("net.ipv4.ip_forward") == culprit

@@ -162,9 +162,21 @@ WRONG = [
         "5.13",
         fix=(value("kube_proxy_mode", "iptables"), repaired),
     ),
+    Case("E0862", fact("w1", "missing_cgroups", ["memory"]), "w1", "cgroup_enable=memory", fix=repaired),
+    Case(
+        "W0863",
+        fact("w1", "forwarding_overrides", {"net.ipv4.ip_forward": "/etc/sysctl.conf"}),
+        "w1 /etc/sysctl.conf",
+        "net.ipv4.ip_forward",
+        fix=repaired,
+    ),
 ]
 
 RIGHT: dict[str, Callable[[], World]] = {
+    "a running node without a cgroup controller": lambda: changed(deployed, fact("w1", "missing_cgroups", ["cpuset"])),
+    "no IPv6 forwarding in an IPv4 cluster": lambda: changed(
+        world, fact("w1", "forwarding_overrides", {"net.ipv6.conf.all.forwarding": "/etc/sysctl.conf"})
+    ),
     "a backup while a web server has the gateway's ports": lambda: changed(
         deployed,
         value("kube_addons", ["gateway"]),
