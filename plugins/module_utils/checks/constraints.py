@@ -16,6 +16,7 @@ from fnmatch import fnmatchcase
 from math import inf
 from typing import NamedTuple
 
+from ..inventory.accepted import LIMITS, flag_number
 from ..inventory.model import Inventory, parse_address
 from ..inventory.values import show
 from ..kubeadm import kubelet_environment
@@ -28,30 +29,6 @@ from .findings import Finding
 from .settings import API_SERVER, ETCD, KUBELET, Setting, Settings
 
 _INVALID, _CONFLICT, _INCOMPLETE = "E0853", "E0854", "W0855"
-
-# The minimum and maximum of each setting. Durations are in seconds.
-_LIMITS = {
-    name: limits
-    for names, limits in (
-        ("audit-log-maxage audit-log-maxbackup audit-log-maxsize min-request-timeout", (0, inf)),
-        ("max-requests-inflight max-mutating-requests-inflight", (0, inf)),
-        ("apiserver-count containerLogMaxWorkers maxParallelImagePulls", (1, inf)),
-        ("goaway-chance", (0, 0.02)),
-        ("eventBurst eventRecordQPS kubeAPIBurst kubeAPIQPS registryBurst registryPullQPS", (0, inf)),
-        ("maxOpenFiles maxPods podsPerCore nodeLeaseDurationSeconds conntrack.maxPerCore conntrack.min", (0, inf)),
-        ("imageGCHighThresholdPercent imageGCLowThresholdPercent", (0, 100)),
-        ("healthzPort port readOnlyPort", (0, 65535)),
-        ("iptablesDropBit iptablesMasqueradeBit iptables.masqueradeBit nftables.masqueradeBit", (0, 31)),
-        ("containerLogMaxFiles", (2, inf)),
-        ("containerLogMonitorInterval", (3, inf)),
-        ("cpuCFSQuotaPeriod", (0.001, 1)),
-        ("crashLoopBackOff.maxContainerRestartPeriod", (1, 300)),
-        ("memoryThrottlingFactor", (0, 1)),
-        ("nodeStatusMaxImages", (-1, inf)),
-        ("oomScoreAdj", (-1000, 1000)),
-    )
-    for name in names.split()
-}
 
 
 class _Format(NamedTuple):
@@ -177,7 +154,8 @@ def _number(setting: Setting | None) -> float | None:
     """The value as a number, in seconds for a duration."""
     if setting is None:
         return None
-    return float(setting.text) if re.fullmatch(r"-?[0-9]+(\.[0-9]+)?", setting.text) else seconds(setting.value)
+    number = flag_number(setting.text)
+    return seconds(setting.value) if number is None else number
 
 
 def _value_problems(configured: Settings) -> Iterator[_Problem]:
@@ -187,13 +165,13 @@ def _value_problems(configured: Settings) -> Iterator[_Problem]:
             for prefix, switch in _AUDIT_BACKENDS.items()
         ):
             continue
-        number, (lowest, highest) = _number(setting), _LIMITS.get(name, (-inf, inf))
+        number, (lowest, highest) = _number(setting), LIMITS.get(name, (-inf, inf))
         if number is not None and not lowest <= number <= highest:
             limits = f"below the minimum of {lowest}" if highest == inf else f"outside the range {lowest} to {highest}"
             yield _Problem(
                 _INVALID,
                 setting,
-                f"is {limits}{' seconds' * setting.text[-1].isalpha()}",
+                f"is {limits}{' seconds' * (seconds(setting.value) is not None)}",
                 "use a value in the valid range",
             )
         form = (_ETCD_FORMATS if setting.component == ETCD else _FORMATS).get(name)

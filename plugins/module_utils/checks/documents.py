@@ -8,7 +8,7 @@ import re
 from collections.abc import Iterable, Iterator, Mapping
 from typing import NamedTuple
 
-from ..inventory.accepted import VALUE_TYPES, Table, is_of_type
+from ..inventory.accepted import VALUE_TYPES, Table, example, is_of_type
 from ..inventory.model import Inventory
 from ..inventory.spelling import closest
 from ..inventory.values import Misread, show, type_name
@@ -151,7 +151,7 @@ def problems(table: Table, field_type: str, path: str, value: object) -> Iterato
             one_of = "one of " if len(choices) > 1 else "the supported value, "
             yield Problem("E0841", path, f"{show(value)} is not {one_of}{', '.join(choices)}", fix)
     elif field_type.split("|")[0] not in VALUE_TYPES or not is_of_type(field_type, value):
-        name, fix = _expected_type(table, field_type, value)
+        name, fix = _expected_type(table, field_type, path, value)
         observed = "null" if value is None else f"the {type_name(value)} {show(value)}"
         yield Problem("E0840", path, f"must be {name}, not {observed}", fix)
 
@@ -192,14 +192,14 @@ def _path_to(table: Table, field_type: str, name: str) -> str:
     return next((f"{field}.{path}" for field, path in below if path), "")
 
 
-def _expected_type(table: Table, field_type: str, value: object) -> tuple[str, str]:
+def _expected_type(table: Table, field_type: str, path: str, value: object) -> tuple[str, str]:
     """The name of the expected type, and a fix that shows its syntax."""
     expected = VALUE_TYPES.get(field_type.split("|")[0])
     if expected:
         fits = isinstance(value, (str, int, float)) and re.fullmatch(expected.form, str(value))
         if fits and isinstance(value, str) != (str in expected.types):
             return expected.name, f"{'add' if str in expected.types else 'remove the'} quotes"
-        return expected.name, f"use a value such as {expected.example}"
+        return expected.name, f"use a value such as {example(expected, path)}"
     inner = f"{{{', '.join(table.get(field_type.lstrip('[]{}'), ['key: value']))}}}"
     if not field_type.startswith("[]"):
         return "a dict", f"use the form {inner}"

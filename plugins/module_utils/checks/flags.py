@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 from ..core import paths
 from ..inventory import cis
-from ..inventory.accepted import VALUE_TYPES, removed_in
+from ..inventory.accepted import VALUE_TYPES, example, is_flag_value, removed_in
 from ..inventory.model import Inventory, parse_address, split_list
 from ..inventory.spelling import closest
 from ..inventory.values import show
@@ -144,10 +144,11 @@ def accepted(inventory: Inventory, flag: Setting) -> Iterator[Finding]:
         yield _finding(inventory, "E0816", flag, *_describe_unknown(flag, section, flag.name, unmanaged))
     elif known:
         kind = VALUE_TYPES[known[section][flag.name]]
-        if not re.fullmatch(kind.form, flag.text):
+        if not is_flag_value(known[section][flag.name], flag.text):
             message = f"is not {kind.name}, so the {flag.component} would not start"
             observed = f"{flag.component} flag {flag.name} {show(flag.value)}"
-            yield _finding(inventory, "E0842", flag, message, f"set its value to {kind.example}", observed)
+            name = settings.as_field(known, flag)[0] if flag.component == KUBELET else flag.name
+            yield _finding(inventory, "E0842", flag, message, f"set its value to {example(kind, name)}", observed)
         elif flag.component == KUBELET:
             yield from _check_as_kubelet_field(inventory, flag)
     for plugin in flag.items if known and flag.name.endswith("-admission-plugins") else ():
@@ -234,7 +235,7 @@ def check_api_server_usable(inventory: Inventory) -> Iterator[Finding]:
 def _availability_problem(flag: Setting) -> tuple[str, str] | None:
     if flag.name == "anonymous-auth" and not is_true(flag.value):
         problem = "breaks the API server's health checks, because the kubelet and haproxy send them without credentials"
-        return problem, "remove it; to restrict anonymous access, use the authentication-config flag"
+        return problem, "remove it; to restrict anonymous access, use kube_hardening or the authentication-config flag"
     if flag.name == "authorization-mode" and not {"Node", "RBAC"} <= set(flag.text.split(",")):
         return "denies access to nodes and control plane components", "use Node,RBAC, followed by any other modes"
     address = parse_address(flag.text) if flag.name == "bind-address" else None

@@ -129,6 +129,8 @@ WRONG = [
     ),
     of("E0856", MANAGER, "bind-address=10.0.0.12", "cp2", "bind-address=0.0.0.0"),
     of("E0856", KUBELET, {"address": "10.0.0.21"}, "w1", {}),
+    *(of("E0853", API, f"goaway-chance={text}", text, "goaway-chance=.02") for text in (".5", "1e-1", "+1")),
+    of("E0853", FLAGS, "healthz-port=0x10000", "65535", ""),
 ]
 
 RIGHT: dict[str, Callable[[], World]] = {

@@ -126,6 +126,7 @@ WRONG = [
         "change it to ClusterCIDR",
         {"detectLocalMode": "ClusterCIDR"},
     ),
+    of(KUBELET, "E0840", {"cpuCFSQuotaPeriod": "100msec"}, "such as 1s.", {"cpuCFSQuotaPeriod": "1s"}),
 ]
 
 RIGHT: dict[str, Callable[[], World]] = {

@@ -228,9 +228,24 @@ WRONG = [
         "serverTLSBootstrap",
         fix=(value(KUBELET, {"serverTLSBootstrap": True}), value("kube_addons", ["metrics-server"])),
     ),
+    of("E0842", API, "goaway-chance=1%", "set its value to 0.02", "goaway-chance=0.02"),
+    of("E0842", FLAGS, "cpu-cfs-quota-period=100msec", "set its value to 1s.", "cpu-cfs-quota-period=1s"),
+    of("E0842", API, "max-requests-inflight=400.0", "whole number", "max-requests-inflight=400"),
+    of("E0842", API, "audit-log-maxage=08", "whole number", ""),
 ]
 
 RIGHT: dict[str, Callable[[], World]] = {
+    **{
+        flag: lambda flag=flag: world().set(API, line(flag))
+        for flag in (
+            "goaway-chance=.001",
+            "goaway-chance=1e-3",
+            "goaway-chance=0.",
+            "max-requests-inflight=1_000",
+            "max-requests-inflight=0x400",
+        )
+    },
+    "a float that Python prints with an exponent": lambda: world().set(KUBELET, {"memoryThrottlingFactor": 0.00001}),
     "reserved CPUs by flag": lambda: (
         world().set(KUBELET, {"cpuManagerPolicy": "static"}).set(FLAGS, line("reserved-cpus=0-1"))
     ),
