@@ -12,11 +12,15 @@ from ..inventory.spelling import closest
 
 
 class Field(NamedTuple):
-    """A key of a dict. `expected` describes the values that `accepts` returns true for."""
+    """A key of a dict. `expected` describes the values that `accepts` returns true for.
+
+    `nullable` accepts null as unset. YAML yields null for a key whose items are all commented out.
+    """
 
     expected: str
     accepts: Callable[[object], bool]
     required: bool = False
+    nullable: bool = False
 
 
 def matching(pattern: str) -> Callable[[object], bool]:
@@ -32,9 +36,9 @@ def one_of(choices: Collection[str], required: bool = False) -> Field:
 
 
 STRING = Field("a string", matching(".*"))
-STRINGS = Field("a list of strings", list_of(STRING.accepts))
+STRINGS = Field("a list of strings", list_of(STRING.accepts), nullable=True)
 BOOLEAN = Field("true or false", lambda value: isinstance(value, bool))
-DICT = Field("a dict", lambda value: isinstance(value, dict))
+DICT = Field("a dict", lambda value: isinstance(value, dict), nullable=True)
 
 
 def problems(record: Mapping[str, object], fields: Mapping[str, Field]) -> Iterator[tuple[str, str]]:
@@ -43,7 +47,7 @@ def problems(record: Mapping[str, object], fields: Mapping[str, Field]) -> Itera
     for key, name in intended.items():
         if name != key:
             yield f"has the unknown key {key}", f"rename it to {name}" if name else f"use only {', '.join(fields)}"
-        elif not fields[key].accepts(record[key]):
+        elif not (fields[key].nullable if record[key] is None else fields[key].accepts(record[key])):
             yield f"has an invalid value for {key}", f"set {key} to {fields[key].expected}"
     for name, field in fields.items():
         if field.required and name not in intended.values():

@@ -4,11 +4,13 @@
 
 from __future__ import annotations
 
+import re
 import ssl
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 
 from ..inventory import cis
 from ..inventory.model import Inventory
+from ..inventory.values import show
 from ..kubeadm.control_plane_files import AUTHENTICATION_FLAG, ENCRYPTION_FLAG
 from ..kubeadm.drift import mappings_at
 from ..plan import addons, api_server_files, encryption, hardening
@@ -45,20 +47,22 @@ _ISSUER_FIELDS = {
         required=True,
     ),
     "audiences": Field("a list of distinct client IDs, as strings", _is_audience_list, required=True),
-    "ca": Field("a PEM-encoded certificate (use the file lookup to read one)", _is_certificate),
+    "ca": Field("a PEM-encoded certificate (use the file lookup to read one)", _is_certificate, nullable=True),
     "username_claim": _CLAIM,
     "username_prefix": _PREFIX,
-    "groups_claim": _CLAIM,
+    "groups_claim": _CLAIM._replace(nullable=True),
     "groups_prefix": _PREFIX,
     "required_claims": Field(
-        "a dict of strings", lambda value: isinstance(value, dict) and STRINGS.accepts(list(value.values()))
+        "a dict of strings or booleans (claims of other types need a CEL rule in your own authentication-config)",
+        lambda value: isinstance(value, dict) and all(isinstance(one, (str, bool)) for one in value.values()),
+        nullable=True,
     ),
 }
 
 _STAGE = one_of(("RequestReceived", "ResponseStarted", "ResponseComplete", "Panic"))
 _OMIT_FIELDS = {
-    "omitStages": Field(f"a list of {_STAGE.expected}", list_of(_STAGE.accepts)),
-    "omitManagedFields": BOOLEAN,
+    "omitStages": Field(f"a list of {_STAGE.expected}", list_of(_STAGE.accepts), nullable=True),
+    "omitManagedFields": BOOLEAN._replace(nullable=True),
 }
 _POLICY_FIELDS = {
     "apiVersion": one_of(["audit.k8s.io/v1"]),
@@ -70,14 +74,27 @@ _POLICY_FIELDS = {
 _RULE_FIELDS = {
     "level": one_of(("None", "Metadata", "Request", "RequestResponse"), required=True),
     **dict.fromkeys(("users", "userGroups", "verbs", "namespaces"), STRINGS),
-    "resources": Field("a list of dicts with group and resources", list_of(DICT.accepts)),
-    "nonResourceURLs": Field("a list of URL paths (* is allowed only at the end)", list_of(matching(r"\*|/[^*]*\*?"))),
+    "resources": Field("a list of dicts with group and resources", list_of(DICT.accepts), nullable=True),
+    "nonResourceURLs": Field(
+        "a list of URL paths (* is allowed only at the end)", list_of(matching(r"\*|/[^*]*\*?")), nullable=True
+    ),
     **_OMIT_FIELDS,
 }
 _RESOURCE_FIELDS = {
-    "group": Field("an API group without a version", matching(r"\*|[a-z0-9.-]*")),
+    "group": Field("an API group without a version", matching(r"\*|[a-z0-9.-]*"), nullable=True),
     "resources": STRINGS,
     "resourceNames": STRINGS,
+}
+_SELECTORS = ("users", "userGroups", "verbs", "namespaces", "resources", "nonResourceURLs")
+# Valid values that match no request (k8s.io/apiserver/pkg/audit/policy), and the fix.
+_UNMATCHED = {
+    **dict.fromkeys(
+        ("users", "userGroups", "namespaces", "resourceNames"),
+        (r"\*", "list exact names, or leave the key out to match all"),
+    ),
+    "verbs": ("[*A-Z]", "list lowercase verbs, or leave the key out to match all"),
+    "resources": ("[A-Z]", "use the lowercase plural that kubectl api-resources prints"),
+    "group": ("^(core|v1)$", "use '' for the core group"),
 }
 
 
@@ -95,13 +112,23 @@ def check_issuers(inventory: Inventory) -> Iterator[Finding]:
     for item, other, _url in duplicates([*urls, *((item, str(one.get("url", ""))) for item, one in issuers.items())]):
         fix = "list each issuer once, with all its audiences"
         yield about(inventory, "E0751", OIDC, f"has the same url as {other}", fix, observed=item)
-    prefixes = (
-        (item, repr(one.get("username_prefix", api_server_files.DEFAULT_OIDC_PREFIX))) for item, one in issuers.items()
-    )
+    prefixes = ((item, repr(api_server_files.oidc_prefix(one, "username"))) for item, one in issuers.items())
     for item, other, _prefix in duplicates(prefixes):
         problem = f"has the same username_prefix as {other}, so either issuer can impersonate the other's users"
         fix = "give each issuer its own username_prefix and groups_prefix"
         yield about(inventory, "W0755", OIDC, problem, fix, observed=item)
+
+
+def check_group_mappings(inventory: Inventory) -> Iterator[Finding]:
+    """Warn of a groups_prefix that does not yield the intended group names."""
+    for number, entry in enumerate(inventory.records(OIDC), 1):
+        if entry.get("groups_prefix") and not entry.get("groups_claim"):
+            problem, fix = "has a groups_prefix but no groups_claim, so users get no groups", "set groups_claim"
+        elif entry.get("groups_prefix") == "-":  # literal, as in --oidc-groups-prefix
+            problem, fix = "has the groups_prefix '-', so groups are named -NAME", "use '' for no prefix"
+        else:
+            continue
+        yield about(inventory, "W0756", OIDC, problem, fix, observed=f"item {number}")
 
 
 def check_audit_policy(inventory: Inventory) -> Iterator[Finding]:
@@ -117,6 +144,29 @@ def check_audit_policy(inventory: Inventory) -> Iterator[Finding]:
         found += [(f"rule {number}", *problem) for problem in problems]
     for place, problem, fix in found:
         yield about(inventory, "E0752", POLICY, problem, fix, observed=place)
+
+
+def check_audit_selectors(inventory: Inventory) -> Iterator[Finding]:
+    """Warn of valid rules that match more or fewer requests than they appear to."""
+    rules = list(mappings_at(inventory.mapping(POLICY), ["rules"]))
+    for number, rule in enumerate(rules, 1):
+        problems = [one for part in (rule, *mappings_at(rule, ["resources"])) for one in _unmatched_values(part)]
+        empty = [key for key in _SELECTORS if key in rule and not rule[key]]
+        if empty and rule.get("level") == "None":
+            problem = f"has no items in {empty[0]}, so it turns logging off for all {empty[0]}"
+            problems.append((problem, "delete the rule, or only the key if that is intended"))
+        elif number < len(rules) and rule.keys() <= _RULE_FIELDS.keys() and not any(map(rule.get, _SELECTORS)):
+            problems.append(("matches all requests, so later rules never apply", "move it to the end"))
+        for problem, fix in problems:
+            yield about(inventory, "W0757", POLICY, problem, fix, observed=f"rule {number}")
+
+
+def _unmatched_values(selectors: Mapping[str, object]) -> Iterator[tuple[str, str]]:
+    for key, (pattern, fix) in _UNMATCHED.items():
+        value = selectors.get(key)
+        for item in value if isinstance(value, list) else [value]:
+            if isinstance(item, str) and re.search(pattern, item):
+                yield f"has {show(item)} in {key}, which is compared literally and matches no request", fix
 
 
 def check_conflicts(inventory: Inventory) -> Iterator[Finding]:
@@ -180,6 +230,8 @@ RULES = (
     Rule("W1123", check_exposed_metrics),
     Rule("E0751", check_issuers),
     Rule("E0752", check_audit_policy),
+    Rule("W0756", check_group_mappings),
+    Rule("W0757", check_audit_selectors),
     Rule("E0753", check_conflicts),
     Rule("W0754", check_unused_settings),
 )

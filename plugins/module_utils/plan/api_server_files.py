@@ -17,8 +17,9 @@ from . import hardening
 AUDIT_FLAG, ADMISSION_FLAG = "audit-policy-file", "admission-control-config-file"
 #: Exempt from Pod Security admission. Other CNI and add-on namespaces have their own Pod Security label.
 EXEMPT_NAMESPACES = ("kube-system",)
+CLUSTER_INFO_PATH = "/api/v1/namespaces/kube-public/configmaps/cluster-info"
 #: Paths that allow anonymous access, for health checks and for kubeadm's token discovery.
-ANONYMOUS_PATHS = ("/healthz", "/livez", "/readyz", "/api/v1/namespaces/kube-public/configmaps/cluster-info")
+ANONYMOUS_PATHS = ("/healthz", "/livez", "/readyz", CLUSTER_INFO_PATH)
 DEFAULT_OIDC_PREFIX = "oidc:"
 
 _CONFIG_API = "apiserver.config.k8s.io/v1"
@@ -92,6 +93,21 @@ def _authentication(inventory: Inventory) -> Document:
     return sections and {"apiVersion": _CONFIG_API, "kind": "AuthenticationConfiguration", **sections}
 
 
+def oidc_prefix(entry: Mapping[str, object], mapping: str) -> object:
+    """An issuer's prefix for "username" or "groups". As in --oidc-username-prefix, "-" means none for usernames."""
+    prefix = entry.get(f"{mapping}_prefix", DEFAULT_OIDC_PREFIX)
+    return "" if (mapping, prefix) == ("username", "-") else prefix
+
+
+def _claim_rule(claim: str, value: object) -> Document:
+    text = json.dumps(value) if isinstance(value, bool) else value
+    if text not in ("true", "false"):
+        return {"claim": claim, "requiredValue": value}
+    # requiredValue rejects boolean claims, and some issuers send booleans as strings.
+    expression = f'string(claims[{json.dumps(claim, ensure_ascii=False)}]) == "{text}"'
+    return {"expression": expression, "message": f"the claim {claim} must be {text}"}
+
+
 def _jwt_authenticator(entry: Mapping[str, object]) -> Document:
     issuer = {"url": entry.get("url"), "audiences": entry.get("audiences"), "audienceMatchPolicy": "MatchAny"}
     if entry.get("ca"):
@@ -101,13 +117,10 @@ def _jwt_authenticator(entry: Mapping[str, object]) -> Document:
     return {
         "issuer": issuer,
         "claimMappings": {
-            name: {"claim": claim, "prefix": entry.get(f"{name}_prefix", DEFAULT_OIDC_PREFIX)}
-            for name, claim in claims.items()
-            if claim
+            name: {"claim": claim, "prefix": oidc_prefix(entry, name)} for name, claim in claims.items() if claim
         },
         "claimValidationRules": [
-            {"claim": claim, "requiredValue": value}
-            for claim, value in (required.items() if isinstance(required, Mapping) else ())
+            _claim_rule(claim, value) for claim, value in (required.items() if isinstance(required, Mapping) else ())
         ],
         # Prevents an issuer with an empty prefix from adding users to system:masters.
         "userValidationRules": [

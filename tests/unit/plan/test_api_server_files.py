@@ -32,3 +32,23 @@ def test_oidc_names_are_prefixed_by_default_and_anonymous_access_is_unchanged():
     mappings = {"username": {"claim": "sub", "prefix": "oidc:"}, "groups": {"claim": "roles", "prefix": ""}}
     assert config["jwt"][0]["claimMappings"] == mappings
     assert "anonymous" not in config
+
+
+def authenticator(**keys):
+    site = world().set("kube_oidc", [{"url": "https://id.example.com", "audiences": ["a"], **keys}])
+    assert site.check().lines == []
+    return documents(site)["authentication-config"]["jwt"][0]
+
+
+def test_a_dash_means_no_username_prefix():
+    assert authenticator(username_prefix="-")["claimMappings"]["username"]["prefix"] == ""
+
+
+def test_boolean_claims_are_compared_by_an_expression():
+    claims = {"hd": "example.com", "email_verified": "true", "custom:guest": False}
+    plain, *booleans = authenticator(required_claims=claims)["claimValidationRules"]
+    assert plain == {"claim": "hd", "requiredValue": "example.com"}
+    assert [rule["expression"] for rule in booleans] == [
+        'string(claims["email_verified"]) == "true"',
+        'string(claims["custom:guest"]) == "false"',
+    ]

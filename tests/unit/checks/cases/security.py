@@ -30,6 +30,10 @@ def conflict(flag, *items):
     return Case("E0753", value(API, line(flag)), API, items[0], hardened, (unset(API), value(SKIP, list(items))))
 
 
+def mismatch(text, *rules):
+    return Case("W0757", value(POLICY, {"rules": list(rules)}), POLICY, text, hardened, value(POLICY, RULES))
+
+
 WRONG = [
     Case("W1123", value("kube_metrics", True), "kube_metrics", "1.3.7", hardened, value(SKIP, ["loopback-metrics"])),
     issuer("https", url="http://id.example.com"),
@@ -40,7 +44,9 @@ WRONG = [
     issuer("PEM", ca="/etc/ssl/ca.pem"),
     issuer("system:", groups_prefix="system:"),
     issuer("username_claim", usernameClaim="email"),
-    issuer("required_claims", required_claims={"verified": True}),
+    issuer("required_claims", required_claims={"groups": ["admins"]}),
+    issuer("username_prefix", username_prefix=None),
+    issuer("username_claim", username_claim=None),
     issuer("item 2", ISSUER),
     issuer("65", *[ISSUER] * 64),
     rule("users", user=["system:kube-proxy"]),
@@ -75,6 +81,48 @@ WRONG = [
         "item 2",
         fix=value(OIDC, [ISSUER, {**OTHER, "username_prefix": "b:"}]),
     ),
+    Case(
+        "W0755",
+        value(OIDC, [{**ISSUER, "username_prefix": ""}, {**OTHER, "username_prefix": "-"}]),
+        OIDC,
+        "same",
+        fix=unset(OIDC),
+    ),
+    Case(
+        "W0756",
+        value(OIDC, [{**ISSUER, "groups_claim": "groups", "groups_prefix": "-"}]),
+        OIDC,
+        "-NAME",
+        fix=unset(OIDC),
+    ),
+    Case("W0756", value(OIDC, [{**ISSUER, "groups_prefix": "sso:"}]), OIDC, "groups_claim", fix=unset(OIDC)),
+    rule("level", level=None),
+    mismatch("'*' in verbs", {"level": "Metadata", "verbs": ["*"]}),
+    mismatch("'system:node:*' in users", {"level": "None", "users": ["system:node:*"]}),
+    mismatch("'Secret' in resources", {"level": "Metadata", "resources": [{"resources": ["Secret"]}]}),
+    mismatch("'core' in group", {"level": "Metadata", "resources": [{"group": "core"}]}),
+    mismatch("no items in users", {"level": "None", "users": None, "verbs": ["get"]}),
+    mismatch("rule 1 matches all requests", {"level": "Request"}, {"level": "None", "verbs": ["get"]}),
 ]
 
-RIGHT = {"the audit log on standard output": lambda: hardened().set(API, line("audit-log-path=- audit-log-maxage=90"))}
+RIGHT = {
+    "an audit policy with empty keys": lambda: hardened().set(
+        POLICY,
+        {
+            "metadata": None,
+            "omitStages": None,
+            "rules": [
+                {
+                    "level": "Metadata",
+                    "nonResourceURLs": None,
+                    "resources": [{"group": None, "resources": ["*/status"]}],
+                },
+                {"level": "Metadata", "users": None, "resources": None, "omitManagedFields": None},
+            ],
+        },
+    ),
+    "an issuer with empty keys": lambda: world().set(
+        OIDC, [{**ISSUER, "ca": None, "groups_claim": None, "required_claims": None}]
+    ),
+    "the audit log on standard output": lambda: hardened().set(API, line("audit-log-path=- audit-log-maxage=90")),
+}
