@@ -88,3 +88,21 @@ def forwarders(text: str) -> Iterator[tuple[str, str]]:
         elif zone and words[0] == "forward" and words[2:]:
             yield zone if words[1] == ROOT_ZONE else words[1], " ".join(word for word in words[2:] if word != "{")
         depth += words.count("{") - words.count("}")
+
+
+def arguments(text: str, plugin: str) -> list[list[str]]:
+    """The arguments of each directive for a plugin."""
+    lines = (line.split() for line in re.split(r"\n|\s[{}](?!\S)", re.sub(r"#.*", "", text)))
+    return [words[1:] for words in lines if words[:1] == [plugin]]
+
+
+def reverse_networks(zone: str) -> list[ipaddress.IPv4Network | ipaddress.IPv6Network]:
+    """The networks whose reverse lookups belong to a zone: 10.8.0.0/16 for 8.10.in-addr.arpa."""
+    if zone == "arpa":
+        return [network for one in _REVERSE_ZONES.split() for network in reverse_networks(one)]
+    labels = zone.split(".")[-3::-1]
+    if re.fullmatch(r"([0-9]{1,3}\.){0,4}in-addr\.arpa", zone) and all(int(label) < 256 for label in labels):
+        return [ipaddress.IPv4Network((bytes(map(int, labels)).ljust(4, b"\0"), 8 * len(labels)))]
+    if re.fullmatch(r"([0-9a-f]\.){0,32}ip6\.arpa", zone):
+        return [ipaddress.IPv6Network((int("".join(labels).ljust(32, "0"), 16), 4 * len(labels)))]
+    return []

@@ -39,6 +39,13 @@ def manifest(template: Pod, resources: str, lifetime: int) -> dict[str, object]:
             container["resources"] = json.loads(resources)
             if "readinessProbe" in container:
                 container["readinessProbe"]["periodSeconds"] = 1
+            if "livenessProbe" in container:  # it starts only after a minute, when the rollout is over
+                container["startupProbe"] = {
+                    **container["livenessProbe"],
+                    "initialDelaySeconds": 0,
+                    "periodSeconds": 1,
+                    "failureThreshold": lifetime,
+                }
     for volume in spec["volumes"]:
         if volume.get("configMap", {}).get("name") == COREDNS:
             volume["configMap"]["name"] = NAME
@@ -81,6 +88,8 @@ def _start_problems(pod: Pod) -> list[str]:
     status = pod["status"]
     if status.get("podIP") and all(one.get("ready") for one in status.get("containerStatuses") or [{}]):
         return []
+    if any("running" in one.get("state", {}) and not one.get("started") for one in status.get("containerStatuses", [])):
+        return ["it does not pass the liveness probe, which needs the health plugin"]
     return [pods.reason(status) or "its container is not ready"]
 
 

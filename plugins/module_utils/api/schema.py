@@ -78,7 +78,11 @@ class Node(Object, total=False):
 ContainerPort = TypedDict("ContainerPort", {"name": str, "containerPort": int}, total=False)
 EnvVar = TypedDict("EnvVar", {"name": str, "value": str}, total=False)
 HttpGet = TypedDict("HttpGet", {"scheme": str, "host": str, "port": IntOrString, "path": str}, total=False)
-Probe = TypedDict("Probe", {"httpGet": HttpGet, "periodSeconds": int}, total=False)
+Probe = TypedDict(
+    "Probe",
+    {"httpGet": HttpGet, "initialDelaySeconds": int, "periodSeconds": int, "failureThreshold": int},
+    total=False,
+)
 VolumeMount = TypedDict("VolumeMount", {"name": str, "mountPath": str, "subPath": str, "readOnly": bool}, total=False)
 HostPath = TypedDict("HostPath", {"path": str}, total=False)
 ConfigMapVolume = TypedDict("ConfigMapVolume", {"name": str}, total=False)
@@ -116,6 +120,7 @@ class Container(TypedDict, total=False):
     resources: Resources
     readinessProbe: Probe
     livenessProbe: Probe
+    startupProbe: Probe
 
 
 class PodSpec(TypedDict, total=False):
@@ -129,6 +134,7 @@ class PodSpec(TypedDict, total=False):
 
 class ContainerStatus(TypedDict, total=False):
     name: str
+    started: bool
     ready: bool
     restartCount: int
     state: State

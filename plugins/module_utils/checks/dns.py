@@ -8,10 +8,10 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Mapping
 
-from ..api import coredns
+from ..api import coredns, corefile
 from ..core import quantities
 from ..inventory.codes import OVERWRITE
-from ..inventory.model import Inventory, parse_address
+from ..inventory.model import Inventory, parse_address, parse_networks
 from ..inventory.values import show
 from ..plan import dns
 from ..plan.dns import COREFILE, HOSTS, REPLICAS, RESOURCES, UPSTREAMS, ZONES
@@ -21,6 +21,8 @@ from .findings import Finding
 
 MAX_SERVERS = 15  # the limit of the forward plugin
 _DNS_SERVICE_OFFSET = 10
+# The plugins that serve the probes of kubeadm's Deployment, with the probe and its port.
+_PROBES = {"health": ("liveness", 8080), "ready": ("readiness", 8181)}
 _WITH_PORT = re.compile(r"(?:([0-9.]+)|\[(.*:.*)\]):([0-9]{1,5})")
 
 
@@ -43,7 +45,8 @@ def check_servers(inventory: Inventory) -> Iterator[Finding]:
             yield about(inventory, "E1140", name, f"has a list of {len(servers)} servers", fix, observed="")
         for server in servers:
             if problem := _server_problem(inventory, server):
-                yield about(inventory, "E1140", name, problem, fix, observed=show(server))
+                protocols = f"; other protocols need {COREFILE}" if "://" in server else ""
+                yield about(inventory, "E1140", name, problem, fix + protocols, observed=show(server))
 
 
 def check_names(inventory: Inventory) -> Iterator[Finding]:
@@ -53,7 +56,7 @@ def check_names(inventory: Inventory) -> Iterator[Finding]:
         for name, values in dns.addresses_by_name(inventory, variable).items():
             fix = "write each entry as NAME: ADDRESS, such as corp.example: 10.0.0.7"
             if not is_dns_name(name.replace("_", "x")) or parse_address(name):
-                problem = "is not a DNS name"
+                problem, fix = "is not a DNS name", _name_fix(variable, name) or fix
             elif variable == ZONES and f".{services}".endswith(f".{name}"):
                 problem = f"contains {services}, so Service names would not resolve"
                 fix = f"list narrower zones, or use {UPSTREAMS}"
@@ -64,9 +67,57 @@ def check_names(inventory: Inventory) -> Iterator[Finding]:
             yield about(inventory, "E1141", variable, problem, fix, observed=show(name))
 
 
+def _name_fix(variable: str, name: str) -> str:
+    if variable == HOSTS:
+        return f"list each name, or use the template plugin in {COREFILE}" if "*" in name else ""
+    if name in ("", "*"):
+        return f"list the servers for all other names in {UPSTREAMS}"
+    if name.startswith(("*.", ".")):
+        return f"use {name.lstrip('*.')}, which includes its subdomains"
+    return "name the reverse zone: 8.10.in-addr.arpa stands for 10.8.0.0/16" if parse_networks(name) else ""
+
+
+def check_shadowing_zones(inventory: Inventory) -> Iterator[Finding]:
+    """Warn of stub zones that take queries away from the kubernetes plugin."""
+    domain, networks = inventory.text("kube_dns_domain"), (*inventory.pod_networks(), *inventory.service_networks())
+    for zone in dns.addresses_by_name(inventory, ZONES):
+        reverse = corefile.reverse_networks(zone)
+        if taken := [str(one) for one in networks if any(map(one.overlaps, reverse))]:
+            problem = f"also takes reverse lookups of {' and '.join(taken)}, which belong to pods or Services"
+        elif zone.endswith(f".svc.{domain}") or f".{zone}".endswith(f".pod.{domain}"):
+            problem = "hides the cluster's own records in that zone"
+        else:
+            continue
+        fix = "list only zones outside the cluster's names and CIDRs"
+        yield about(inventory, "W1148", ZONES, problem, fix, observed=show(zone))
+
+
+def check_corefile(inventory: Inventory) -> Iterator[Finding]:
+    """Warn of a Corefile without the plugins that the cluster relies on. A patch may have changed the probes."""
+    text = inventory.text(COREFILE)
+    imports_files = any(f"({name})" not in text for names in corefile.arguments(text, "import") for name in names[:1])
+    if text and not imports_files:
+        for problem, fix in _corefile_problems(text, inventory.text("kube_dns_domain")):
+            yield about(inventory, "W1147", COREFILE, problem, fix, observed="")
+
+
+def _corefile_problems(text: str, domain: str) -> Iterator[tuple[str, str]]:
+    if "\n" not in text.strip():
+        yield "is a single line, not a Corefile", "use a literal block scalar (|), or read a file with the file lookup"
+        return
+    for plugin, (probe, port) in _PROBES.items():
+        addresses = ("".join(one) or f":{port}" for one in corefile.arguments(text, plugin))
+        if not any(re.fullmatch(rf"(?!localhost|127\.|\[::1\]).*:{port}", one) for one in addresses):
+            problem = f"has no {plugin} plugin on the pod's port {port}, so CoreDNS would fail its {probe} probe"
+            yield problem, f"add the line '{plugin}' to a server block"
+    if not (corefile.arguments(text, "kubernetes") and domain in text.lower()):
+        problem = f"has no kubernetes plugin for {domain}, so Service names would not resolve"
+        yield problem, f"add the line 'kubernetes {domain} in-addr.arpa ip6.arpa' to the main server block"
+
+
 def _resource_problems(inventory: Inventory) -> Iterator[str]:
     for kind, given in inventory.mapping(RESOURCES).items():
-        if kind not in coredns.DEFAULT_RESOURCES or not isinstance(given, Mapping):
+        if kind not in coredns.DEFAULT_RESOURCES or not (given is None or isinstance(given, Mapping)):
             yield f"has the invalid entry {show(kind)}"
     resources = dns.resources(inventory)
     for kind, amounts in resources.items():
@@ -125,5 +176,7 @@ RULES = (
     Rule("E1141", check_names),
     Rule("E1142", check_resources),
     Rule("E1143", check_conflicts),
+    Rule("W1147", check_corefile),
+    Rule("W1148", check_shadowing_zones),
 )
 HOST_RULES = (Rule("W1144", check_manual_changes),)

@@ -24,3 +24,19 @@ OLD_DEFAULT = re.sub(r"cache 30 \{[^}]*\}", "cache 30", DEFAULT)
 )
 def test_kubeadms_defaults_are_recognized(text, default, reset):
     assert (corefile.is_default(text), corefile.is_reset_by_upgrade(text)) == (default, reset)
+
+
+@pytest.mark.parametrize(
+    ("zone", "networks"),
+    [
+        ("8.10.in-addr.arpa", ["10.8.0.0/16"]),
+        ("0.d.f.ip6.arpa", ["fd00::/12"]),
+        ("arpa", ["0.0.0.0/0", "::/0"]),
+        ("256.in-addr.arpa", []),
+        ("0-25.2.0.192.in-addr.arpa", []),
+        ("1.1.1.1.1.in-addr.arpa", []),
+        ("10.example", []),
+    ],
+)
+def test_the_networks_of_a_reverse_zone(zone, networks):
+    assert list(map(str, corefile.reverse_networks(zone))) == networks

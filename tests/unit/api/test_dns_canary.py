@@ -30,3 +30,16 @@ def test_a_crashed_canary_is_reported_with_its_log_and_deleted():
     with pytest.raises(QuorumError, match=r"E2860.*misspelt"):
         dns_canary.verify(kubectl_of(runner), current, {}, "k8s.test", 0)
     assert "delete" in runner.calls[-1].argv
+
+
+def test_the_canary_must_pass_the_liveness_probe():
+    probe = {"httpGet": {"path": "/health", "port": 8080}, "initialDelaySeconds": 60}
+    template = {"metadata": {}, "spec": {"containers": [{"name": "coredns", "livenessProbe": probe}], "volumes": []}}
+    startup = dns_canary.manifest(template, "{}", 90)["spec"]["containers"][0]["startupProbe"]
+    assert (startup["httpGet"], startup["initialDelaySeconds"]) == (probe["httpGet"], 0)
+
+    status = {"containerStatuses": [{"state": {"running": {}}, "started": False}]}
+    runner = FakeRunner().on("apply").on("get pods", Result(0, json.dumps({"status": status})))
+    current = coredns.Snapshot(coredns.State(), coredns.defaults("k8s.test"), {}, template)
+    with pytest.raises(QuorumError, match=r"E2860.*health plugin"):
+        dns_canary.verify(kubectl_of(runner), current, {}, "k8s.test", 0)

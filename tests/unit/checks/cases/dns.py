@@ -3,6 +3,7 @@
 
 """Cases of checks/dns.py."""
 
+from ansible_collections.quorum.kubernetes.plugins.module_utils.api import corefile
 from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import (
     CONF,
     Case,
@@ -17,6 +18,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.world import cluste
 
 UPSTREAMS, ZONES, HOSTS = "kube_dns_upstreams", "kube_dns_zones", "kube_dns_hosts"
 RESOURCES, REPLICAS = "kube_dns_resources", "kube_dns_replicas"
+COREFILE, DEFAULT = "kube_dns_corefile", corefile.render("cluster.local")
 
 
 def wrong(code, name, given, text):
@@ -48,9 +50,32 @@ WRONG = [
     Case("W1144", both(SCALED, value(REPLICAS, 3)), "CoreDNS replicas", REPLICAS, deployed, repaired),
     Case("W1145", both(coredns(running={}), UPSTREAM), "CoreDNS", "kube_dns_", deployed, unset(UPSTREAMS)),
     Case("W1146", coredns(reset_by_upgrade=True), "CoreDNS Corefile", UPSTREAMS, upgrading, repaired),
+    wrong("E1140", UPSTREAMS, ["tls://192.0.2.53"], COREFILE),
+    wrong("E1141", HOSTS, {"*.apps.example.com": "10.0.0.7"}, "template plugin"),
+    wrong("E1141", ZONES, {".": "10.0.0.53"}, UPSTREAMS),
+    wrong("E1141", ZONES, {"10.8.0.0/16": "10.0.0.53"}, "in-addr.arpa"),
+    wrong("W1147", COREFILE, ".:53 {\n ready\n # health\n kubernetes cluster.local\n}", "no health plugin"),
+    wrong("W1147", COREFILE, DEFAULT.replace("health", "health :8081"), "port 8080"),
+    wrong("W1147", COREFILE, DEFAULT.replace("health", "health localhost:8080"), "liveness"),
+    wrong("W1147", COREFILE, DEFAULT.replace("ready", ""), "no ready plugin"),
+    wrong("W1147", COREFILE, corefile.render("k8s.test"), "cluster.local"),
+    wrong("W1147", COREFILE, "/site/Corefile", "lookup"),
+    wrong("W1148", ZONES, {"10.in-addr.arpa": "10.0.0.53"}, "10.244.0.0/16 and 10.96.0.0/12"),
+    wrong("W1148", ZONES, {"3.100.10.IN-ADDR.ARPA.": "10.0.0.53"}, "of 10.96.0.0/12"),
+    wrong("W1148", ZONES, {"arpa": "10.0.0.53"}, "reverse lookups"),
+    wrong("W1148", ZONES, {"shop.svc.cluster.local": "10.0.0.53"}, "shop.svc"),
 ]
 
 RIGHT = {
+    "reverse zones of other networks": lambda: world().set(
+        ZONES, dict.fromkeys(("8.10.in-addr.arpa", "ip6.arpa", "home.arpa"), "10.0.0.53")
+    ),
+    "kubeadm's Corefile": lambda: world().set(COREFILE, DEFAULT),
+    "a Corefile that imports its plugins": lambda: world().set(COREFILE, ". {\n import /etc/custom/*\n}"),
+    "a Corefile with a block for the cluster": lambda: world().set(
+        COREFILE, "cluster.local {\n kubernetes\n health [::]:8080\n ready :8181\n}"
+    ),
+    "resources with an empty key": lambda: world().set(RESOURCES, {"requests": None, "limits": {"memory": "1Gi"}}),
     "name servers with ports": lambda: changed(world, value(UPSTREAMS, ["10.0.0.5:54", "[fd00::5]:54", "fd00::6"])),
     "a zone served by a Service": lambda: changed(world, value(ZONES, {"Consul.": "10.96.0.53"})),
     "replicas that the inventory does not manage": lambda: changed(deployed, SCALED),
