@@ -11,6 +11,7 @@ from ..inventory.model import Inventory, Source
 from ..kubeadm import drift
 from ..kubeadm.host_state import COMPLETE
 from ..plan import bootstrap
+from . import unrendered
 from .common import Rule, about
 from .context import BUILD, Context
 from .findings import Finding
@@ -25,6 +26,15 @@ def check_manifests(inventory: Inventory) -> Iterator[Finding]:
             yield about(inventory, "E1150", "kube_manifests", problem, fix, observed=path)
 
 
+def check_unrendered_manifests(inventory: Inventory) -> Iterator[Finding]:
+    """Warn of manifests that are templates or have encrypted values."""
+    fix = "render it with ansible.builtin.template in an earlier play, and list the result"
+    for name in ("kube_manifests", "kube_network_manifests"):
+        for path in inventory.strings(name):
+            if found := unrendered.problem(path, inventory.sources.get(path, Source()).text, fix):
+                yield about(inventory, "W1152", name, *found, observed=path)
+
+
 def check_registered_nodes(context: Context) -> Iterator[Finding]:
     """Warn of nodes that joined without a cloud provider, because the kubelet sets the taint only at registration."""
     if context.purpose != BUILD or not bootstrap.cloud_flags(context.inventory):
@@ -37,5 +47,5 @@ def check_registered_nodes(context: Context) -> Iterator[Finding]:
             yield Finding("W1151", "node", "", problem, fix, host)
 
 
-RULES = (Rule("E1150", check_manifests),)
+RULES = (Rule("E1150", check_manifests), Rule("W1152", check_unrendered_manifests))
 HOST_RULES = (Rule("W1151", check_registered_nodes),)

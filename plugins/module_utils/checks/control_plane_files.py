@@ -6,17 +6,20 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 
+from ansible.module_utils.common.yaml import yaml_load
+
 from ..core import paths
 from ..etcd import data_guard
 from ..etcd.data_directory import is_inside
 from ..inventory.model import Inventory, Source
 from ..kubeadm import control_plane_files, drift
-from ..kubeadm.control_plane_files import MAX_BYTES, RESTART, FileState
+from ..kubeadm.control_plane_files import AUTHENTICATION_FLAG, MAX_BYTES, RESTART, FileState
 from ..kubeadm.host_state import COMPLETE
-from ..plan import cluster, control_plane
+from ..plan import cluster, control_plane, hardening
+from ..plan.api_server_files import CLUSTER_INFO_PATH
 from ..plan.control_plane import VARIABLE
-from . import records
-from .common import Rule, about
+from . import records, unrendered
+from .common import Rule, about, nested
 from .context import BUILD, UPGRADE, Context
 from .findings import Finding
 from .records import Field
@@ -71,6 +74,44 @@ def _conflicts(
         yield f"has the path {path}, which conflicts with an earlier item", "list each path once"
     if file["secret"] and not file["mode"].endswith("0"):
         yield f"is secret, but its mode {file['mode']} grants access to all users", "use the mode '0600'"
+
+
+def check_sources(inventory: Inventory) -> Iterator[Finding]:
+    """Warn of a `src` that is a template or has encrypted values."""
+    for path in (str(entry["src"]) for entry in inventory.records(VARIABLE) if "src" in entry):
+        fix = "replace src by content with the template lookup"
+        if found := unrendered.problem(path, inventory.sources.get(path, Source()).text, fix):
+            yield about(inventory, "W1152", VARIABLE, *found, observed=path)
+
+
+def check_node_access(inventory: Inventory) -> Iterator[Finding]:
+    """Warn of an authentication or authorization configuration that locks out probes or nodes."""
+    authentication = _user_document(inventory, AUTHENTICATION_FLAG)
+    allowed = [one.get("path") for one in drift.mappings_at(authentication, ["anonymous", "conditions"])]
+    is_disabled = authentication.get("anonymous") is not None and not nested(authentication, "anonymous", "enabled")
+    needed = ("/livez", "/readyz", CLUSTER_INFO_PATH)
+    if denied := [path for path in needed if is_disabled or (allowed and path not in allowed)]:
+        effect = "no node can join" if denied == [CLUSTER_INFO_PATH] else "the API servers fail their health checks"
+        problem = f"denies anonymous access to {', '.join(denied)}, so {effect}"
+        fix = "list each path in anonymous.conditions, with anonymous.enabled: true"
+        yield about(inventory, "W0758", VARIABLE, problem, fix, observed=AUTHENTICATION_FLAG)
+    flag = "authorization-config"
+    types = [one.get("type") for one in drift.mappings_at(_user_document(inventory, flag), ["authorizers"])]
+    if types and (missing := [name for name in ("Node", "RBAC") if name not in types]):
+        problem = f"has no {' or '.join(missing)} authorizer, which kubeadm's nodes rely on"
+        yield about(inventory, "W0758", VARIABLE, problem, "list both Node and RBAC in authorizers", observed=flag)
+
+
+def _user_document(inventory: Inventory, flag: str) -> Mapping[str, object]:
+    """The entry of kube_control_plane_files that an API server flag names, parsed; {} if there is no valid one."""
+    for entry in inventory.records(VARIABLE):
+        if entry.get("path") == hardening.user_flag(inventory, flag):
+            try:
+                document = yaml_load(control_plane.user_file(entry, inventory.sources)["content"])
+            except Exception:  # the API server decides whether the file is valid
+                return {}
+            return document if isinstance(document, Mapping) else {}
+    return {}
 
 
 def check_manual_changes(context: Context) -> Iterator[Finding]:
@@ -152,7 +193,7 @@ def _will_start(context: Context, host: str, component: str) -> bool:
     return host not in context.delegates and (context.facts[host].state != COMPLETE or bool(restarting))
 
 
-RULES = (Rule("E0750", check_entries),)
+RULES = (Rule("E0750", check_entries), Rule("W1152", check_sources), Rule("W0758", check_node_access))
 HOST_RULES = (
     Rule("E1091", check_manual_changes),
     Rule("E1092", check_mounted_files),

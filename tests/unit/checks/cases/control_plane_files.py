@@ -7,6 +7,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.cases.encryption im
 from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import (
     Case,
     both,
+    changed,
     fact,
     repaired,
     reset,
@@ -34,6 +35,21 @@ def unreadable_source(site):
     )
 
 
+def template_source(site):
+    site.set(FILES, [{"path": OWN_FILE, "src": "/site/keys.j2"}]).raw.sources["/site/keys.j2"] = Source("{{ key }}")
+
+
+def configuration(kind, content):
+    flag = value("kube_apiserver_extra_args", [{"name": f"{kind}-config", "value": OWN_FILE}])
+    return both(flag, value(FILES, [{**FILE, "content": content}]))
+
+
+def lockout(kind, content, text):
+    return Case("W0758", configuration(kind, content), FILES, text, fix=MANAGE)
+
+
+HEALTH_ONLY = "anonymous: {enabled: true, conditions: [{path: /livez}, {path: /readyz}, {path: /healthz}]}"
+CLUSTER_INFO = "/api/v1/namespaces/kube-public/configmaps/cluster-info"
 WRONG = [
     entry("subdirectory", path="/etc/kubernetes/audit.yaml"),
     entry("for path", path="/etc/kubernetes/a/../admin.conf"),
@@ -60,6 +76,21 @@ WRONG = [
         with_own_file,
         repaired,
     ),
+    lockout("authentication", HEALTH_ONLY, "cluster-info"),
+    lockout("authentication", "anonymous: {enabled: false}", "/readyz"),
+    lockout("authorization", "authorizers: [{type: RBAC, name: rbac}]", "Node"),
+    Case("W1152", template_source, FILES, "template lookup", fix=MANAGE),
 ]
 
-RIGHT = {"an empty world-readable file": lambda: world().set(FILES, [{**FILE, "content": "", "mode": "644"}])}
+RIGHT = {
+    **{
+        f"authentication with {content}": lambda content=content: changed(
+            world, configuration("authentication", content)
+        )
+        for content in ("jwt: []", "anonymous: {enabled: true}", HEALTH_ONLY.replace("/healthz", CLUSTER_INFO))
+    },
+    "both authorizers": lambda: changed(
+        world, configuration("authorization", "authorizers: [{type: Node}, {type: RBAC}]")
+    ),
+    "an empty world-readable file": lambda: world().set(FILES, [{**FILE, "content": "", "mode": "644"}]),
+}
