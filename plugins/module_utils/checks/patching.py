@@ -11,7 +11,7 @@ from ..inventory.model import Inventory, Source
 from ..inventory.values import show
 from ..kubeadm.host_state import COMPLETE
 from .common import Rule, about
-from .context import Context
+from .context import UPGRADE, Context
 from .findings import Finding
 
 
@@ -29,6 +29,35 @@ def check_hooks(inventory: Inventory) -> Iterator[Finding]:
                 yield about(inventory, "E1101", name, problem, fix, host, show(path))
 
 
+def check_hook_modules(inventory: Inventory) -> Iterator[Finding]:
+    """Warn of hooks that Ansible cannot load. Most runs never reach them."""
+    for host in inventory.holders(hooks.VARIABLE):
+        for _point, path, name in _unresolved(inventory, host):
+            yield _module_finding(inventory, "W1173", host, path, name)
+
+
+def check_rollout_hooks(context: Context) -> Iterator[Finding]:
+    """Stop a rollout that would fail in a hook. A short name may still resolve, in a role that the hook imports."""
+    inventory = context.inventory
+    for host, _facts in context.found(inventory.nodes if context.patches or context.purpose == UPGRADE else ()):
+        for point, path, name in _unresolved(inventory, host):
+            if "." in name and point != hooks.AFTER_JOIN and host not in context.delegates:
+                yield _module_finding(inventory, "E1174", host, path, name)
+
+
+def _unresolved(inventory: Inventory, host: str) -> Iterator[tuple[str, str, str]]:
+    for point, path in hooks.entries(inventory.mapping(hooks.VARIABLE, host)):
+        yield from ((point, str(path), name) for name in inventory.sources.get(str(path), Source()).unresolved)
+
+
+def _module_finding(inventory: Inventory, code: str, host: str, path: str, name: str) -> Finding:
+    problem, fix = f"uses {name}, which is neither an installed module nor a task keyword", "correct the name"
+    collection = ".".join(name.split(".")[:2]) if name.count(".") > 1 else "COLLECTION"
+    if collection != "ansible.builtin":
+        fix += f", or run: ansible-galaxy collection install {collection}"
+    return about(inventory, code, hooks.VARIABLE, problem, fix, host, path)
+
+
 def check_hosts_joined(context: Context) -> Iterator[Finding]:
     """Check that patch.yml can drain and verify every node."""
     if not context.patches:
@@ -43,5 +72,5 @@ def check_hosts_joined(context: Context) -> Iterator[Finding]:
             yield Finding("E1102", "", "", "has not joined the cluster, so it cannot be patched", fix, host)
 
 
-RULES = (Rule("E1100", check_hooks),)
-HOST_RULES = (Rule("E1102", check_hosts_joined),)
+RULES = (Rule("E1100", check_hooks), Rule("W1173", check_hook_modules))
+HOST_RULES = (Rule("E1102", check_hosts_joined), Rule("E1174", check_rollout_hooks))

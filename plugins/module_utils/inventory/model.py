@@ -96,6 +96,7 @@ class Source(NamedTuple):
 
     text: str = ""
     problem: str = ""
+    unresolved: tuple[str, ...] = ()  # in a task file, the keys that are neither installed modules nor keywords
 
 
 class Deferred(TypedDict, total=False):
