@@ -58,7 +58,7 @@ def upload(client: Restic, backup: backup_file.Backup, kind: str) -> None:
 
 def apply_retention(client: Restic, cluster: str) -> None:
     """Delete this cluster's backups that the retention policy does not keep."""
-    policy = [f"--keep-{name}={count}" for name, count in client.repository.keep.items()]
+    policy = client.repository.retention_flags()
     if policy:
         fix = "the upload succeeded; if the server is append-only, set kube_backup_repository_keep to {}"
         client.write(["forget", "--prune", f"--tag={_tags(cluster)}", "--group-by=tags", *policy], "E2369", fix)

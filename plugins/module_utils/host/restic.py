@@ -26,6 +26,7 @@ TRANSFER_SECONDS = 3000.0
 LOCK_SECONDS = 300.0
 RETRY_SECONDS = 5.0
 
+_UNLIMITED = str(2**31 - 1)  # restic 0.14 has no unlimited count
 _LOGIN = r"(?P<user>\w[\w.-]*@)?"
 _SFTP_URLS = (
     re.compile(rf"sftp://{_LOGIN}(?P<host>\w[\w.-]*|\[[0-9a-fA-F:]+\])(?::(?P<port>\d+))?/.+"),
@@ -50,7 +51,7 @@ class Repository:
     ca_cert: str = ""
     ssh_key: str = ""
     known_hosts: str = ""
-    keep: Mapping[str, int] = field(default_factory=dict)
+    keep: Mapping[str, int | str | None] = field(default_factory=dict)
 
     @classmethod
     def from_json(cls, text: str) -> Repository:
@@ -87,8 +88,19 @@ class Repository:
             yield "ssh_key", "must contain the SSH key for sftp, not its path"
         if _sftp(self.url) and " AAAA" not in self.known_hosts:
             yield "known_hosts", "must contain the sftp server's line from a known_hosts file"
-        if not all(name in KEEP and re.fullmatch(r"[1-9][0-9]*", str(count)) for name, count in self.keep.items()):
-            yield "keep", f"must map retention periods ({', '.join(KEEP)}) to positive integers"
+        counts = self._counts()
+        if not (self.keep.keys() <= set(KEEP) and all(re.fullmatch(r"[1-9][0-9]*", one) for one in counts.values())):
+            yield "keep", f"must map retention periods ({', '.join(KEEP)}) to counts or to unlimited"
+        elif self.keep and not counts:
+            yield "keep", "must have a count above zero, or be {} to delete nothing"
+
+    def retention_flags(self) -> list[str]:
+        """The flags of `restic forget`; none if nothing is to be deleted."""
+        return [f"--keep-{name}={count}" for name, count in self._counts().items()]
+
+    def _counts(self) -> dict[str, str]:
+        used = {name: str(count) for name, count in self.keep.items() if count not in (0, "0", None)}
+        return {name: _UNLIMITED if count in ("-1", "unlimited") else count for name, count in used.items()}
 
 
 def variable(name: str) -> str:

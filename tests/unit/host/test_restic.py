@@ -39,3 +39,15 @@ def test_unreadable_repository_is_not_created_again() -> None:
 def test_invalid_settings_are_refused_without_their_values(text: str) -> None:
     with pytest.raises(QuorumError, match=r"E2371 (?!.*hunter2)"):
         restic.Repository.from_json(text)
+
+
+@pytest.mark.parametrize(
+    ("keep", "flags"),
+    [
+        ({"hourly": 0, "daily": "7", "weekly": None}, ["--keep-daily=7"]),
+        ({"monthly": -1, "yearly": "unlimited"}, ["--keep-monthly=2147483647", "--keep-yearly=2147483647"]),
+    ],
+)
+def test_unused_and_unlimited_retention_periods(keep: dict[str, int], flags: list[str]) -> None:
+    repository = restic.Repository(REPOSITORY.url, REPOSITORY.password, keep=keep)
+    assert restic.Repository.from_json(repository.to_json()).retention_flags() == flags
