@@ -73,7 +73,7 @@ def render() -> str:
     features = ((code(names), how) for names, how in other_tools.FEATURES.items())
     parts += [
         "## Features\n",
-        "These cannot just be renamed. Each gets W0925 if it is enabled.\n",
+        "These cannot just be renamed. Each gets W0925 if its value asks for a change.\n",
         table("Setting | What to do", features),
     ]
     return "\n".join(parts)

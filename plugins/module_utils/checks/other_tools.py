@@ -8,7 +8,14 @@ import re
 from collections.abc import Iterator
 
 from ..inventory.model import Inventory, parse_networks
-from ..inventory.other_tools import UNAMBIGUOUS_IMMUTABLE, Setting, chooses_runtime, replacement, settings
+from ..inventory.other_tools import (
+    UNAMBIGUOUS_IMMUTABLE,
+    Setting,
+    asks_for_change,
+    chooses_runtime,
+    replacement,
+    settings,
+)
 from ..inventory.values import show
 from ..inventory.variables import CIDR_VARIABLES, CLUSTER, VARIABLES
 from ..plan import container_runtime
@@ -35,8 +42,7 @@ def check_foreign_features(inventory: Inventory) -> Iterator[Finding]:
         found: dict[tuple[str, str], list[str]] = {}
         for name, value in variables.items():
             advice = replacement(name)
-            is_enabled = value and str(value).lower() not in ("false", "no")
-            if advice and is_enabled and not _is_used(inventory, host, value, advice):
+            if advice and asks_for_change(name, value) and not _is_used(inventory, host, value, advice):
                 found.setdefault((advice, inventory.origin(name, host)), []).append(name)
         for (advice, file), names in found.items():
             problem = f"{'have' if names[1:] else 'has'} no effect in this collection"
@@ -48,7 +54,8 @@ def _is_used(inventory: Inventory, host: str, value: object, advice: str) -> boo
     """Whether the kube_* variable that would be recommended already has this value, for example through a template."""
     variable = (name for name in re.findall(r"kube_\w+", advice) if inventory.has(host, name))
     pattern = rf"(?<![\w.]){re.escape(str(value))}(?![\w.])"
-    return isinstance(value, str) and any(re.search(pattern, inventory.text(name, host)) for name in variable)
+    is_scalar = isinstance(value, (str, int)) and not isinstance(value, bool)
+    return is_scalar and any(re.search(pattern, inventory.text(name, host)) for name in variable)
 
 
 def check_foreign_runtime(inventory: Inventory) -> Iterator[Finding]:

@@ -116,7 +116,20 @@ FEATURES: dict[str, str] = {
     "upgrade_node_post_upgrade_confirm upgrade_node_post_upgrade_pause_seconds": (
         "put a pause task into the before_uncordon hook of kube_hooks"
     ),
-    "auto_renew_certificates": "set kube_renew_schedule",
+    "drain_timeout": "set kube_drain_timeout, in seconds",
+    "drain_grace_period": "set terminationGracePeriodSeconds in the pods, which every drain respects",
+    "drain_nodes drain_pod_selector": "run pods that must stay in a DaemonSet, because drains evict all others",
+    "drain_retries drain_retry_delay_seconds drain_fallback_enabled": (
+        "raise kube_drain_timeout: evictions are retried until then, and never bypass your PodDisruptionBudgets"
+    ),
+    "upgrade_node_fail_if_drain_fails upgrade_node_uncordon_after_drain_failure": (
+        "choose a kube_drain_policy; a node that cannot be drained is uncordoned and not upgraded"
+    ),
+    "remove_anonymous_access kubeadm_use_file_discovery": (
+        "use kube_hardening, which limits anonymous access to the health checks and to cluster-info, which joins need"
+    ),
+    "event_ttl_duration": f"set event-ttl in {_API_ARGS}",
+    "auto_renew_certificates auto_renew_certificates_systemd_calendar": "set kube_renew_schedule",
     "cloud_provider external_cloud_provider": (
         "set kube_cloud_provider to external, and list the cloud-controller-manager in kube_manifests"
     ),
@@ -138,27 +151,40 @@ FEATURES: dict[str, str] = {
     ),
     "containerd_default_runtime": f"use kube_runtimes, and set default_runtime_name {_IN_CONTAINERD_CONFIG}",
     "additional_sysctl": "set node_sysctls; the inotify limits are raised by default",
-    "ntp_enabled ntp_force_sync_immediately": "use kube_time_sync, and put your own servers into /etc/chrony/sources.d",
+    "ntp_enabled ntp_force_sync_immediately ntp_servers": (
+        "use kube_time_sync, and put your own servers into /etc/chrony/sources.d"
+    ),
     "containerd_storage_dir": f"mount the disk at /var/lib/containerd, or set root {_IN_CONTAINERD_CONFIG}",
     "containerd_version": "set kube_containerd_version",
     "containerd_*registries* docker_registry_mirrors": "set kube_registry_mirrors",
     "containerd_*": f"set the matching key {_IN_CONTAINERD_CONFIG}",
     "enable_nodelocaldns": "install NodeLocal DNSCache, and set clusterDNS in kube_kubelet_config",
     "upstream_dns_servers": "set kube_dns_upstreams",
-    "coredns_external_zones": "set kube_dns_zones",
+    "coredns_external_zones nodelocaldns_external_zones": "set kube_dns_zones",
     "dns_etchosts": "set kube_dns_hosts",
     "coredns_additional_configs coredns_rewrite_block dns_upstream_forward_extra_opts": "set kube_dns_corefile",
+    "coredns_kubernetes_extra_* enable_coredns_k8s_*": "set kube_dns_corefile",
+    "manual_dns_server": "set clusterDNS in kube_kubelet_config",
     "dns_min_replicas coredns_replicas enable_dns_autoscaler": (
         "set kube_dns_replicas, or list an autoscaler in kube_manifests"
     ),
     "dns_memory_limit dns_memory_requests dns_cpu_limit dns_cpu_requests": "set kube_dns_resources",
     "coredns_pod_disruption_budget*": "use kube_dns_disruption_budget, which is on by default",
     "argocd_enabled": "list Argo CD's manifests in kube_manifests",
+    "gateway_api_enabled csi_snapshot_controller_enabled node_feature_discovery_enabled ingress_alb_enabled": (
+        "list the project's manifests in kube_manifests"
+    ),
     "etcd_metrics_port etcd_listen_metrics_urls kube_proxy_metrics_bind_address": "use kube_metrics",
     "kube_controller_manager_bind_address kube_scheduler_bind_address": "use kube_metrics",
     "etcd_quota_backend_bytes": "set kube_etcd_quota_mib, in MiB",
-    "etcd_metrics* etcd_election_timeout etcd_heartbeat_interval etcd_snapshot_count etcd_extra_vars": (
+    "etcd_metrics* etcd_election_timeout etcd_heartbeat_interval etcd_snapshot_count etcd_max_* etcd_extra_vars": (
         "set the matching flag in kube_etcd_config"
+    ),
+    "flannel_backend_type flannel_vxlan_*": "use kube_network_manifests for anything but flannel's default VXLAN",
+    "flannel_interface_regexp": "set kube_flannel_interface",
+    "metallb_config": "set kube_load_balancer_addresses",
+    "files_repo gcr_image_repo quay_image_repo docker_image_repo github_image_repo": (
+        "set kube_registry_mirrors and the download URLs, as in docs/offline.md"
     ),
     "cilium_version": "set kube_cilium_version",
     "cilium_*": "set the chart's value in kube_cilium_values",
@@ -172,6 +198,18 @@ FEATURES: dict[str, str] = {
     ),
 }
 """Advice for variables of kubespray and tutorials that have no direct equivalent. The first match is used."""
+
+BUILT_IN: dict[str, tuple[str, ...]] = {
+    **dict.fromkeys(
+        ("drain_nodes", "upgrade_node_fail_if_drain_fails", "upgrade_node_uncordon_after_drain_failure"),
+        ("true", "yes"),
+    ),
+    "event_ttl_duration": ("1h", "1h0m0s"),
+    "flannel_backend_type": ("vxlan",),
+    "flannel_vxlan_port": ("8472",),
+    "flannel_vxlan_vni": ("1",),
+}
+"""The values of `FEATURES` that describe what this collection does anyway. The other features are off."""
 
 GROUPS: dict[str, str] = {
     "kube_control_plane": "control_plane master server controller",
@@ -292,6 +330,12 @@ def is_relevant(name: str) -> bool:
         or chooses_runtime(name)
         or bool(equivalents(name) or replacement(name))
     )
+
+
+def asks_for_change(name: str, value: object) -> bool:
+    """Whether a variable in `FEATURES` requests something that this collection does not do by default."""
+    text = str(value).lower()
+    return text not in BUILT_IN[name] if name in BUILT_IN else bool(value) and text not in ("false", "no")
 
 
 def chooses_runtime(name: str) -> bool:

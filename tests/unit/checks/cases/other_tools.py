@@ -63,9 +63,28 @@ WRONG = [
         "supplementary",
         "kube_cert_extra_sans",
     ),
+    *(
+        Case("W0925", value(name, given), name, text)
+        for name, given, text in (
+            ("drain_timeout", "1800s", "kube_drain_timeout"),
+            ("drain_grace_period", 600, "terminationGracePeriodSeconds"),
+            ("drain_pod_selector", "app!=csi-attacher", "DaemonSet"),
+            ("drain_nodes", False, "DaemonSet"),
+            ("upgrade_node_fail_if_drain_fails", "false", "kube_drain_policy"),
+            ("remove_anonymous_access", True, "kube_hardening"),
+            ("flannel_backend_type", "wireguard", "VXLAN"),
+            ("ntp_servers", ["ntp.example.com"], "chrony"),
+        )
+    ),
 ]
 
 RIGHT: dict[str, Callable[[], World]] = {
+    "kubespray's settings that hold here too": lambda: (
+        world().set("drain_nodes", True).set("flannel_backend_type", "vxlan")
+    ),
+    "a number that kube_drain_timeout is taken from": lambda: (
+        world().set("drain_timeout", 900).set("kube_drain_timeout", 900)
+    ),
     "features of kubespray that are off": lambda: (
         world().set("kubernetes_audit", False).set("kube_oidc_auth", "false").set("upstream_dns_servers", [])
     ),
