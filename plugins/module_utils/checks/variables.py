@@ -35,6 +35,8 @@ _ADVICE_IF_DIFFERENT = {
 }
 _BATCH = re.compile(r"[1-9]\d{0,3}|([1-9]\d?|100)%")
 _UNDEFINED = re.compile(r"'(\w+)' is undefined")
+_YAML_TEXT = re.compile(r':\s|":')
+_URL = re.compile(r"(?!file:)[a-z][a-z0-9+:]*://")
 _PLAY_VARIABLE = re.compile(r"ansible_(play|role|dependent_role|collection)_\w+|play_hosts|role_(names?|path|uuid)")
 
 
@@ -140,6 +142,10 @@ def check_broken_values(raw: RawInventory) -> Iterator[Finding]:
                 if name in raw.hidden:
                     problem = "looks up a file that is missing or unreadable"
                 fix = "correct the path; the file must be on the controller"
+            elif "Syntax error in template" in reason:
+                fix = (
+                    "correct the expression; if the braces are literal text, put the YAML tag !unsafe before the value"
+                )
             elif missing and _PLAY_VARIABLE.fullmatch(missing[1]):
                 problem = f"uses {missing[1]}, which has a different value in each play"
                 fix = "use groups['kube_node'] or another group, or a literal value"
@@ -213,8 +219,16 @@ def _type_problem(name: str, value: object) -> tuple[str, str, str, str] | None:
         if variable.kind == "dict":
             example = re.search(r"such as `(\{.+?\})`", variable.description)
             fix = f"use a value such as {example[1] if example else variable.default}, in a YAML file"
-            if variable.secret:
-                return "E0903", "", "expects a dict", fix
+        if variable.kind in ("dict", "records", "args", "taints") and isinstance(value, str):
+            if re.fullmatch(r"\S+\.(ya?ml|json)", value):
+                fix = "read the file with \"{{ lookup('file', PATH) | from_yaml }}\""
+            elif "\n" in value:  # a file's content may be secret
+                fix = "add | from_yaml after the lookup, or use nested YAML instead of a block scalar"
+                return "E0903", "", "expects structured data, got text", fix
+            elif _YAML_TEXT.search(value):
+                fix += "; to parse text, as from a lookup, add | from_yaml"
+        if variable.kind == "dict" and variable.secret:
+            return "E0903", "", "expects a dict", fix
         if name.endswith("_port"):
             return "E0403", show(value), "is not a port: a port must be 1-65535", fix
         return "E0903", "", error.message, fix
@@ -305,7 +319,13 @@ def check_paths(inventory: Inventory) -> Iterator[Finding]:
             continue
         for text in inventory.strings(name) if variable.kind == "list" else [inventory.text(name)]:
             path = text if variable.path_on == "hosts" else posixpath.normpath(text)  # {{ inventory_dir }}/../manifests
-            if (text or name != "kube_backup_fetch_directory") and not _is_clean_absolute_path(path):
+            if _URL.match(text) and name.endswith("_manifests"):
+                fix = "download the file to the controller, and list its absolute path"
+                yield about(inventory, "E0910", name, "is a URL", fix, observed=show(text))
+            elif _URL.match(text) and name.startswith("kube_backup_"):
+                fix = "use a local directory, and kube_backup_repository for remote storage"
+                yield about(inventory, "E0910", name, "is a URL", fix, observed=show(text))
+            elif (text or name != "kube_backup_fetch_directory") and not _is_clean_absolute_path(path):
                 problem = "is not an absolute path, or contains '..' or quotes"
                 yield about(
                     inventory,

@@ -292,6 +292,24 @@ WRONG = [
     Case(
         "E0919", value("kube_cluster_name", Misread("1.30", 1.3)), "kube_cluster_name", "change it to '1.30' in quotes"
     ),
+    Case(
+        "E0904",
+        lambda w: w.raw.broken["w1"].update(kube_dns_corefile="Syntax error in template: unexpected '.'"),
+        "kube_dns_corefile",
+        "!unsafe",
+        fix=lambda w: w.raw.broken["w1"].clear(),
+    ),
+    *(
+        Case(code, value(name, given), name, text, fix=unset(name))
+        for code, name, given, text in (
+            ("E0910", "kube_manifests", ["https://example.com/install.yaml"], "download"),
+            ("E0910", "kube_backup_directory", "s3://backups/production", "kube_backup_repository"),
+            ("E0903", "kube_audit_policy", "kind: Policy\nrules: []", "| from_yaml"),
+            ("E0903", "kube_audit_policy", "/site/audit.yaml", "lookup('file', PATH) | from_yaml"),
+            ("E0903", "kube_oidc", "- url: https://id.example.com", "| from_yaml"),
+            ("E0903", "kube_docker_config", '{"debug": true}', "| from_yaml"),
+        )
+    ),
 ]
 
 RIGHT: dict[str, Callable[[], World]] = {
