@@ -115,6 +115,11 @@ Names and addresses:
   W0217:
     title: Two machines have the same machine ID
     explanation: This is typical of cloned virtual machines. DHCP and some CNI plugins confuse them.
+  W0218:
+    title: VXLAN may be reachable from the internet
+    explanation: >-
+      Whoever reaches the port can send packets into the pod network. A provider's firewall is not visible on the host. See
+      [public addresses](requirements.md#public-addresses).
 
 Pod and service CIDRs:
   E0301:
@@ -512,6 +517,18 @@ Control plane files, OIDC, audit and hardening:
     title: Two OIDC issuers share a username prefix
     explanation: >-
       RBAC sees only user and group names, so a user of one issuer gets the roles of a namesake at the other.
+  W0756:
+    title: The groups_prefix of an OIDC issuer is probably a mistake
+    explanation: >-
+      Role bindings for the issuer's groups would not match. See [single sign-on](oidc.md).
+  W0757:
+    title: An audit rule matches other requests than it appears to
+    explanation: >-
+      The first matching rule applies, an empty list matches everything, and only `resources` and `nonResourceURLs` have wildcards.
+  W0758:
+    title: A control plane file denies access that probes or nodes need
+    explanation: >-
+      Probes request /livez and /readyz anonymously, and joining nodes `cluster-info`. Nodes also need the Node and RBAC authorizers.
 
 Networking, components and operating system:
   E0801:
@@ -684,6 +701,14 @@ Networking, components and operating system:
   W0861:
     title: Ineffective or inconsistent containerd setting
     explanation: containerd ignores it, or it disagrees with the rest of the node's configuration.
+  E0862:
+    title: A cgroup controller is missing
+    explanation: >-
+      kubeadm requires cpu, cpuset, memory and pids. Raspberry Pi OS disables memory by default.
+  W0863:
+    title: A sysctl file turns forwarding off
+    explanation: >-
+      The last file wins, and `sysctl --system` reads /etc/sysctl.conf last. CIS hardening roles write such lines.
   W0890:
     title: The run disables an AppArmor restriction
     explanation: With the restriction on, older containerd versions deny signals between the processes of a container.
@@ -1052,6 +1077,14 @@ DNS settings, manifests and cloud provider:
     title: The upgrade resets the upstream server of CoreDNS
     explanation: >-
       kubeadm replaces a Corefile that differs from an older default only in its upstream server.
+  W1147:
+    title: The Corefile lacks a plugin that the cluster needs
+    explanation: >-
+      The probes of kubeadm's CoreDNS Deployment need `health` and `ready`, and Service names need `kubernetes`.
+  W1148:
+    title: A stub zone hides records of the cluster
+    explanation: >-
+      CoreDNS sends a query only to the most specific zone. Instead of `10.in-addr.arpa`, list narrower zones such as `8.10.in-addr.arpa`.
   E1150:
     title: A file in kube_manifests cannot be used
     explanation: >-
@@ -1061,6 +1094,10 @@ DNS settings, manifests and cloud provider:
     explanation: >-
       The node gets the kubelet flag, but no provider ID. A cloud-controller-manager may delete a NotReady Node whose instance
       it cannot find.
+  W1152:
+    title: A file is used without being rendered or decrypted
+    explanation: >-
+      Manifests and `src` files are not templated. They are decrypted only if ansible-vault encrypted the whole file.
 
 Packages, runtimes and kubelet settings of nodes:
   E1170:
@@ -1072,6 +1109,14 @@ Packages, runtimes and kubelet settings of nodes:
   E1172:
     title: A kubelet setting cannot differ between nodes
     explanation: kubeadm or the playbooks rely on one value for the whole cluster. Set it in `kube_kubelet_config`.
+  W1173:
+    title: A hook uses a module that is not installed
+    explanation: >-
+      Ansible cannot load the task file on this controller, so a run that reaches the hook fails.
+  E1174:
+    title: The rollout would fail in a hook
+    explanation: >-
+      patch.yml and upgrade.yml stop before the first drain if one of their hooks uses a module that is not installed.
 
 Certificate authorities:
   E1200:
