@@ -33,13 +33,16 @@ import re
 import resource
 import time
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 from ansible.executor.stats import AggregateStats
-from ansible.executor.task_result import CallbackTaskResult
 from ansible.plugins.callback import CallbackBase
 from ansible.plugins.loader import action_loader
 
 from ..plugin_utils.cost import Cost
+
+if TYPE_CHECKING:  # an older ansible-core lacks it, and must get as far as the version check
+    from ansible.executor.task_result import CallbackTaskResult
 
 LOCAL_HOSTS = frozenset({"localhost", "127.0.0.1", "::1"})
 # Actions that Ansible's strategy runs itself.

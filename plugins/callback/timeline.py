@@ -25,11 +25,11 @@ import sys
 import time
 from collections.abc import Iterable, Mapping
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 from ansible import constants as C
 from ansible import context
 from ansible.executor.stats import AggregateStats
-from ansible.executor.task_result import CallbackTaskResult
 from ansible.inventory.host import Host
 from ansible.playbook import Playbook
 from ansible.playbook.play import Play
@@ -39,6 +39,9 @@ from ansible.plugins.callback import CallbackBase
 from ..plugin_utils import timeline_text as text
 from ..plugin_utils.status_line import StatusLine
 from ..plugin_utils.timeline import CHANGED, FAILED, OK, SKIPPED, UNREACHABLE, Timeline
+
+if TYPE_CHECKING:  # an older ansible-core lacks it, and must get as far as the version check
+    from ansible.executor.task_result import CallbackTaskResult
 
 COLORS = {
     OK: C.COLOR_OK,

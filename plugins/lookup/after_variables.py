@@ -12,6 +12,7 @@ description:
   - Ansible loads C(group_vars) and C(host_vars) before the first task, and aborts without naming the invalid file.
   - The file name of C(import_tasks) is evaluated before that, so this lookup can report each invalid file and line.
 notes:
+  - It stops the run if ansible-core is too old to parse the playbooks.
   - To save CPU time, it also makes the Python garbage collector of the C(ansible-playbook) process run less often.
 options:
   _terms:
@@ -39,13 +40,14 @@ from ansible.plugins.lookup import LookupBase
 
 from ..module_utils.checks import report
 from ..module_utils.inventory.model import RawInventory
-from ..plugin_utils import broken_variables, output, workers
+from ..plugin_utils import ansible_version, broken_variables, output, workers
 from ..plugin_utils.ansible_types import TaskVars
 
 
 class LookupModule(LookupBase):
     def run(self, terms: list[str], variables: TaskVars | None = None, **_options: object) -> list[str]:
         """Print the errors and return the terms. Ansible aborts by itself when it loads an invalid file."""
+        ansible_version.require_supported()
         workers.tune()  # called here because every playbook runs this lookup before its first task
         errors = tuple(broken_variables.find(variables or {}, self._loader))
         if errors:
