@@ -63,7 +63,7 @@
   serial: "{{ [1] * __one_by_one | length + [__batch] }}"
   vars:
     __one_by_one: "{{ groups['quorum_adopt_one_by_one'] | default([]) }}"
-    __batch: &batch "{{ hostvars[(groups['kube_control_plane'] | default(['localhost']))[0]].kube_upgrade_batch | default(1) }}"
+    __batch: &batch "{{ hostvars[(groups['quorum_planned'] | default(['localhost']))[0]].quorum_plan.upgrade_batch | default(1) }}"
   tasks:
     - name: Switch the node
       ansible.builtin.import_role:

@@ -41,7 +41,7 @@
   hosts: "{{ groups['quorum_patch_in_batches'] | default([]) }}"
   gather_facts: false
   become: true
-  serial: "{{ hostvars[(groups['kube_control_plane'] | default(['localhost']))[0]].kube_upgrade_batch | default(1) }}"
+  serial: "{{ hostvars[(groups['quorum_planned'] | default(['localhost']))[0]].quorum_plan.upgrade_batch | default(1) }}"
   roles:
     - role: quorum.kubernetes.patch
 

@@ -18,7 +18,7 @@
     __etcd_hosts: "{{ groups['etcd'] | default([]) }}"
     __balancers: "{{ groups['load_balancer'] | default([]) }}"
     __is_node: "{{ inventory_hostname in __control_planes + (groups['kube_node'] | default([])) }}"
-    __api_on_localhost: "{{ kube_api_on_localhost | default(false) }}"
+    __api_on_localhost: "{{ quorum_settings.kube_api_on_localhost | default(false) }}"
     __has_local_haproxy: >-
       {{ not __balancers and not kube_api_endpoint | default('')
          and (__control_planes | length > 1 or __api_on_localhost | bool) }}

@@ -58,7 +58,7 @@
   any_errors_fatal: true
   vars:
     __keeps_etcd: &keeps_etcd >-
-      {{ hostvars[(groups['kube_control_plane'] | default(['localhost']))[0]].kube_restore_keep_etcd | default(false) | bool }}
+      {{ hostvars[(groups['quorum_planned'] | default(['localhost']))[0]].quorum_plan.restore_keep_etcd | default(false) }}
   tasks:
     - name: Check the health of all etcd members
       ansible.builtin.import_role:

@@ -91,7 +91,7 @@
   hosts: "{{ groups['kube_node'] | default([]) | select('in', groups['quorum_upgrade_worker'] | default([])) }}"
   gather_facts: false
   become: true
-  serial: "{{ hostvars[groups['kube_control_plane'][0]].kube_upgrade_batch | default(1) }}"
+  serial: "{{ hostvars[(groups['quorum_planned'] | default(['localhost']))[0]].quorum_plan.upgrade_batch | default(1) }}"
   roles:
     - role: quorum.kubernetes.upgrade
 

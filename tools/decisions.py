@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import sys
 
 import yaml
@@ -10,6 +11,7 @@ from tools.collection_link import ROOT, ensure_link
 
 sys.path.insert(0, str(ensure_link()))
 
+from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.own_variables import ADDED_LATER
 from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.variables import VARIABLES
 
 TARGET = ROOT / "roles" / "decisions" / "defaults" / "main.yml"
@@ -18,6 +20,10 @@ HEAD += "# yamllint disable rule:line-length\n"  # a URL cannot be wrapped
 PLAN = """\
 quorum_plan: {}  # set by the preflight role; see the return value of cluster_plan
 quorum_host: "{{ quorum_plan.hosts[inventory_hostname] | default({}) }}"  # this host's part of the plan
+"""
+SETTINGS = """\
+# Roles read these variables from here, so that a name in kube_own_variables has its default.
+quorum_settings:
 """
 
 
@@ -43,7 +49,14 @@ def render() -> str:
     """
     found = [variable for variable in VARIABLES.values() if not variable.required and "{{" not in str(variable.default)]
     defaults = {variable.name: variable.default for variable in found}
-    return HEAD + PLAN + yaml.dump(defaults, Dumper=Dumper, sort_keys=False, width=1000, allow_unicode=True)
+    dumped = yaml.dump(defaults, Dumper=Dumper, sort_keys=False, width=1000, allow_unicode=True)
+    return HEAD + PLAN + dumped + SETTINGS + "".join(guard(name) for name in defaults if name in ADDED_LATER)
+
+
+def guard(name: str) -> str:
+    """Return a variable's entry in quorum_settings."""
+    expression = f"{{{{ {VARIABLES[name].default!r} if {name!r} in __quorum_own_variables else {name} }}}}"
+    return f"  {name}: {json.dumps(expression)}\n"
 
 
 if __name__ == "__main__":

@@ -194,7 +194,7 @@ def choices(values: Iterable[str]) -> str:
 def code(value: object) -> str:
     """Return a default in inventory syntax, or the name of the variable that it refers to."""
     if isinstance(value, str):
-        value = without_plan(" ".join(value.split()))
+        value = without_plan(" ".join(value.split()).replace("quorum_settings.", ""))
     if value in ("", None):
         return ""
     text = value if isinstance(value, str) else json.dumps(value)

@@ -12,7 +12,7 @@
   serial: "{{ [1] * (1 + groups['quorum_change_control_plane'] | default([]) | length) + [__batch] }}"
   vars:
     __changing: "{{ groups['quorum_change_worker'] | default([]) + groups['quorum_change_control_plane'] | default([]) }}"
-    __batch: &batch "{{ hostvars[(groups['kube_control_plane'] | default(['localhost']))[0]].kube_upgrade_batch | default(1) }}"
+    __batch: &batch "{{ hostvars[(groups['quorum_planned'] | default(['localhost']))[0]].quorum_plan.upgrade_batch | default(1) }}"
   tasks:
     - name: Change the kubelet
       ansible.builtin.import_role:

@@ -6,8 +6,11 @@
 
 # For speed the play targets a single host, because Ansible collects the variables of every host in a play. It falls back to
 # localhost so that an empty inventory is reported too. With --limit it targets all hosts, because any one may be excluded.
+# The cluster's hosts come first, because another host may need a connection plugin that is not installed.
 - name: Validate the inventory
-  hosts: "{{ 'all:localhost' if ansible_limit is defined else (groups['all'] + ['localhost'])[:1] }}"
+  hosts: >-
+    {{ ['kube_control_plane', 'kube_node', 'load_balancer', 'etcd'] | select('in', groups) | list + ['all', 'localhost']
+       if ansible_limit is defined else (groups['kube_control_plane'] | default([]) + groups['all'] + ['localhost'])[:1] }}
   gather_facts: false
   any_errors_fatal: true
   tasks:

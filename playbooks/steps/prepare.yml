@@ -51,7 +51,7 @@
     __workers: "{{ groups['quorum_rollout_worker'] | default([]) }}"
     __one_by_one: >-
       {{ groups['quorum_rollout_broken'] | default([]) + __workers[:1] + groups['quorum_rollout_server'] | default([]) }}
-    __batch: "{{ hostvars[(groups['kube_control_plane'] | default(['localhost']))[0]].kube_upgrade_batch | default(1) }}"
+    __batch: "{{ hostvars[(groups['quorum_planned'] | default(['localhost']))[0]].quorum_plan.upgrade_batch | default(1) }}"
   tasks:
     - name: Apply the settings and verify the host
       ansible.builtin.import_role:

@@ -12,7 +12,7 @@
     __is_due: "{{ __next.stage == __stage | default(none) and (__stage == 'pause' or not ansible_check_mode) }}"
     __cluster_stages: [switch, pause, serve, distrust, verify]
     __rollout_stages: [trust, switch, serve, distrust]
-    __batch: "{{ hostvars[(groups['kube_control_plane'] | default(['localhost']))[0]].kube_upgrade_batch | default(1) }}"
+    __batch: "{{ hostvars[(groups['quorum_planned'] | default(['localhost']))[0]].quorum_plan.upgrade_batch | default(1) }}"
   tasks:
     - name: Update the cluster's objects and pods
       ansible.builtin.include_role:

@@ -16,7 +16,7 @@ from ..module_utils.host import registry_access, registry_mirrors
 from ..module_utils.host.images import Image
 from ..module_utils.inventory.model import Inventory
 from ..module_utils.plan import bootstrap, downloads, images
-from ..plugin_utils import download_lists, output, packages, registries
+from ..plugin_utils import download_lists, output, packages, play_variables, registries
 from ..plugin_utils.ansible_types import TaskVars
 from ..plugin_utils.controller_action import ControllerAction, read_inventory
 
@@ -30,7 +30,7 @@ class ActionModule(ControllerAction):
         """Print the lists, and write them to files for mirroring tools."""
         inventory = read_inventory(self, task_vars)
         all_downloads = download_lists.Downloads(
-            packages.find(inventory, task_vars["hostvars"], self._templar, self._loader),
+            packages.find(inventory, play_variables.of_task(self._task, task_vars), self._templar, self._loader),
             with_digests(inventory, downloads.images(inventory, manifests(inventory))),
             downloads.files(inventory),
             images.lookup_hints(inventory),

@@ -6,7 +6,6 @@
 from __future__ import annotations
 
 import base64
-import os
 import re
 import secrets
 from pathlib import Path
@@ -19,7 +18,7 @@ from ..module_utils.core.errors import QuorumError
 from ..module_utils.core.module import Result, require
 from ..module_utils.host import x509
 from ..module_utils.kubeadm import kubeconfigs
-from ..plugin_utils import kubeconfig_files
+from ..plugin_utils import kubeconfig_files, output_paths
 from ..plugin_utils.ansible_types import TaskVars
 
 MODULE = "quorum.kubernetes.user_kubeconfig"
@@ -58,7 +57,7 @@ class ActionModule(ActionBase):
                 f"{path} exists and is not a personal kubeconfig of {user}",
                 "move or rename the file, then run again",
             )
-        if not os.access(path.resolve().parent, os.W_OK):
+        if output_paths.obstacle(path.resolve().parent):
             raise QuorumError("E2654", f"{path} cannot be written", FILE_FIX)
         username = f"{users.PREFIX}{user}:{secrets.token_hex(5)}"
         key, request = kubeconfig_files.key_and_request(username)
@@ -72,6 +71,8 @@ class ActionModule(ActionBase):
             result, parts = self._call(task_vars, request=request, username=username, current_username="")
         if result.get("failed"):
             return result
+        if server := self._option("server"):
+            parts["server"] = f"https://{server}"
         if parts["certificate"]:
             cluster = self._option("cluster") or "kubernetes"
             context = {"cluster": cluster, "user": username, "namespace": self._option("namespace") or "default"}

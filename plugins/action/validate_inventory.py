@@ -10,7 +10,15 @@ from ..module_utils.checks import report, scope
 from ..module_utils.core.module import Result
 from ..module_utils.inventory.model import RawInventory
 from ..module_utils.inventory.variables import CONFIRMATIONS
-from ..plugin_utils import broken_variables, inventory_reader, inventory_sources, orphans, output
+from ..plugin_utils import (
+    broken_variables,
+    inventory_reader,
+    inventory_sources,
+    orphans,
+    output,
+    output_paths,
+    play_variables,
+)
 from ..plugin_utils.ansible_types import TaskVars
 from ..plugin_utils.controller_action import ControllerAction
 
@@ -26,15 +34,17 @@ class ActionModule(ControllerAction):
 
     def execute(self, task_vars: TaskVars) -> Result:
         """Fail if the inventory has an error; otherwise return its warnings."""
-        source_problems = inventory_sources.unread(task_vars, self._loader)
+        variables_of = play_variables.of_task(self._task, task_vars)
+        source_problems = inventory_sources.unread(task_vars, self._loader, variables_of)
         raw = RawInventory()
         if not any(problem.is_fatal for problem in source_problems):
             confirmations = self.arguments["confirmations"]
             confirmations = CONFIRMATIONS if confirmations is None else confirmations
             task_vars = {**task_vars, "groups": inventory_sources.groups(task_vars)}
-            raw = inventory_reader.read(task_vars, self._templar, self._loader, confirmations)
+            raw = inventory_reader.read(task_vars, self._templar, self._loader, confirmations, variables_of)
             source_problems += tuple(broken_variables.invisible_characters(task_vars, self._loader))
             raw.orphans = orphans.find(task_vars, raw.groups, raw.values)
+            raw.outputs = output_paths.find(raw, self.arguments["operation"], variables_of, self._templar, self._loader)
         raw.unread, raw.deferred = source_problems, {}  # ignore findings deferred by an earlier playbook
         check_report = report.check_inventory(raw, date.today(), self.arguments["operation"])
         result = output.report_findings(check_report, "the inventory", warnings=self.arguments["warnings"])

@@ -17,7 +17,7 @@ extends_documentation_fragment:
   - quorum.kubernetes.on_controller
 options:
   path:
-    description: The file on the controller. Its directory must exist.
+    description: The file on the controller. A missing directory is created.
     type: path
     required: true
   server:

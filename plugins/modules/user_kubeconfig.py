@@ -38,13 +38,18 @@ options:
     type: str
     default: 24h
   path:
-    description: The file on the controller. Required with O(state=present). Its directory must exist.
+    description: The file on the controller. Required with O(state=present). A missing directory is created.
     type: str
     default: ''
   cluster:
     description: The cluster's name in the kubeconfig.
     type: str
     default: kubernetes
+  server:
+    description: The C(host:port) in the kubeconfig. If empty, it is the cluster's API endpoint.
+    type: str
+    default: ''
+    version_added: 1.1.0
   kubeconfig:
     description: The admin kubeconfig on the host.
     type: path
@@ -222,6 +227,7 @@ def main() -> None:
             "lifetime": {"type": "str", "default": "24h"},
             "path": {"type": "str", "default": ""},
             "cluster": {"type": "str", "default": "kubernetes"},
+            "server": {"type": "str", "default": ""},
             "kubeconfig": {"type": "path", "default": "/etc/kubernetes/admin.conf"},
             "timeout": {"type": "int", "default": 60},
             "request": {"type": "str", "default": ""},

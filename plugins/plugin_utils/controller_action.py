@@ -14,7 +14,7 @@ from ansible.plugins.action import ActionBase
 from ..module_utils.core.module import Json, Result
 from ..module_utils.inventory import reading
 from ..module_utils.inventory.model import Inventory
-from . import inventory_reader
+from . import inventory_reader, play_variables
 from .ansible_types import TaskVars
 
 
@@ -37,7 +37,9 @@ class ControllerAction(ActionBase):  # type: ignore[misc]  # ActionBase is untyp
 
 def read_inventory(action: ActionBase, task_vars: TaskVars) -> Inventory:
     """The whole inventory with typed values, regardless of `--limit`."""
-    return reading.inventory_of(inventory_reader.read(task_vars, action._templar, action._loader), date.today())
+    variables_of = play_variables.of_task(action._task, task_vars)
+    raw = inventory_reader.read(task_vars, action._templar, action._loader, variables_of=variables_of)
+    return reading.inventory_of(raw, date.today())
 
 
 def registered(task_vars: TaskVars, variable: str, key: str) -> Iterator[tuple[str, Json]]:

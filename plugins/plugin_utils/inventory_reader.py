@@ -6,10 +6,12 @@ from __future__ import annotations
 
 import os
 from collections.abc import Iterable, Mapping
+from contextlib import suppress
 from datetime import date
 from functools import partial
 
 import yaml
+from ansible.errors import AnsibleUndefinedVariable
 from ansible.parsing.dataloader import DataLoader
 from ansible.parsing.vault import EncryptedString
 from ansible.template import Templar
@@ -24,6 +26,7 @@ from . import addons, connection_variables, file_sources, hook_files, manifest_f
 from .ansible_types import TaskVars
 from .expressions import Expressions, has_template
 from .origins import Origins
+from .play_variables import VariablesOf
 
 _VALIDATION_RESULT = "__preflight_inventory"
 """The registered result of `validate_inventory`."""
@@ -32,7 +35,7 @@ ANSIBLE_VARIABLES = ("ansible_host", "ansible_port", "ansible_connection")
 """The Ansible variables that the checks read."""
 
 _ALIASES = ("ansible_ssh_host", "ansible_ssh_port")
-_DEFAULTS = {name: variable.default for name, variable in VARIABLES.items() if not has_template(variable.default)}
+DEFAULTS = {name: variable.default for name, variable in VARIABLES.items() if not has_template(variable.default)}
 
 SECRET_VARIABLES = (
     "ansible_password",
@@ -44,7 +47,13 @@ SECRET_VARIABLES = (
 """Variables that hold secrets, Ansible's own and the collection's."""
 
 
-def read(task_vars: TaskVars, templar: Templar, loader: DataLoader, confirmations: Iterable[str] = ()) -> RawInventory:
+def read(
+    task_vars: TaskVars,
+    templar: Templar,
+    loader: DataLoader,
+    confirmations: Iterable[str] = (),
+    variables_of: VariablesOf | None = None,
+) -> RawInventory:
     """The whole inventory, regardless of `--limit`. `confirmations` are variables that must be passed with -e."""
     hostvars = task_vars["hostvars"]
     raw = RawInventory(
@@ -53,7 +62,7 @@ def read(task_vars: TaskVars, templar: Templar, loader: DataLoader, confirmation
     origins = Origins(str(task_vars.get("inventory_dir") or ""), loader)
     extra_vars = load_extra_vars(loader)  # includes the answers to AWX surveys
     confirmations_not_passed = [name for name in confirmations if name not in extra_vars]
-    by_host = {host: hostvars.raw_get(host) for host in raw.groups.get("all", [])}
+    by_host = {host: (variables_of or hostvars.raw_get)(host) for host in raw.groups.get("all", [])}
     # Hosts share the value objects of their groups, so inspect each object only once.
     unique = {(str(key), id(value)): (key, value) for variables in by_host.values() for key, value in variables.items()}
     secrets = {name for (name, _id), (key, value) in unique.items() if origins.is_encrypted(value, key)}
@@ -151,9 +160,7 @@ def _read_host(
 ) -> None:
     def render(name: str, value: object) -> object:
         if has_template(value):
-            # Role variables may refer to kube_* defaults, which are defined when the role runs.
-            available = {**_DEFAULTS, **variables} if name in role_variables.NAMES else variables
-            value = templar.copy_with_new_env(available_variables=available).template(value)
+            value = _template(name, value, variables, templar)
         converted, variable = _to_builtin(value, name, origins), VARIABLES.get(role_variables.NAMES.get(name, name))
         return as_numbers(variable, converted) if variable else converted
 
@@ -165,6 +172,7 @@ def _read_host(
         name = str(key)
         is_other_tools_variable = name in _ALIASES or (not name.startswith("kube_") and other_tools.is_relevant(name))
         is_other_tools_variable |= name in role_variables.SNAPSHOT_TIMER  # other roles may use these names too
+        is_other_tools_variable |= name in role_variables.COPIES
         is_relevant = is_other_tools_variable or name in ANSIBLE_VARIABLES or name in role_variables.NAMES
         target = values if name.startswith("kube_") else other_values if is_relevant else None
         if target is None:
@@ -178,6 +186,15 @@ def _read_host(
             errors[name] = _error_message(error, value)
     raw.values[host], raw.plain[host], raw.broken[host], raw.origins[host] = values, other_values, errors, files
     raw.exposed[host] = _exposed_secrets(variables, origins, files)
+
+
+def _template(name: str, value: object, variables: Mapping[str, object], templar: Templar) -> object:
+    """Render a value. As in the roles, it may refer to a kube_* variable that has its default."""
+    if name not in role_variables.NAMES:
+        # Running clusters were planned with the value's own fallback, as in `kube_api_port | default(443)`.
+        with suppress(AnsibleUndefinedVariable):
+            return templar.copy_with_new_env(available_variables=variables).template(value)
+    return templar.copy_with_new_env(available_variables={**DEFAULTS, **variables}).template(value)
 
 
 def _exposed_secrets(variables: Mapping[str, object], origins: Origins, files: dict[str, str]) -> dict[str, str]:

@@ -22,21 +22,28 @@ from ..module_utils.inventory.model import SkippedSource
 from ..module_utils.inventory.variables import GROUPS
 from . import inventory_ini, inventory_parser, inventory_yaml, skipped_variables
 from .ansible_types import TaskVars
+from .play_variables import VariablesOf
 
 # File types. INI, TOML and YAML are also names of inventory plugins; UTF_8_BOM and UTF_16 are also Python codecs.
 INI, TOML, YAML, UTF_8_BOM, UTF_16, SCRIPT, BINARY = "ini", "toml", "yaml", "utf-8-sig", "utf-16", "script", "binary"
 
 _HEAD_BYTES = 1 << 16  # enough to detect the type; a backup next to the inventory may be very large
+_DEFAULT_SOURCE = "/etc/ansible/hosts"
 _NO_HOSTS = "has no hosts"
 _NOT_AN_INVENTORY = re.compile(r"(^|/)README[^/]*$|\.j2$")
 
 
-def unread(task_vars: TaskVars, loader: DataLoader) -> tuple[SkippedSource, ...]:
+def unread(
+    task_vars: TaskVars, loader: DataLoader, variables_of: VariablesOf | None = None
+) -> tuple[SkippedSource, ...]:
     """Find the files and entries that Ansible skipped. Only warns if ansible-core lacks a required attribute."""
     sources = [
         str(source) if "," in source else unfrackpath(str(source), follow=False)
         for source in task_vars.get("ansible_inventory_sources") or ()
     ]
+    if sources == [_DEFAULT_SOURCE] and task_vars["groups"].get("all") and not os.path.exists(_DEFAULT_SOURCE):
+        sources = []  # no inventory was given, and the hosts come from add_host
+    variables_of = variables_of or task_vars["hostvars"].raw_get
     try:
         checker = _Checker(task_vars["hostvars"]._inventory, loader)
         problems = [problem for source in sources for problem in checker.check_source(source, sources)]
@@ -46,7 +53,8 @@ def unread(task_vars: TaskVars, loader: DataLoader) -> tuple[SkippedSource, ...]
             ]
         for further_problems in (
             checker.invisible_characters(),
-            skipped_variables.find(task_vars, loader, sources, checker.parsed),
+            skipped_variables.next_to_playbook(task_vars, loader, sources, variables_of),
+            skipped_variables.find(task_vars, loader, sources, checker.parsed, variables_of),
         ):
             problems += [] if any(problem.is_fatal for problem in problems) else further_problems
     except AttributeError as error:

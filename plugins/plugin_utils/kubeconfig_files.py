@@ -28,6 +28,7 @@ def is_private(path: Path) -> bool:
 def write(path: Path, text: str) -> None:
     """Replace the file atomically. It is never readable by other users."""
     path = path.resolve()  # preserve a symlink
+    path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
     descriptor, name = tempfile.mkstemp(dir=path.parent, prefix=f".{path.name}.")
     try:
         with os.fdopen(descriptor, "w", encoding="utf-8") as stream:

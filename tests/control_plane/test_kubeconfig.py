@@ -85,7 +85,7 @@ def test_restore_undoes_a_later_revocation(plane: ControlPlane, tmp_path: Path) 
     [
         ("kube_user_role=veiw", (), "E2652"),
         ("kube_user_role=view kube_user_namspace=default", (), "E0901"),
-        ("kube_user_role=view kube_kubeconfig_path=/nonexistent/admin", (), "E2654"),
+        ("kube_user_role=view kube_kubeconfig_path=/dev/null/admin", (), "E0917"),
         ("kube_user_revoke=true", ("cp1", "cp2", "cp3"), "E2650"),
     ],
 )

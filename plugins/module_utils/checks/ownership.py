@@ -41,6 +41,20 @@ def check_kubeconfig_path(raw: RawInventory) -> Iterator[Finding]:
             yield Finding("E0914", _KUBECONFIG, show(path), problem, fix, host, file)
 
 
+def check_outputs(raw: RawInventory) -> Iterator[Finding]:
+    """Check that kubeconfigs and backups can be written on the controller, and that they outlive the run."""
+    for output in raw.outputs:
+        name, path = output.variable, show(output.path) if output.path else ""
+        if output.problem:
+            fix = "set it to a writable path on the controller"
+            yield Finding("E0917" if output.is_required else "W0918", name, path, output.problem, fix)
+        elif output.deleted_with:
+            loss, fix = "the kubeconfig and its private key", "set it to a path that is kept"
+            if name != _KUBECONFIG:
+                loss, fix = "the only copy of the backup outside the cluster", f"{fix}, or use kube_backup_repository"
+            yield Finding("W0921", name, path, f"will be deleted with {output.deleted_with}, including {loss}", fix)
+
+
 def check_data_directory(inventory: Inventory) -> Iterator[Finding]:
     """Check that external etcd has a dedicated data directory. The variable has no effect on stacked etcd."""
     path = inventory.text(_DATA)
@@ -71,5 +85,9 @@ def check_backup_directory(inventory: Inventory) -> Iterator[Finding]:
         yield about(inventory, "W0945", _BACKUPS, f"is inside {temporary[0]}, which is emptied on reboot", fix)
 
 
-RAW_RULES = (Rule("E0915", check_stored_confirmations), Rule("E0914", check_kubeconfig_path))
+RAW_RULES = (
+    Rule("E0915", check_stored_confirmations),
+    Rule("E0914", check_kubeconfig_path),
+    Rule("E0917", check_outputs),
+)
 RULES = (Rule("E0614", check_data_directory), Rule("E0615", check_backup_directory))

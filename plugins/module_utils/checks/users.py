@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Checks of the variables of kubeconfig.yml."""
+"""Checks of the variables of kubeconfigs."""
 
 from __future__ import annotations
 
@@ -10,7 +10,8 @@ from collections.abc import Iterator
 
 from ..api import users
 from ..inventory.model import Inventory
-from .common import Rule, about
+from ..plan.endpoint import split_host_port
+from .common import Rule, about, is_host
 from .findings import Finding
 
 _OBJECT_NAMES = {
@@ -40,8 +41,18 @@ def check_lifetime(inventory: Inventory) -> Iterator[Finding]:
         yield about(inventory, "E0742", "kube_user_lifetime", "is not a duration between 10m and 365d", fix)
 
 
+def check_endpoint(inventory: Inventory) -> Iterator[Finding]:
+    name, fix = "kube_kubeconfig_endpoint", "use the form host:port, such as api.example.com:6443"
+    try:
+        if inventory.text(name) and not is_host(split_host_port(inventory.text(name))[0]):
+            yield about(inventory, "E0401", name, "has no valid IP address or DNS name", fix)
+    except ValueError as error:
+        yield about(inventory, "E0401", name, str(error), fix)
+
+
 RULES: tuple[Rule[Inventory], ...] = (
     Rule("E0740", check_name),
     Rule("E0741", check_object_names),
     Rule("E0742", check_lifetime),
+    Rule("E0401", check_endpoint),
 )

@@ -29,6 +29,8 @@ scheduler_extra_args service_subnet swap_off timeouts upgrade_batch upgrade_snap
 """
 ALWAYS_READ = frozenset(f"kube_{name}" for name in _FIRST_RELEASE.split())
 """The variables of the first release. kube_own_variables cannot disable them: a cluster may depend on them."""
+ADDED_LATER = frozenset(VARIABLES.keys() - ALWAYS_READ)
+"""The variables that kube_own_variables can disable. Roles read them from `quorum_settings`."""
 
 
 def listed(raw: RawInventory) -> frozenset[str]:
@@ -37,5 +39,5 @@ def listed(raw: RawInventory) -> frozenset[str]:
 
 def remove_listed(raw: RawInventory) -> None:
     """Remove the variables in kube_own_variables, so that the checks and the plan do not treat them as settings."""
-    for name in listed(raw) & (VARIABLES.keys() - ALWAYS_READ):
+    for name in listed(raw) & ADDED_LATER:
         raw.forget(name)

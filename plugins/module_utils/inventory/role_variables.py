@@ -23,6 +23,16 @@ NAMES: dict[str, str] = {
     f"{role}_{name}": f"kube_{name}" for role, names in _OVERRIDABLE.items() for name in (*names, "timeouts", "version")
 }
 """The kube_* variable that each role variable overrides."""
+COPIES = {
+    "network_plugin": "kube_network_plugin",
+    "network_pod_subnet": "kube_pod_subnet",
+    "network_dns_domain": "kube_dns_domain",
+    "node_pod_subnet": "kube_pod_subnet",
+    "node_proxy_mode": "kube_proxy_mode",
+    "cluster_dns_service_domain": "kube_dns_domain",
+    "handover_network_plugin": "kube_network_plugin",
+}
+"""Variables of other roles that must agree with a kube_* variable, because kubeadm and the plan use that one."""
 SNAPSHOT_TIMER = frozenset(
     f"backup_{name}" for name in ("cluster", "directory", "schedule", "snapshot_keep", "external_etcd", "etcd_version")
 )

@@ -18,6 +18,7 @@ from ..facts.model import HostFacts
 from ..inventory.model import Inventory, parse_address
 from ..kubeadm.sans import endpoint_host
 from . import hardening
+from .endpoint import extra_sans
 from .endpoint_move import stored_sans
 
 #: The kubelet setting that requests a serving certificate from the cluster CA.
@@ -100,7 +101,7 @@ def allowed_kubelet_ips(
 def _api_server_sans(inventory: Inventory, first_cp: HostFacts | None) -> set[str]:
     """The API server's names and addresses. A kubelet certificate for one of them could impersonate it."""
     names = [endpoint_host(inventory.text("kube_api_endpoint")), inventory.text("kube_api_vip")]
-    names += inventory.strings("kube_cert_extra_sans")
+    names += extra_sans(inventory)
     if first_cp:
         names += first_cp.running_config.sans
         names += stored_sans(first_cp)

@@ -275,7 +275,7 @@ class _Planner:
             str(endpoint),
             inventory.text("kube_api_vip"),
             [{"name": host, "address": addresses[host]} for host in inventory.load_balancers],
-            inventory.strings("kube_cert_extra_sans"),
+            plan_endpoint.extra_sans(inventory),
             endpoint_move.old_sans(self.former_endpoints, facts[first]) if initialized else [],
         )
         self.etcd = _etcd_plan(inventory, facts, addresses, stored)
@@ -324,6 +324,11 @@ class _Planner:
             "is_new": self.is_new,
             "can_check_cluster": self.is_build and can_query,
             "restore_only": False,  # the action plugin sets it from the result of the checks
+            "restore_keep_etcd": inventory.flag("kube_restore_keep_etcd"),
+            "upgrade_batch": inventory.text("kube_upgrade_batch"),
+            "own_variables": sorted(
+                {name for host in inventory.values for name in inventory.strings("kube_own_variables", host)}
+            ),
             "repair": repair.options(inventory, facts),
             "endpoint": str(self.endpoint),
             "endpoint_kind": self.endpoint.kind,
@@ -332,6 +337,7 @@ class _Planner:
             "admin_endpoint": str(
                 plan_endpoint.admin_kubeconfig_endpoint(inventory, self.endpoint, self.addresses, admin_host)
             ),
+            "kubeconfig_hints": plan_endpoint.kubeconfig_hints(inventory, self.addresses, admin_host),
             "admin_host": admin_host,
             "api_server_sans": self.sans,
             "configuration": self.configuration,

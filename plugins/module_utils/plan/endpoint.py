@@ -95,10 +95,35 @@ def admin_host(inventory: Inventory, reachable: Container[str]) -> str:
 def admin_kubeconfig_endpoint(
     inventory: Inventory, endpoint: Endpoint, addresses: Mapping[str, str], host: str
 ) -> Endpoint:
-    """The endpoint in the admin kubeconfig: the cluster's, unless that is the node-local haproxy."""
+    """The endpoint in the admin kubeconfig: by default the cluster's, unless that is the node-local haproxy."""
+    if configured := _kubeconfig_endpoint(inventory):
+        return configured
     if endpoint.kind != LOCAL:
         return endpoint
     return Endpoint(DIRECT, addresses.get(host, ""), inventory.number("kube_api_port"))
+
+
+def _kubeconfig_endpoint(inventory: Inventory) -> Endpoint | None:
+    try:
+        return Endpoint(USER, *split_host_port(inventory.text("kube_kubeconfig_endpoint")))
+    except ValueError:  # it is unset, or a check reports it
+        return None
+
+
+def extra_sans(inventory: Inventory) -> list[str]:
+    """The SANs that the inventory adds to the API server certificates."""
+    configured = _kubeconfig_endpoint(inventory)
+    return inventory.strings("kube_cert_extra_sans") + ([configured.host] if configured else [])
+
+
+def kubeconfig_hints(inventory: Inventory, addresses: Mapping[str, str], host: str) -> list[str]:
+    """Advice if the kubeconfig has an address in the nodes' network, but Ansible reaches `host` in another one."""
+    if _kubeconfig_endpoint(inventory) or kind_of(inventory) == USER:
+        return []
+    target = parse_address(inventory.plain_text(host, "ansible_host") or host)
+    if target is None or target.is_loopback or target == parse_address(addresses.get(host, "")):
+        return []
+    return ["set kube_kubeconfig_endpoint if kubectl cannot reach the nodes' network"]
 
 
 def backends(inventory: Inventory, addresses: Mapping[str, str]) -> list[Backend]:

@@ -245,12 +245,16 @@ class Plan(TypedDict):
     is_new: bool  # Whether all control planes are without cluster state, including restored data.
     can_check_cluster: bool  # Whether check mode can query the cluster.
     restore_only: bool  # Whether restore.yml skips cluster.yml because a setting is invalid.
+    restore_keep_etcd: bool  # C(kube_restore_keep_etcd), for play keywords, which cannot read a host's settings.
+    upgrade_batch: str  # C(kube_upgrade_batch), for play keywords.
+    own_variables: list[str]  # The names that C(kube_own_variables) lists on any host.
     repair: Repair  # Options for restoring deleted kubeadm objects.
     endpoint: str  # API endpoint, as C(host:port).
     endpoint_kind: str  # V(user), V(vip), V(load_balancer), V(local) or V(direct).
     former_endpoints: list[str]  # Old API endpoints that the cluster still refers to.
     renewal: Renewal  # Settings of the certificate renewal timer.
     admin_endpoint: str  # API endpoint in the admin kubeconfig.
+    kubeconfig_hints: list[str]  # Advice for the summary, if clients may be unable to reach that endpoint.
     admin_host: str  # The control plane from which the admin kubeconfig is fetched.
     api_server_sans: list[str]  # Additional SANs of the API server certificates.
     configuration: list[dict[str, object]]  # kubeadm configuration that all nodes share.

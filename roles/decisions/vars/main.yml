@@ -1,17 +1,19 @@
 ---
+# The plan has the names that any host lists. The variable may be a list or a string, and an invalid one must not stop a backup.
+__quorum_own_variables: >-
+  {{ quorum_plan.own_variables if quorum_plan.own_variables is defined
+     else kube_own_variables.replace(',', ' ').split() if kube_own_variables is defined and kube_own_variables is string
+     else kube_own_variables if kube_own_variables is defined and kube_own_variables is sequence else [] }}
+
 # The proxy environment for all downloads on this host.
 quorum_proxy: "{{ __quorum_proxy if __quorum_proxy.https_proxy else {} }}"
 __quorum_proxy:
-  http_proxy: "{{ kube_http_proxy }}"
-  https_proxy: "{{ kube_https_proxy or kube_http_proxy }}"
-  no_proxy: "{{ quorum_host.no_proxy | default(kube_no_proxy) }}"
+  http_proxy: "{{ quorum_settings.kube_http_proxy }}"
+  https_proxy: "{{ quorum_settings.kube_https_proxy or quorum_settings.kube_http_proxy }}"
+  no_proxy: "{{ quorum_host.no_proxy | default(quorum_settings.kube_no_proxy) }}"
 
 # What roles need to know about this host's container runtime. The counterpart in Python is host/runtime.py.
-quorum_runtime: "{{ __quorum_runtimes[__quorum_runtime_name] | default(__quorum_runtimes.containerd) }}"
-__quorum_runtime_name: >-
-  {{ 'containerd' if 'kube_container_runtime' in
-     (kube_own_variables.replace(',', ' ').split() if kube_own_variables is string else kube_own_variables or [])
-     else kube_container_runtime | string }}
+quorum_runtime: "{{ __quorum_runtimes[quorum_settings.kube_container_runtime | string] | default(__quorum_runtimes.containerd) }}"
 __quorum_runtimes:
   containerd:
     socket: unix:///run/containerd/containerd.sock
@@ -22,19 +24,19 @@ __quorum_runtimes:
     keeps_containerd: true  # a reset never removes Docker Engine, which needs it
     backend:
       name: docker
-      config: "{{ kube_docker_config or {} }}"
-      version: "{{ kube_cri_dockerd_version }}"
-      url: "{{ kube_cri_dockerd_archive_url }}"
-      checksum: "{{ kube_cri_dockerd_archive_checksum or '' }}"
+      config: "{{ quorum_settings.kube_docker_config or {} }}"
+      version: "{{ quorum_settings.kube_cri_dockerd_version }}"
+      url: "{{ quorum_settings.kube_cri_dockerd_archive_url }}"
+      checksum: "{{ quorum_settings.kube_cri_dockerd_archive_checksum or '' }}"
 
 # The modules' `repository` option, or '' without a repository. Undefined variables become empty values, which the
 # modules report. A templating error here would also stop check.yml and local backups.
-quorum_backup_repository: "{{ __quorum_backup_repository | to_json if kube_backup_repository | default(true) else '' }}"
+quorum_backup_repository: "{{ __quorum_backup_repository | to_json if quorum_settings.kube_backup_repository | default(true) else '' }}"
 __quorum_backup_repository:
-  url: "{{ kube_backup_repository | default('') }}"
-  password: "{{ kube_backup_repository_password | default('', true) }}"
-  environment: "{{ kube_backup_repository_environment | to_json | from_json | default({}, true) }}"
-  ca_cert: "{{ kube_backup_repository_ca_cert | default('', true) }}"
-  ssh_key: "{{ kube_backup_repository_ssh_key | default('', true) }}"
-  known_hosts: "{{ kube_backup_repository_known_hosts | default('', true) }}"
-  keep: "{{ kube_backup_repository_keep | default({}, true) }}"
+  url: "{{ quorum_settings.kube_backup_repository | default('') }}"
+  password: "{{ quorum_settings.kube_backup_repository_password | default('', true) }}"
+  environment: "{{ quorum_settings.kube_backup_repository_environment | to_json | from_json | default({}, true) }}"
+  ca_cert: "{{ quorum_settings.kube_backup_repository_ca_cert | default('', true) }}"
+  ssh_key: "{{ quorum_settings.kube_backup_repository_ssh_key | default('', true) }}"
+  known_hosts: "{{ quorum_settings.kube_backup_repository_known_hosts | default('', true) }}"
+  keep: "{{ quorum_settings.kube_backup_repository_keep | default({}, true) }}"

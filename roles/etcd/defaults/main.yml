@@ -16,8 +16,8 @@ etcd_data_directory: "{{ kube_etcd_data_directory }}"
 etcd_quota_mib: "{{ kube_etcd_quota_mib }}"
 etcd_compaction_retention: "{{ kube_etcd_compaction_retention }}"
 etcd_config: "{{ kube_etcd_config }}"
-etcd_expose_metrics: "{{ quorum_plan.etcd.expose_metrics | default(kube_metrics) }}"
-etcd_certificate_authority: "{{ kube_certificate_authorities['etcd-ca'] | default({}) }}"
+etcd_expose_metrics: "{{ quorum_plan.etcd.expose_metrics | default(quorum_settings.kube_metrics) }}"
+etcd_certificate_authority: "{{ quorum_settings.kube_certificate_authorities['etcd-ca'] | default({}) }}"
 etcd_certificate_days: 365
 etcd_renew_days: 90
 # If set, the role fails when etcd stores Kubernetes nodes other than these.

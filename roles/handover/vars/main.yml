@@ -30,6 +30,7 @@ __handover_summary:
        + (['distribute the new kubeconfig to everyone whose copy points to ' ~ handover_former_endpoints | join(' or ')]
           if handover_former_endpoints else [])
        + (['install a cluster DNS if you have none: dns.disabled turns off CoreDNS'] if __handover_may_lack_dns else [])
+       + (quorum_plan.kubeconfig_hints | default([]) if __handover_kubeconfig.changed | default(false) else [])
        + __handover_health.next | default([])
        + ['kubectl --kubeconfig ' ~ handover_kubeconfig_path ~ ' get nodes'] }}
 __handover_lines: >-

@@ -14,6 +14,10 @@ argument_specs:
       kubeconfig_cluster_name:
         type: str
         description: Cluster name, used in the context and the file name.
+      kubeconfig_user_endpoint:
+        type: str
+        version_added: 1.1.0
+        description: The C(host:port) in personal kubeconfigs. If empty, it is the cluster's API endpoint.
       kubeconfig_user_name:
         type: str
         description: The person's name.

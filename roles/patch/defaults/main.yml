@@ -1,7 +1,7 @@
 ---
 # quorum_host comes from the preflight role, which plans the run (see the cluster_plan module).
-patch_reboot: "{{ kube_reboot }}"
-patch_reboot_timeout: "{{ kube_reboot_timeout }}"
+patch_reboot: "{{ quorum_settings.kube_reboot }}"
+patch_reboot_timeout: "{{ quorum_settings.kube_reboot_timeout }}"
 patch_containerd_version: >-
   {{ kube_packages_containerd_version if kube_packages_containerd_version is defined and kube_packages_containerd_version
      else quorum_host.containerd_version | default('') or kube_containerd_version }}

@@ -8,4 +8,4 @@ preflight_endpoint: "{{ kube_api_endpoint }}"
 preflight_resolver_file: "{{ kube_kubelet_config.resolvConf | default('', true) }}"
 preflight_control_planes: []
 preflight_paths: [/var/lib/etcd, /var/lib/containerd, /var/lib/kubelet]
-preflight_downloads_directory: "{{ kube_downloads_directory }}"
+preflight_downloads_directory: "{{ quorum_settings.kube_downloads_directory }}"

@@ -1,7 +1,7 @@
 ---
 # quorum_plan comes from the preflight role, which plans the run (see the cluster_plan module).
 restore_backup: "{{ kube_restore_backup }}"
-restore_from_repository: "{{ kube_restore_from_repository }}"
+restore_from_repository: "{{ quorum_settings.kube_restore_from_repository }}"
 restore_snapshot: "{{ kube_restore_snapshot }}"
 restore_keep_etcd: "{{ kube_restore_keep_etcd }}"
 restore_can_keep_etcd: false

@@ -5,10 +5,16 @@
 
 from __future__ import annotations
 
+import re
+
 import yaml
+from ansible.template import trust_as_template
 from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory import own_variables
+from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.variables import default_of
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import world
 from ansible_collections.quorum.kubernetes.tests.unit.inventory.test_role_variables import read
+from ansible_collections.quorum.kubernetes.tests.unit.project.project import texts
+from ansible_collections.quorum.kubernetes.tests.unit.roles.rendering import render
 
 from tools.collection_link import ROOT
 
@@ -25,3 +31,35 @@ def test_own_variables_with_a_name_that_came_later_are_left_alone() -> None:
 def test_the_variables_that_are_always_read_are_those_of_the_first_release() -> None:
     promised = yaml.safe_load((ROOT / "tests/unit/project/70bc996.yml").read_text(encoding="utf-8"))
     assert set(promised["variables"]) == own_variables.ALWAYS_READ
+
+
+def test_roles_get_the_default_of_every_listed_variable() -> None:
+    mine = dict.fromkeys(own_variables.ADDED_LATER, "mine")
+    defaults = {name: default_of(name) for name in mine}
+    assert render("backup", "quorum_settings", **mine) == mine
+    for listed in (list(mine), ",".join(mine)):
+        assert render("backup", "quorum_settings", kube_own_variables=listed, **mine) == defaults
+    plan = world().set("kube_own_variables", list(mine), "w1").plan()
+    assert render("backup", "quorum_settings", quorum_plan=plan, **mine) == defaults
+
+
+def test_no_backup_is_uploaded_to_a_users_own_variable() -> None:
+    own = {"kube_backup_repository": "git@example.com:ops.git", "kube_own_variables": ["kube_backup_repository"]}
+    assert render("backup", "quorum_backup_repository", **own) == ""
+
+
+def test_no_expression_bypasses_quorum_settings() -> None:
+    bypasses = [
+        (path, name)
+        for path, text in texts(".yml", ".j2")
+        if path.startswith(("roles/", "playbooks/")) and path != "roles/decisions/defaults/main.yml"
+        for expression in re.findall(r"{[{%].*?[}%]}|when: [^\n]*", text, re.DOTALL)
+        for name in re.findall(r"(?<![.\w])kube_\w+", re.sub(r"'[^']*'", "", expression))
+        if name in own_variables.ADDED_LATER
+    ]
+    assert bypasses == [], "write quorum_settings.NAME"
+
+
+def test_an_invalid_list_does_not_stop_a_backup() -> None:
+    for invalid in (None, 1, trust_as_template("{{ missing }}")):
+        assert render("backup", "quorum_backup_repository", kube_own_variables=invalid) == ""

@@ -62,3 +62,9 @@ def test_every_variable_of_the_roles_for_kubeadms_configuration_is_read() -> Non
         defaults = yaml.safe_load((ROOT / "roles" / role / "defaults" / "main.yml").read_text(encoding="utf-8"))
         found.update({name: ours for name in defaults if (ours := name.replace(role, "kube", 1)) in settings})
     assert found == role_variables.NAMES
+
+
+def test_a_role_variable_that_contradicts_the_cluster_is_reported() -> None:
+    assert world().set("network_pod_subnet", "10.244.0.0/16").check().lines == []
+    [finding] = world().set("network_pod_subnet", "172.20.0.0/16").check().findings
+    assert (finding.code, finding.subject) == ("W0947", "network_pod_subnet")

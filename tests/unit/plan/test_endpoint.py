@@ -10,6 +10,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.core.addresses i
 from ansible_collections.quorum.kubernetes.plugins.module_utils.plan import endpoint as plan_endpoint
 from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import with_endpoint
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, behind_a_vip, deployed, world
+from ansible_collections.quorum.kubernetes.tests.unit.roles.rendering import render
 
 
 @pytest.mark.parametrize(("endpoint", "made"), [("vip", behind_a_vip()), ("local", world())])
@@ -54,3 +55,25 @@ def test_kinds_of_endpoint(made: World, kind: str, cluster: str, administrator: 
 def test_an_endpoint_round_trips(text: str, parts: tuple[str, int]) -> None:
     assert plan_endpoint.split_host_port(text) == parts
     assert join_host_port(*parts) == text
+
+
+@pytest.mark.parametrize(("endpoint", "san"), [("a.example:443", "a.example"), ("[2001:db8::1]:6443", "2001:db8::1")])
+def test_a_kubeconfig_endpoint_changes_only_kubeconfigs_and_certificates(endpoint: str, san: str) -> None:
+    before, after = deployed().plan(), deployed().set("kube_kubeconfig_endpoint", endpoint).plan()
+    assert (after["admin_endpoint"], after["endpoint"]) == (endpoint, before["endpoint"])
+    assert after["api_server_sans"] == [*before["api_server_sans"], san]
+    assert sorted(after["changes"]) == ["cp1", "cp2", "cp3"]
+
+
+def test_the_summary_names_the_variable_if_ansible_uses_another_address() -> None:
+    made = world()
+
+    def has_hint() -> bool:
+        given = {"quorum_plan": made.plan(), "__handover_kubeconfig": {"changed": True}}
+        return "kube_kubeconfig_endpoint" in str(render("handover", "__handover_summary.next", **given))
+
+    assert not has_hint()
+    made.set("kube_node_ip", made.address("cp1"), "cp1").set("ansible_host", "203.0.113.1", "cp1")
+    assert has_hint()
+    made.set("kube_kubeconfig_endpoint", "203.0.113.1:6443")
+    assert not has_hint()

@@ -5,7 +5,9 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from ansible_collections.quorum.kubernetes.tests.unit.plugin_utils.test_inventory_sources import GOOD, lines
+from ansible import context
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils import inventory_sources
+from ansible_collections.quorum.kubernetes.tests.unit.plugin_utils.test_inventory_sources import GOOD, lines, read
 
 RANGE = "kube_pod_subnet: 10.1.0.0/16\n"
 
@@ -87,3 +89,27 @@ def test_variables_above_the_inventory_that_are_for_others(tmp_path: Path) -> No
     assert lines(tmp_path, {**own, "group_vars/all.yml": f"kube_version: 1.36.3\n{RANGE}"}) == []
     assert lines(tmp_path, {}, "inv", "localhost,") == []
     assert lines(tmp_path, {}, "cp1,w1") == []
+
+
+@pytest.mark.parametrize(
+    ("files", "is_reported"),
+    [
+        ({"group_vars/all.yml": RANGE}, True),
+        ({"group_vars/kube_node/a.json": '{"kube_audit": true}'}, True),
+        ({"host_vars/w1.yml": RANGE}, True),
+        ({"group_vars/all.yml": RANGE, "inv/group_vars/all.yml": "kube_pod_subnet: 10.2.0.0/16"}, True),
+        ({"group_vars/all.yml": RANGE, "inv/group_vars/all.yml": RANGE}, False),
+        ({"group_vars/kube_node.yml": RANGE, "inv/host_vars/w1.yml": "kube_pod_subnet: 10.2.0.0/16"}, False),
+        ({"group_vars/all.yml": "kube_audit: 1\nkube_own_variables: [kube_audit]\nkube_of_mine: 1"}, False),
+        ({"group_vars/web.yml": RANGE}, False),
+        ({"group_vars/all.yml": "$ANSIBLE_VAULT;1.1;AES256\n00"}, False),
+    ],
+)
+def test_settings_next_to_a_wrapper_playbook(
+    files: dict[str, str], is_reported: bool, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    task_vars = read(tmp_path, {"inv/hosts": f"{GOOD}[web]\nweb1\n", "site.yml": "", **files})
+    monkeypatch.setattr(context, "CLIARGS", {"args": ["site.yml"]})
+    found = inventory_sources.unread(task_vars, task_vars["hostvars"]._loader)
+    expected = [("E0916", next(iter(files)), False)] if is_reported else []
+    assert [(one.code, one.file, one.is_fatal) for one in found] == expected

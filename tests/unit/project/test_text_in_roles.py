@@ -29,7 +29,7 @@ def kinds() -> dict[str, str]:
         defaults = load(role / "defaults" / "main.yml") or {}
         for point in load(role / "meta" / "argument_specs.yml")["argument_specs"].values():
             for name, option in (point.get("options") or {}).items():
-                decision = re.fullmatch(r"{{ (kube_\w+) }}", str(defaults.get(name)))
+                decision = re.fullmatch(r"{{ (?:quorum_settings\.)?(kube_\w+) }}", str(defaults.get(name)))
                 found[name] = found[decision[1]] if decision and decision[1] in found else option["type"]
                 if found[name] == "list" and not decision:
                     found[name] = "given"
@@ -45,6 +45,7 @@ def texts(content: Any, key: str = "") -> Iterator[str]:
         for inner, value in content.items() if isinstance(content, dict) else ((key, item) for item in content):
             yield from texts(value, str(inner))
     elif isinstance(content, str):
+        content = content.replace("quorum_settings.", "")  # it passes values on unchanged
         yield f"{{{{ not ({content}) }}}}" if key in CONDITIONS and "{{" not in content else content
 
 

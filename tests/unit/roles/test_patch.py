@@ -90,7 +90,7 @@ def test_a_control_plane_leaves_the_reachable_local_load_balancers(run: Run) -> 
 
 
 def test_a_batch_is_finished_but_the_next_does_not_start_after_a_failure(run: Run) -> None:
-    calls, output = run(deployed(world(1, 3)), "w*", fails="w1 reboot", kube_upgrade_batch=2)
+    calls, output = run(deployed(world(1, 3)).set("kube_upgrade_batch", 2), "w*", fails="w1 reboot")
     names = [call for call, _args in calls]
     assert [name for name in names if "schedulable" in name] == ["w2 kube_drain schedulable"]
     assert [name for name in names if name.startswith("w3")] == ["w3 host_patch plan"]

@@ -8,11 +8,28 @@ from __future__ import annotations
 from collections.abc import Callable
 from functools import partial
 
+from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.model import Output
 from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import Case, both, value
 from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import external_etcd
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import FILE, World
 
+READ_ONLY = "cannot be written, because /srv is not writable"
+
+
+def written(code: str, output: Output) -> Case:
+    return Case(
+        code,
+        lambda w: setattr(w.raw, "outputs", (output,)),
+        output.variable,
+        output.path,
+        fix=lambda w: setattr(w.raw, "outputs", (Output(output.variable, "/mnt/cluster"),)),
+    )
+
+
 WRONG = [
+    written("E0917", Output("kube_kubeconfig_path", "/srv/kubernetes.kubeconfig", READ_ONLY, is_required=True)),
+    written("W0918", Output("kube_backup_fetch_directory", "/srv/backups", READ_ONLY)),
+    written("W0921", Output("kube_backup_fetch_directory", "/builds/site/backups", deleted_with="this CI job")),
     *(
         Case(
             "E0614",

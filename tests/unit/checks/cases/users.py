@@ -25,6 +25,8 @@ WRONG = [
         ("E0741", "kube_user_namespace", "Team_A", "team-a"),
         ("E0742", "kube_user_lifetime", "9m", "10m"),
         ("E0742", "kube_user_lifetime", "366d", "365d"),
+        ("E0401", "kube_kubeconfig_endpoint", "https://a.example", "a.example:443"),
+        ("E0401", "kube_kubeconfig_endpoint", "a b:443", "127.0.0.1:6443"),
     )
 ]
 
