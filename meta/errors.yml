@@ -762,12 +762,24 @@ Variables and their values:
   E0916:
     title: Ansible ignores a variables file
     explanation: Because of its name or location the file is not loaded, so its settings have no effect.
+  E0917:
+    title: A kubeconfig cannot be written on the controller
+    explanation: The run would fail at its end. Missing directories are created, if their parent is writable.
+  W0918:
+    title: A path on the controller cannot be written
+    explanation: The run continues, but it can fail when it saves the kubeconfig or fetches the backup.
   E0919:
     title: A value is not parsed as it is written
     explanation: YAML and INI convert some unquoted values. For example, 06443 is read as the octal number 3363.
   E0920:
     title: Invalid connection address
     explanation: Ansible cannot connect to the host, because the value is neither an IP address nor a host name.
+  W0921:
+    title: A kubeconfig or a fetched backup will not be kept
+    explanation: AWX, CI systems and execution environments delete a job's files when it finishes.
+  E0922:
+    title: ansible-core is too old
+    explanation: Most distributions ship an older version. Install a supported one in a virtual environment.
   W0925:
     title: A setting has its name from another tool
     explanation: It has no effect here. The message names the equivalent variable.
@@ -801,7 +813,7 @@ Variables and their values:
     explanation: A comment becomes part of the value, or the `#` truncates the value.
   W0947:
     title: A role variable is overridden by the playbooks
-    explanation: This variable of the control_plane or worker role has its full effect only when you call the role yourself.
+    explanation: This role variable has its full effect only when you call the role yourself.
   E0999:
     title: A check crashed
     explanation: This is a bug in the collection. The other checks still ran. Please report it with your inventory, without its secrets.

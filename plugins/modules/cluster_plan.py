@@ -58,6 +58,10 @@ plan:
     is_new: {type: bool, description: "Whether all control planes are without cluster state, including restored data."}
     can_check_cluster: {type: bool, description: "Whether check mode can query the cluster."}
     restore_only: {type: bool, description: "Whether restore.yml skips cluster.yml because a setting is invalid."}
+    restore_keep_etcd: {type: bool, description: "C(kube_restore_keep_etcd), for play keywords, which cannot read a
+      host's settings."}
+    upgrade_batch: {type: str, description: "C(kube_upgrade_batch), for play keywords."}
+    own_variables: {type: list, elements: str, description: "The names that C(kube_own_variables) lists on any host."}
     repair:
       type: dict
       description: "Options for restoring deleted kubeadm objects."
@@ -76,6 +80,8 @@ plan:
         validity: {type: str, description: "The inventory's certificateValidityPeriod, or empty."}
         algorithm: {type: str, description: "The inventory's encryptionAlgorithm, or empty."}
     admin_endpoint: {type: str, description: "API endpoint in the admin kubeconfig."}
+    kubeconfig_hints: {type: list, elements: str, description: "Advice for the summary, if clients may be unable to
+      reach that endpoint."}
     admin_host: {type: str, description: "The control plane from which the admin kubeconfig is fetched."}
     api_server_sans: {type: list, elements: str, description: "Additional SANs of the API server certificates."}
     configuration: {type: list, elements: dict, description: "kubeadm configuration that all nodes share."}

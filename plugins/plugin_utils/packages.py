@@ -16,7 +16,7 @@ from ..module_utils.host.package_manager import Repository
 from ..module_utils.inventory.model import Inventory
 from ..module_utils.plan import endpoint, load_balancer
 from ..module_utils.plan import packages as plan_packages
-from .ansible_types import HostVars
+from .play_variables import VariablesOf
 
 ROLES = Path(__file__).resolve().parents[2] / "roles"
 _HOST_VARS = (
@@ -32,7 +32,7 @@ class Packages(NamedTuple):
     repositories: list[tuple[str, str]]
 
 
-def find(inventory: Inventory, hostvars: HostVars, templar: Templar, loader: DataLoader) -> Packages:
+def find(inventory: Inventory, variables_of: VariablesOf, templar: Templar, loader: DataLoader) -> Packages:
     """The packages of all hosts. No facts are gathered, so a whole OS family is listed and `{codename}` is kept."""
     versions: list[tuple[str, str]] = []
     repositories: list[tuple[str, str]] = []
@@ -41,7 +41,7 @@ def find(inventory: Inventory, hostvars: HostVars, templar: Templar, loader: Dat
         for system in family.versions:
             os = {"id": system, "codename": "{codename}", "family": family.name}
             overrides = {"inventory_hostname": host, "kube_packages_os": os}
-            role_variables = _role_variables("kube_packages", {**hostvars.raw_get(host), **overrides}, loader)
+            role_variables = _role_variables("kube_packages", {**variables_of(host), **overrides}, loader)
             renderer = templar.copy_with_new_env(available_variables=role_variables)
             versions += _names_and_versions(renderer.template(role_variables["__kube_packages_node_packages"]))
             versions += _names_and_versions(renderer.template(role_variables["__kube_packages_family"])["packages"])

@@ -135,7 +135,9 @@ SCOPES: dict[str, Scope] = {
         MAINTAIN,
         _codes(_GROUP_ERRORS, _HOST_ERRORS, _MEMBERSHIP_ERRORS, _ADDRESS_ERRORS),
         _variables(_FACT_VARIABLES, _BACKUP_VARIABLES, "drain_timeout drain_empty_dir")
-        | _variables("certificate_authorities confirm_rotate kubeconfig_path api_vip upgrade_batch"),
+        | _variables(
+            "certificate_authorities confirm_rotate kubeconfig_path kubeconfig_endpoint api_vip upgrade_batch"
+        ),
         _variables(_ARCHIVE_VARIABLES),
         used_prefixes=("kube_rotate",),
     ),
@@ -147,7 +149,10 @@ SCOPES: dict[str, Scope] = {
     ),
     # A misspelt kube_user_namespace must not result in cluster-wide access.
     "kubeconfig": Scope(
-        MAINTAIN, _codes(_GROUP_ERRORS), _variables("cluster_name kubeconfig_path user"), used_prefixes=("kube_user_",)
+        MAINTAIN,
+        _codes(_GROUP_ERRORS),
+        _variables("cluster_name kubeconfig_path kubeconfig_endpoint user"),
+        used_prefixes=("kube_user_",),
     ),
     "maintenance": Scope(
         MAINTAIN,
@@ -163,6 +168,7 @@ SCOPES: dict[str, Scope] = {
             _DRAIN_VARIABLES,
             "version containerd_version upgrade_batch http_proxy https_proxy no_proxy service_subnet network_plugin",
             "cluster_name cluster_configuration kubeconfig_path api_vip node_labels node_taints runtimes",
+            "kubeconfig_endpoint",
         ),
         used_prefixes=("kube_reb", "kube_hook"),  # a misspelt kube_reboot: never must not result in reboots
     ),
@@ -179,7 +185,7 @@ SCOPES: dict[str, Scope] = {
         _variables(
             _FACT_VARIABLES,
             "renew_days cluster_name cluster_configuration kubeconfig_path api_vip node_labels node_taints runtimes",
-            "network_plugin",
+            "network_plugin kubeconfig_endpoint",
         ),
     ),
 }

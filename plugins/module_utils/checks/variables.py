@@ -176,6 +176,15 @@ def check_role_overrides(raw: RawInventory) -> Iterator[Finding]:
                 yield Finding("W0947", name, "", problem, "remove it", host, file)
 
 
+def check_role_copies(inventory: Inventory) -> Iterator[Finding]:
+    """Warn about a role variable that gives one role another value than the rest of the cluster has."""
+    for host in inventory.nodes:
+        for name, public in role_variables.COPIES.items():
+            if inventory.plain_text(host, name) not in ("", inventory.text(public)):
+                problem = f"only affects one role; kubeadm and the checks use {public}, which has a different value"
+                yield Finding("W0947", name, "", problem, f"rename it to {public}", host, inventory.origin(name, host))
+
+
 def check_types(raw: RawInventory) -> Iterator[Finding]:
     """Check that values are parsed as they were written, have the right type, and are among the choices."""
     for host, values in raw.values.items():
@@ -378,4 +387,5 @@ RULES = (
     Rule("E0912", check_minimums),
     Rule("W0940", check_unused_variables),
     Rule("E0910", check_paths),
+    Rule("W0947", check_role_copies),
 )

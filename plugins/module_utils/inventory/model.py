@@ -99,6 +99,16 @@ class Source(NamedTuple):
     unresolved: tuple[str, ...] = ()  # in a task file, the keys that are neither installed modules nor keywords
 
 
+class Output(NamedTuple):
+    """A file or directory that the run writes on the controller."""
+
+    variable: str
+    path: str
+    problem: str = ""  # why it cannot be written
+    is_required: bool = False  # whether such a problem stops the run
+    deleted_with: str = ""  # what it does not outlive, such as "this CI job"
+
+
 class Deferred(TypedDict, total=False):
     """The result of validate_inventory that later tasks of the run need."""
 
@@ -135,6 +145,7 @@ class RawInventory:
     """The files on the controller referenced by kube_manifests, and by `src` in kube_control_plane_files."""
     occupied: dict[str, str] = field(default_factory=dict)
     """Paths for the admin kubeconfig that are in use, with a description of the existing file."""
+    outputs: tuple[Output, ...] = ()
     orphans: tuple[Orphan, ...] = ()
     """Variables in group_vars and host_vars that apply to no host."""
     hidden: set[str] = field(default_factory=lambda: {name for name in VARIABLES if VARIABLES[name].secret})

@@ -84,6 +84,13 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             needed_by=None,
             path_on="controller",
         ),
+        Variable(
+            "kube_kubeconfig_endpoint",
+            "str",
+            "",
+            "`host:port` in all kubeconfigs, for clients [behind NAT or a bastion](users.md#behind-nat-or-a-bastion).",
+            needed_by="control_planes",
+        ),
     ),
     "Networking": (
         Variable(
