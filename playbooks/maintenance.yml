@@ -30,7 +30,7 @@
         preflight_purpose: maintain
 
 - name: Drain the nodes
-  hosts: "{{ kube_maintenance_hosts | default([], true) }}"
+  hosts: "{{ hostvars[(groups['quorum_planned'] | default(['localhost']))[0]].__maintenance_selected | default([]) }}"
   gather_facts: false
   become: true
   tags: [begin]
@@ -40,7 +40,7 @@
       maintenance_control_planes: "{{ groups['kube_control_plane'] }}"
 
 - name: Return the nodes to service
-  hosts: "{{ kube_maintenance_hosts | default([], true) }}"
+  hosts: "{{ hostvars[(groups['quorum_planned'] | default(['localhost']))[0]].__maintenance_selected | default([]) }}"
   gather_facts: false
   become: true
   tags: [never, end]

@@ -54,7 +54,7 @@
         tasks_from: plan
 
 - name: Group the hosts to remove
-  hosts: "{{ kube_remove_hosts | default([], true) }}"
+  hosts: "{{ hostvars[(groups['quorum_planned'] | default(['localhost']))[0]].__remove_node_selected | default([]) }}"
   gather_facts: false
   tasks:
     - name: Group the hosts by role and health

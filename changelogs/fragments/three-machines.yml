@@ -6,3 +6,4 @@ minor_changes:
     that another host has taken over the virtual IP.
 bugfixes:
   - A restart of the API server respects its ``shutdown-delay-duration``. It was killed after five seconds.
+  - "``kube_maintenance_hosts`` and ``kube_remove_hosts`` take effect if the inventory or ``set_fact`` sets them."

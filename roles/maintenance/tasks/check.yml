@@ -25,3 +25,9 @@
       Fix: run maintenance.yml for one control plane at a time
     quiet: true
   run_once: true
+
+# The keyword `hosts` of later plays cannot read a setting from the inventory.
+- name: Check | Store the host names
+  ansible.builtin.set_fact:
+    __maintenance_selected: "{{ __maintenance_hosts }}"
+  run_once: true

@@ -16,3 +16,9 @@
       nothing to remove
     quiet: true
   run_once: true
+
+# The keyword `hosts` of later plays cannot read a setting from the inventory.
+- name: Check | Store the host names
+  ansible.builtin.set_fact:
+    __remove_node_selected: "{{ __remove_node_hosts }}"
+  run_once: true

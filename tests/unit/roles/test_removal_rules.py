@@ -15,7 +15,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.project.project import loa
 from ansible_collections.quorum.kubernetes.tests.unit.roles.playing import run_plays
 from ansible_collections.quorum.kubernetes.tests.unit.roles.rendering import render
 
-from tools.collection_link import ROOT
+from tools.collection_link import COLLECTIONS, ROOT
 
 LOCK = "quorum.kubernetes.kube_lock"
 INCLUDE = "ansible.builtin.include_role"
@@ -187,3 +187,23 @@ def test_a_control_plane_that_leaves_keeps_no_key_to_external_etcd(
     removals = {"h1": {"kind": kind}}
     given = {"hostvars": {"h1": {"__remove_node_plan": {"removals": removals}}}, "remove_node_local_etcd": local_etcd}
     assert render("remove_node", asked["reset_etcd"].strip("{} "), **given) is has_certificate
+
+
+@pytest.mark.parametrize(
+    ("role", "variable", "name"),
+    [
+        ("maintenance", "kube_maintenance_hosts", "Drain the nodes"),
+        ("remove_node", "kube_remove_hosts", "Group the hosts to remove"),
+    ],
+)
+def test_the_selected_hosts_may_come_from_the_inventory(role, variable, name, tmp_path, monkeypatch):
+    monkeypatch.setenv("ANSIBLE_COLLECTIONS_PATH", str(COLLECTIONS))
+    (hosts,) = [play["hosts"] for play in load(ROOT / f"playbooks/{role}.yml") if play["name"] == name]
+    check = {"import_role": {"name": f"quorum.kubernetes.{role}", "tasks_from": "check"}}
+    plays = [
+        {"hosts": "all", "gather_facts": False, "tasks": [check]},
+        {"hosts": hosts, "gather_facts": False, "tasks": [{"debug": {"msg": "selected {{ inventory_hostname }}"}}]},
+    ]
+    group = {"hosts": {"cp1": {}, "w1": {}}, "vars": {variable: "w1", f"{role}_nodes": ["cp1", "w1"]}}
+    done = run_plays(plays, {"quorum_planned": group}, tmp_path)
+    assert ("selected w1" in done.stdout, "selected cp1" in done.stdout) == (True, False), done.stdout + done.stderr
