@@ -36,7 +36,7 @@ class ActionModule(ActionBase):
         same_identity = arguments["identity"] and arguments["identity"] == kubeconfigs.identity(current)
         if is_private and same_identity and kubeconfigs.server(current) == url:
             return {**result, "changed": False, "skipped": True, "exists": True}
-        self._play_context.no_log = True  # with -vvv the connection plugin prints module output
+        self._connection._play_context.no_log = True  # with -vvv the connection plugin prints module output
         slurped = self._execute_module("ansible.builtin.slurp", {"src": paths.ADMIN_CONF}, task_vars=task_vars)
         if "content" not in slurped:
             # In check mode there may be no cluster yet.

@@ -6,6 +6,10 @@
 from __future__ import annotations
 
 import base64
+import json
+import os
+import subprocess
+import sys
 from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
@@ -13,6 +17,8 @@ from typing import Any
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.action import admin_kubeconfig as action
 from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import kubeconfigs
+
+from tools.collection_link import ROOT
 
 HOST_KUBECONFIG = """\
 clusters:
@@ -32,7 +38,7 @@ class Fetch(action.ActionModule):  # type: ignore[misc]  # Ansible has no types
 
     def __init__(self, arguments: dict[str, Any], content: str | None = HOST_KUBECONFIG, check: bool = False) -> None:
         self._task = SimpleNamespace(check_mode=check)
-        self._play_context = SimpleNamespace(no_log=False)
+        self._connection = SimpleNamespace(_play_context=SimpleNamespace(no_log=False))
         self._arguments, self._content = arguments, content
         self.fetches = 0
 
@@ -40,7 +46,7 @@ class Fetch(action.ActionModule):  # type: ignore[misc]  # Ansible has no types
         return None, {"server": "10.0.0.100:6443", "identity": "", **self._arguments}
 
     def _execute_module(self, *_arguments: Any, **_unused: Any) -> dict[str, Any]:
-        assert self._play_context.no_log, "-vvv would show the key"
+        assert self._connection._play_context.no_log, "-vvv would show the key"
         self.fetches += 1
         if self._content is None:
             return {"failed": True, "msg": "file not found"}
@@ -80,6 +86,18 @@ def test_fetch_is_skipped_only_for_an_up_to_date_copy(
     fetch = Fetch({"path": str(path), "identity": kubeconfigs.identity(identity)})
     assert fetch.run()["changed"] is changed
     assert (fetch.fetches, path.read_text(), path.stat().st_mode & 0o777) == (fetches, LOCAL_KUBECONFIG, 0o600)
+
+
+def test_verbose_output_of_the_ssh_connection_does_not_have_the_key(tmp_path: Path) -> None:
+    ssh, path, content = tmp_path / "ssh", tmp_path / "kubeconfig", base64.b64encode(HOST_KUBECONFIG.encode()).decode()
+    ssh.write_text(f"#!/bin/sh\ncat >/dev/null\necho '{json.dumps({'content': content})}'\n")
+    ssh.chmod(0o755)
+    argv = [sys.executable, "-m", "ansible", "adhoc", "-vvv", "-icp1,", "cp1", "-mquorum.kubernetes.admin_kubeconfig"]
+    argv += [f"-apath={path} server=10.0.0.100:6443", f"-eansible_ssh_executable={ssh} ansible_python_interpreter=py"]
+    environment = {**os.environ, "HOME": str(tmp_path), "ANSIBLE_CONFIG": str(ROOT / "ansible.cfg")}
+    done = subprocess.run(argv, env=environment, input="", capture_output=True, text=True, check=True)
+    assert path.read_text() == LOCAL_KUBECONFIG
+    assert content not in done.stdout + done.stderr
 
 
 def test_identity_does_not_reveal_the_key() -> None:
