@@ -8,7 +8,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 ROOT = Path(__file__).resolve().parent.parent
-PYTHONS = ("3.11", "3.12", "3.13")
+PYTHONS = ("3.11", "3.12", "3.13", "3.14")
 RESOLVER = "uv==0.13.15"  # it resolves for a Python that is not installed here, which pip cannot
 
 
@@ -27,7 +27,7 @@ def main() -> int:
             # The paths are relative, because the lock file repeats them.
             argv = [f"{folder}/bin/uv", "pip", "compile", "requirements-dev.txt", "--quiet", "--upgrade", "--no-cache"]
             argv += ["--python-version", python, "--output-file", str(lock_file(python).relative_to(ROOT))]
-            argv += ["--annotation-style", "line", "--custom-compile-command", "make lock"]
+            argv += ["--universal", "--annotation-style", "line", "--custom-compile-command", "make lock"]
             if subprocess.run(argv, cwd=ROOT, check=False).returncode:
                 return 1
             print(f"{lock_file(python).relative_to(ROOT)} is written")

@@ -38,10 +38,16 @@ def main() -> int:
     return 1 if broken else 0
 
 
-def requirements() -> list[Requirement]:
+def requirements(**platform: str) -> list[Requirement]:
     """Return the packages in the requirement files."""
     texts = [(ROOT / name).read_text(encoding="utf-8") for name in ("requirements.txt", "requirements-dev.txt")]
-    return [Requirement(found) for text in texts for found in re.findall(r"^\w[^#\n]*", text, re.MULTILINE)]
+    return parse("\n".join(texts), **platform)
+
+
+def parse(text: str, **platform: str) -> list[Requirement]:
+    """Return the requirements that apply to this machine. `platform` overrides its environment markers."""
+    found = map(Requirement, re.findall(r"^\w[^#\n]*", text, re.MULTILINE))
+    return [each for each in found if not each.marker or each.marker.evaluate(platform)]
 
 
 def plain_command() -> str:
@@ -59,10 +65,9 @@ def differences(locked: str, installed: str) -> list[str]:
     return [f"{name} {now[name]}, locked {before.get(name, 'not at all')}" for name in changed]
 
 
-def versions(text: str) -> dict[str, str]:
+def versions(text: str, **platform: str) -> dict[str, str]:
     """Return the versions in lines such as "cffi==2.1.1"."""
-    found = re.findall(r"^([\w.-]+)==(\S+)", text, re.MULTILINE)
-    return {canonicalize_name(name): version for name, version in found}
+    return {canonicalize_name(each.name): pin.version for each in parse(text, **platform) for pin in each.specifier}
 
 
 if __name__ == "__main__":

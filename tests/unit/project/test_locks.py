@@ -11,16 +11,20 @@ from packaging.utils import canonicalize_name
 from tools import venv
 from tools.collection_link import ROOT
 from tools.lock import PYTHONS, lock_file
-from tools.newest import differences, requirements
+from tools.newest import differences, requirements, versions
+
+PLATFORMS = [("linux", "x86_64"), ("linux", "aarch64"), ("darwin", "x86_64"), ("darwin", "arm64")]
 
 
+@pytest.mark.parametrize(("system", "machine"), PLATFORMS)
 @pytest.mark.parametrize("python", PYTHONS)
-def test_a_lock_file_has_exact_versions_that_the_requirements_allow(python: str) -> None:
-    lines = [line for line in lock_file(python).read_text(encoding="utf-8").splitlines() if not line.startswith("#")]
-    found = [re.fullmatch(r"([a-z0-9-]+)==([\w.]+)(?: +# via .*)?", line) for line in lines]
-    assert [line for line, match in zip(lines, found, strict=True) if not match] == []
-    locked = {match[1]: match[2] for match in found if match}
-    wrong = [str(each) for each in requirements() if locked.get(canonicalize_name(each.name), "") not in each.specifier]
+def test_a_lock_file_has_exact_versions_that_the_requirements_allow(python: str, system: str, machine: str) -> None:
+    text = lock_file(python).read_text(encoding="utf-8")
+    pin = r"#.*|[a-z0-9-]+==[\w.]+(?: ; [^#]+)?(?: +# via .*)?"
+    assert [line for line in text.splitlines() if not re.fullmatch(pin, line)] == []
+    platform = {"sys_platform": system, "platform_machine": machine, "python_full_version": f"{python}.0"}
+    locked, required = versions(text, **platform), requirements(**platform)
+    wrong = [str(each) for each in required if locked.get(canonicalize_name(each.name), "") not in each.specifier]
     assert wrong == [], "make lock writes the lock files again"
 
 
