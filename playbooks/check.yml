@@ -2,6 +2,7 @@
 # Report the health of a cluster and the causes of its problems. It changes nothing and takes no lock.
 # The exit status is 2 if there is an error. Unreachable hosts are included in the report.
 #   ansible-playbook quorum.kubernetes.check -e kube_check_json=cluster.json
+#   ansible-playbook quorum.kubernetes.check -e kube_support_bundle=support.tar.gz
 #   ansible-playbook quorum.kubernetes.check -e kube_version=1.37.1     also checks whether it can be upgraded
 
 - name: Validate the inventory

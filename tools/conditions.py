@@ -36,6 +36,7 @@ there is an error, and otherwise 0, so that cron and monitoring notice.
 | `-e kube_check_page=cluster.html` | writes an HTML report with a diagram of the cluster |
 | `-e kube_check_json=cluster.json` | writes a [JSON report](modules.md#check_report) |
 | `-e kube_check_metrics=cluster.prom` | writes [Prometheus metrics](monitoring.md#alert-on-health-checks) |
+| `-e kube_support_bundle=support.tar.gz` | writes a [support bundle](#support-bundle) for a bug report |
 | `-e kube_version=1.37.1` | also shows what an upgrade to this version would do, and what blocks it |
 | `-e kube_check_strict=true` | fails on warnings too |
 | `-e kube_check_accept=SwapIsOff,NodesTakePods` | does not report these conditions |
@@ -43,6 +44,36 @@ there is an error, and otherwise 0, so that cron and monitoring notice.
 
 When another playbook stops because a host does not become healthy, its message ends with the cause that this check
 finds there.
+
+## Support bundle
+
+    ansible-playbook -i inventory.ini quorum.kubernetes.check -e kube_support_bundle=support.tar.gz
+
+This writes one archive with mode 0600, also if the check finds errors, or if the API or some hosts are down. The
+directory must exist. An existing file is replaced only if it is an earlier bundle.
+
+| path | content |
+|---|---|
+| `report.json`, `controller.txt` | the JSON report; the versions of the collection, Ansible and Python |
+| `hosts/HOST/*.txt` | OS, kernel and package versions, memory, disks, addresses and routes; or why they are missing |
+| `hosts/HOST/kubeadm.log` | the output of the last kubeadm command that failed |
+| `hosts/HOST/journal/` | kubelet, container runtime, etcd, haproxy, keepalived, `quorum-*` units, kernel warnings |
+| `hosts/HOST/containers/` | the two newest logs of each control plane component, kube-proxy, CoreDNS and CNI agent |
+| `hosts/HOST/api/` | readiness; nodes and their events; pods and events in `kube-system` and `kube-flannel` |
+
+It has no inventory, configuration file, Secret, ConfigMap, audit log or workload log, although the report may quote one
+line from a crashed container. These are replaced with `(hidden)`:
+
+- the values of secret and vault-encrypted `kube_*` variables, SSH and sudo passwords, credentials within other
+  settings, secret `kube_control_plane_files`, and the Secrets in `kube_manifests`, if they have four characters or more
+- the keys and credentials in the host's PKI, kubeconfigs, encryption configuration and container runtime configuration
+- whatever looks like a private key, a token or a password in a URL, or follows a label such as `password=`
+
+**Review the archive before you share it.** Addresses and the names of hosts, pods and images remain, and so does an
+unlabeled secret that the collection does not know.
+
+Before compression, a host's file has at most 512 KiB, a host 4 MiB, and all hosts together 32 MiB. Logs lose their
+oldest lines first. With 1,000 hosts, a worker gets about 28 KiB: use `--limit` to get more from the hosts that matter.
 
 ## Conditions
 

@@ -17,4 +17,5 @@ scenario:
     - verify
     - verify ../../tests/clusters/certificates
     - verify ../../tests/clusters/hardened/enable
+    - verify ../../tests/clusters/support_bundle
     - destroy

@@ -13,12 +13,14 @@ from contextlib import contextmanager
 from typing import NoReturn
 
 from ansible.errors import AnsibleError
-from ansible.module_utils.common.validation import check_type_int
+from ansible.module_utils.common.validation import check_type_int, check_type_path
 from ansible.plugins.action import ActionBase
 
 from ..module_utils.core import log_lines
-from ..module_utils.core.module import Result
+from ..module_utils.core.errors import QuorumError
+from ..module_utils.core.module import Json, Result
 from ..module_utils.facts.health_model import TIMEOUT_SECONDS
+from ..plugin_utils import support_bundle
 from ..plugin_utils.ansible_types import TaskVars
 
 #: The prefix that ssh and Ansible put before the actual error.
@@ -52,18 +54,41 @@ class ActionModule(ActionBase):
         super().run(tmp, task_vars)
         # Without this limit, a persistent SSH connection would take a minute to detect that the host is down.
         timeout = max(1, check_type_int(self._task.args.get("timeout", TIMEOUT_SECONDS)))
+        arguments, task_vars = dict(self._task.args), task_vars or {}
+        bundle = check_type_path(arguments.pop("support_bundle", None) or "")
+        try:
+            if bundle:
+                support_bundle.check_path(bundle)
+        except QuorumError as error:
+            if task_vars["inventory_hostname"] != task_vars["ansible_play_hosts_all"][0]:  # one message is enough
+                return {"changed": False, "silent": error.problem}
+            return {"failed": True, "msg": str(error), "code": error.code}
         sent_at = time.time()
+        result = self._query("check_info", arguments, "host", timeout, task_vars)
+        if "host" in result:
+            result["host"] = {**result["host"], "sent": sent_at, "received": time.time()}
+        if bundle:
+            is_reachable = "host" in result or "late" in result
+            result["logs"] = support_bundle.spool(self._query_logs(timeout, task_vars) if is_reachable else result)
+        return {"changed": False, **result}
+
+    def _query_logs(self, timeout: int, task_vars: TaskVars) -> Json:
+        self._connection._play_context.no_log = True  # with -vvv the connection plugin prints module output
+        arguments = {"max_bytes": support_bundle.shares(task_vars)[task_vars["inventory_hostname"]], "timeout": timeout}
+        return self._query("support_info", arguments, "files", 2 * timeout, task_vars)
+
+    def _query(self, module: str, arguments: Json, key: str, timeout: int, task_vars: TaskVars) -> Json:
+        """One key of a module's result. Otherwise `silent` says why it is missing, and `late` marks a timeout."""
         try:
             with deadline(timeout):
                 result = self._execute_module(
-                    module_name="quorum.kubernetes.check_info", module_args=self._task.args, task_vars=task_vars
+                    module_name=f"quorum.kubernetes.{module}", module_args=arguments, task_vars=task_vars
                 )
-        # In the result, `silent` is the reason why there are no facts, and `late` marks a timeout.
         except DeadlineError:
-            return {"changed": False, "late": True, "silent": f"no result after {timeout} s"}
+            return {"late": True, "silent": f"no result after {timeout} s"}
         except AnsibleError as error:  # the connection or privilege escalation failed
-            return {"changed": False, "silent": log_lines.sanitized(_ERROR_PREFIX.sub("", str(error)))}
-        if "host" not in result:  # the module could not start, for example on a full disk
+            return {"silent": log_lines.sanitized(_ERROR_PREFIX.sub("", str(error)))}
+        if key not in result:  # the module could not start, for example on a full disk
             output = "\n".join(str(result.get(name) or "") for name in ("module_stdout", "module_stderr", "msg"))
-            return {"changed": False, "silent": log_lines.exit_reason(output.splitlines())}
-        return {"changed": False, "host": {**result["host"], "sent": sent_at, "received": time.time()}}
+            return {"silent": log_lines.exit_reason(output.splitlines())}
+        return {key: result[key]}

@@ -6,21 +6,24 @@
 from __future__ import annotations
 
 import json
+import os
 import time
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from dataclasses import replace
 from typing import ClassVar, cast
 
 import yaml
 from ansible import constants
+from ansible.module_utils.common.text.converters import to_text
 from ansible.utils.display import Display
 
 from ..module_utils.checks.report import postponed
 from ..module_utils.conditions import diagnosis, kubespray, model, prometheus, report, settings
 from ..module_utils.core.errors import QuorumError
 from ..module_utils.core.module import Result
+from ..module_utils.inventory.model import Inventory
 from ..module_utils.kubeadm.drift import CONFIG_MAP_KEYS, Configuration
-from ..plugin_utils import check_page, output
+from ..plugin_utils import check_page, inventory_secrets, output, support_bundle
 from ..plugin_utils.ansible_types import TaskVars
 from ..plugin_utils.controller_action import ControllerAction, read_inventory
 
@@ -35,12 +38,34 @@ class ActionModule(ControllerAction):
         "json": {"type": "path", "default": ""},
         "page": {"type": "path", "default": "", "aliases": ["html"]},
         "metrics": {"type": "path", "default": ""},
+        "support_bundle": {"type": "path", "default": ""},
     }
 
     def execute(self, task_vars: TaskVars) -> Result:
         """Print the problems, and fail if there is an error."""
         inventory = read_inventory(self, task_vars)
         results = {host: task_vars["hostvars"].raw_get(host).get(INFO_VARIABLE) or {} for host in inventory.hosts}
+        result = self._report(inventory, results)
+        if path := self.arguments["support_bundle"]:
+            shares = support_bundle.shares(task_vars)
+            logs = {host: (results[host]["logs"], shares[host]) for host in shares if "logs" in results.get(host, ())}
+            document = result.get("report") or {"error": result["msg"]}
+            try:
+                support_bundle.write(path, document, logs, self._secrets(inventory, task_vars))
+            except QuorumError as error:
+                return {**result, "failed": True, "msg": str(error), "code": error.code}
+            Display().display(f"Support bundle: {os.path.abspath(path)} (tar.gz). Review it before you share it.")
+        return result
+
+    def _secrets(self, inventory: Inventory, task_vars: TaskVars) -> Iterator[str]:
+        hostvars = task_vars["hostvars"]
+        hosts = [{**hostvars.raw_get(host), "hostvars": hostvars} for host in inventory.hosts]
+        yield from inventory_secrets.of_inventory(inventory)
+        yield from inventory_secrets.of_variables([task_vars, *hosts], self._templar)
+        # From --ask-pass and --ask-become-pass.
+        yield from map(to_text, filter(None, (self._play_context.password, self._play_context.become_pass)))
+
+    def _report(self, inventory: Inventory, results: Mapping[str, object]) -> Result:
         cluster = model.cluster_of(inventory, cast("dict[str, model.CheckInfo]", results), time.time())
         stored = parse_stored(cluster.objects.stored_yaml)
         if cluster.kubespray:

@@ -55,6 +55,13 @@ options:
     description: Seconds in which the host must return its facts. With more, fewer probes run concurrently.
     type: int
     default: 25
+  support_bundle:
+    description: >-
+      The same path as for M(quorum.kubernetes.check_report). Unless it is empty, it is checked before the host is
+      contacted, and the host's logs are gathered too. That may take twice O(timeout) in addition.
+    type: path
+    default: ''
+    version_added: 1.1.0
 attributes:
   check_mode:
     support: full
@@ -80,6 +87,11 @@ late:
   description: Whether gathering facts timed out on a reachable host. The host may still be healthy.
   returned: when the host timed out
   type: bool
+logs:
+  description: A temporary file on the controller with the host's logs, for M(quorum.kubernetes.check_report).
+  returned: with O(support_bundle)
+  type: str
+  version_added: 1.1.0
 """
 
 from ansible.module_utils.basic import AnsibleModule
@@ -105,11 +117,13 @@ def main() -> None:
             "cluster": {"type": "str", "default": ""},
             "speaker": {"type": "str", "default": "", "aliases": ["delegate_address"]},
             "timeout": {"type": "int", "default": health_model.TIMEOUT_SECONDS},
+            "support_bundle": {"type": "path", "default": ""},
         },
         supports_check_mode=True,
     )
     params = dict(module.params)
     params["delegate_address"] = params.pop("speaker")
+    del params["support_bundle"]  # for the action plugin
     options = health.Options(**params)
     finish(module, lambda: {"host": health.collect(SubprocessRunner(), Disk(), options).to_json()})
 

@@ -39,6 +39,13 @@ options:
     description: File on the controller to which the conditions are written in Prometheus' text format, unless empty.
     type: path
     default: ''
+  support_bundle:
+    description: >-
+      File on the controller to which a tar.gz archive for a bug report is written, unless empty. It has the hosts' logs
+      if M(quorum.kubernetes.check_info) got this option too.
+    type: path
+    default: ''
+    version_added: 1.1.0
 """
 
 EXAMPLES = r"""

@@ -86,7 +86,7 @@ _FACT_VARIABLES = "node_name api_endpoint api_port load_balancer_port local_load
 _ARCHIVE_VARIABLES = "etcd_archive_url etcd_archive_checksum"
 _BACKUP_VARIABLES = "cluster_name backup_directory backup_fetch_directory backup_keep backup_passphrase"
 _DRAIN_VARIABLES = "drain_timeout drain_empty_dir drain_unmanaged node_name hooks"
-_CHECK_VARIABLES = "check_accept check_strict check_json check_page check_metrics check_service"
+_CHECK_VARIABLES = "check_accept check_strict check_json check_page check_metrics check_service support_bundle"
 
 _RESTORE = Scope(
     RESTORE,
@@ -98,7 +98,7 @@ _RESTORE = Scope(
     only_servers=True,
 )
 _OTHER_PLAYBOOK_PREFIXES = (
-    "drain_ check_ renew_ reset_ remove_ maintenance_ downloads_ upgrade_snapshot user reboot hooks"
+    "drain_ check_ renew_ reset_ remove_ maintenance_ downloads_ upgrade_snapshot user reboot hooks support_bundle"
 )
 _REBUILD = Scope(
     ignored_prefixes=tuple(_variables(_OTHER_PLAYBOOK_PREFIXES, "backup_fetch_directory backup_keep backup_passphrase"))

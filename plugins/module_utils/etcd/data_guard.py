@@ -70,7 +70,7 @@ def wal_directory(manifest: str) -> str:
     """The WAL directory on the host, according to the etcd manifest. Pass "" for a new member."""
     manifest = _COMMENT.sub("", manifest)
     wal, data = _WAL_DIRECTORY.findall(manifest), _DATA_DIRECTORY.findall(manifest)
-    return to_host_path(wal[-1] if wal else f"{data[-1] if data else ETCD_DATA}/{WAL}", _mounts(manifest))
+    return to_host_path(wal[-1] if wal else f"{data[-1] if data else ETCD_DATA}/{WAL}", host_mounts(manifest))
 
 
 def to_host_path(path: str, mounts: Mapping[str, str]) -> str:
@@ -83,7 +83,7 @@ def to_host_path(path: str, mounts: Mapping[str, str]) -> str:
     return posixpath.normpath(posixpath.join(mounts[nearest], posixpath.relpath(path, nearest)))
 
 
-def _mounts(manifest: str) -> dict[str, str]:
+def host_mounts(manifest: str) -> dict[str, str]:
     """The host path of each mount path. Parsed with regular expressions, because kubectl may be missing."""
     # Reversed, so that the first occurrence of a key wins: the text of a list's last item includes the keys after it.
     items = [dict(reversed(_FIELD.findall(item))) for item in _ITEM.split(manifest)]

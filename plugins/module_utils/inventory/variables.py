@@ -768,6 +768,7 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
         Variable("kube_check_json", "str", "", "File on the controller for the JSON report of check.yml."),
         Variable("kube_check_service", "str", "", "Service that check.yml diagnoses, as NAMESPACE/NAME."),
         Variable("kube_check_page", "str", "", "File on the controller for the HTML report of check.yml."),
+        Variable("kube_support_bundle", "str", "", "File on the controller for the support bundle of check.yml."),
         Variable(
             "kube_confirm_reset",
             "str",

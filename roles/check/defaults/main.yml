@@ -13,3 +13,4 @@ check_json: "{{ quorum_settings.kube_check_json }}"
 # The path of the HTML report.
 check_page: "{{ quorum_settings.kube_check_page }}"
 check_metrics: "{{ quorum_settings.kube_check_metrics }}"
+check_support_bundle: "{{ quorum_settings.kube_support_bundle }}"

@@ -38,3 +38,6 @@ argument_specs:
       check_metrics:
         type: str
         description: File on the controller to which the conditions are written in Prometheus' text format.
+      check_support_bundle:
+        type: str
+        description: File on the controller to which an archive for a bug report is written.

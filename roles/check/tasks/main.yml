@@ -9,6 +9,7 @@
     cluster: "{{ check_cluster }}"
     delegate_address: "{{ __check_delegate }}"
     timeout: "{{ check_timeout }}"
+    support_bundle: "{{ check_support_bundle }}"
   register: __check_info
 
 - name: Report problems and their root causes
@@ -18,6 +19,7 @@
     json: "{{ check_json }}"
     html: "{{ check_page }}"
     metrics: "{{ check_metrics }}"
+    support_bundle: "{{ check_support_bundle }}"
   register: __check_report
   run_once: true
 

@@ -77,6 +77,7 @@ WITHOUT_TESTS = {
     "modules/cluster_downloads": "documentation only: the action plugin of this name calls plan/downloads",
     "modules/cluster_plan": "documentation only: the action plugin of this name calls plan and checks",
     "modules/container_images": "passes its options to host/pulls",
+    "modules/support_info": "passes its options to facts/support",
     "modules/validate_inventory": "documentation only: the action plugin of this name calls checks",
 }
 

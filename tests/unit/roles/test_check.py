@@ -1,4 +1,4 @@
-"""check.yml end to end, with all hosts unreachable."""
+"""check.yml end to end, with a fake ssh."""
 
 from __future__ import annotations
 
@@ -9,8 +9,12 @@ import sys
 from pathlib import Path
 
 import pytest
+import yaml
+from ansible.parsing.vault import VaultLib, VaultSecret
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils.inventory_reader import SECRET_VARIABLES
 from ansible_collections.quorum.kubernetes.tests.unit.roles.rendering import render
 
+from tests.support import bundles
 from tools.collection_link import ROOT, ensure_link
 
 INVENTORY = """\
@@ -31,13 +35,18 @@ lb1 ansible_host=192.0.2.5
 """
 # A fake ssh that never connects.
 SSH = "#!/bin/sh\necho 'ssh: connect to host 192.0.2.5 port 22: No route to host' >&2\nexit 255\n"
+# On cp1, check_info returns no facts, and support_info returns the file next to this script.
+SSH_WITH_LOGS = """#!/bin/sh
+case "$*" in *192.0.2.11*) ;; *) echo 'ssh: connect to host port 22: No route to host' >&2; exit 255;; esac
+if grep -a modules.support_info >/dev/null; then cat "$0.json"; else echo '{"host": {}}'; fi
+"""
 
 
-def check(folder: Path, *options: str) -> subprocess.CompletedProcess[str]:
+def check(folder: Path, *options: str, script: str = SSH) -> subprocess.CompletedProcess[str]:
     """Run the playbook on unreachable hosts."""
     ensure_link()
     ssh = folder / "ssh"
-    ssh.write_text(SSH, encoding="utf-8")
+    ssh.write_text(script, encoding="utf-8")
     ssh.chmod(0o755)
     folder.joinpath("inventory.ini").write_text(INVENTORY.format(ssh=ssh), encoding="utf-8")
     environment = {
@@ -91,3 +100,50 @@ def test_one_selected_control_plane_gathers_the_cluster_wide_facts(host: str, as
     hosts = {"cp1": {"ansible_host": "203.0.113.1"}, "cp2": {}}
     given = {"check_control_planes": ["cp1", "cp2"], "hostvars": hosts, "ansible_play_hosts": asked}
     assert render("check", "__check_delegate", inventory_hostname=host, **given) == speaker
+
+
+def test_a_support_bundle_is_written_despite_errors_and_has_no_secret_of_the_inventory(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    settings, planted = bundles.secret_settings(tmp_path)
+    names = [name for name in SECRET_VARIABLES if name not in settings]
+    for path in ROOT.glob("roles/*/meta/argument_specs.yml"):
+        options = yaml.safe_load(path.read_text())["argument_specs"]["main"].get("options") or {}
+        names += [name for name, option in options.items() if option.get("no_log")]
+    names.remove("control_plane_managed_files")  # the plan's copy of kube_control_plane_files
+    planted += map(bundles.canary, [*names, "vault", "environment", "prompt"])
+    monkeypatch.setenv("KUBE_BACKUP_PASSPHRASE", bundles.canary("environment"))
+    monkeypatch.setenv("ANSIBLE_LOCAL_TEMP", str(tmp_path / "spool"))
+    settings.update(kube_no_proxy="{{ in_vault }}", ansible_become=False, ansible_python_interpreter="python3")
+    files = {
+        "group_vars/all/settings.yml": json.dumps(settings),
+        "group_vars/all/vault.yml": VaultLib()
+        .encrypt(f"in_vault: {bundles.canary('vault')}", VaultSecret(b"x"))
+        .decode(),
+        "host_vars/w1.yml": json.dumps({name: f"{{{{ '{bundles.canary(name)}' }}}}" for name in names}),
+        "vault-password": "x",
+        "become-password": bundles.canary("prompt"),
+        "ssh.json": json.dumps({"files": {"kubelet.log": "".join(f"saw {one} here\n" for one in planted)}}),
+    }
+    for name, text in files.items():
+        (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
+        (tmp_path / name).write_text(text)
+        (tmp_path / name).chmod(0o600)
+    passwords = [f"--{name}-file={tmp_path / name}" for name in ("vault-password", "become-password")]
+    options = ("-vvv", "--limit=cp1,cp2", f"-ekube_support_bundle={tmp_path}/bundle", *passwords)
+    done = check(tmp_path, *options, script=SSH_WITH_LOGS)
+    assert (done.returncode, (tmp_path / "bundle").exists()) == (2, True), done.stdout[-3000:] + done.stderr
+    content = bundles.read(tmp_path / "bundle")
+    assert content["hosts/cp1/kubelet.log"] == "saw (hidden) here\n" * len(planted)
+    assert content["hosts/cp2/error.txt"] == "No route to host\n"
+    assert json.loads(content["report.json"])["state"] == "error"
+    assert [one for one in planted if one in f"{content}{done.stdout}{done.stderr}"] == []
+    assert list((tmp_path / "spool").iterdir()) == []
+
+
+def test_the_path_of_a_support_bundle_is_checked_before_any_connection(tmp_path: Path) -> None:
+    done = check(
+        tmp_path, f"-ekube_support_bundle={tmp_path}/missing/a", script='#!/bin/sh\ntouch "$0.ran"\nexit 255\n'
+    )
+    assert (done.returncode, done.stdout.count("E2701")) == (2, 1), done.stdout + done.stderr
+    assert not (tmp_path / "ssh.ran").exists()
