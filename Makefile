@@ -9,13 +9,14 @@ OS ?= debian12
 NETWORK ?= flannel
 # Only from make's command line: environments often have variables of these names.
 SOURCE := auto
+OPTIONS :=
 CLUSTER := $(TOPOLOGY)
 RENAMED := $(filter-out $(TOPOLOGY),$(CLUSTER))
 export PATH := $(CURDIR)/.venv/bin:$(PATH)
 GATES := .venv/bin/python -m tools.gates
 LAB := .venv/bin/python -m lab
 
-.PHONY: help venv lab lab-down test test-conformance test-long test-newest test-unit test-resume-all test-vm lint sanity bench bench-upgrade bench-validator bench-scale bench-backup docs site lock release clean
+.PHONY: help venv lab lab-down test test-conformance test-long test-newest test-unit test-resume-all test-vm upstream native lint sanity bench bench-upgrade bench-validator bench-scale bench-backup docs site lock release clean
 
 help:  ## List these commands
 	@sed -n 's/^\([a-z-]*\):.*##  *\(.*\)/\1|\2/p' $(MAKEFILE_LIST) | while IFS='|' read -r name text; do \
@@ -57,6 +58,12 @@ test-%: venv
 
 test-resume-all: venv  ## Interrupt cluster.yml at every known point, not only those of make test-long
 	@QUORUM_RESUME_POINTS=all molecule test --scenario-name resume
+
+upstream: venv  ## For GitHub's runners: compare the public repositories with the pinned keys, images and checksums (OPTIONS=--help)
+	@.venv/bin/python -m tools.ci.upstream $(OPTIONS)
+
+native: venv  ## For GitHub's runners: install, upgrade, restore and reset a cluster on the runner itself (OPTIONS=--help)
+	@.venv/bin/python -m tools.ci.native $(OPTIONS)
 
 lint: venv  ## Run ruff, mypy, yamllint and ansible-lint
 	@$(GATES) lint

@@ -1,0 +1,1 @@
+"""The jobs of the GitHub workflows that use the public repositories. Each takes over a disposable host."""
