@@ -83,7 +83,7 @@ def shares(task_vars: TaskVars) -> dict[str, int]:
 def spool(result: Json) -> str:
     """Store a host's items or error in the directory that Ansible removes at the end of the run. Return the file."""
     items = result["files"] if "files" in result else {"error.txt": _SHORTENED.sub("…", result["silent"]) + "\n"}
-    descriptor, path = tempfile.mkstemp(dir=constants.DEFAULT_LOCAL_TMP)
+    descriptor, path = tempfile.mkstemp(dir=str(constants.DEFAULT_LOCAL_TMP))
     with os.fdopen(descriptor, "w", encoding="utf-8") as stream:
         json.dump(items, stream)
     return path

@@ -53,6 +53,7 @@ def directory(tmp_path_factory: pytest.TempPathFactory) -> Path:
 def planted(inventory: Inventory, api: KubeApi, directory: Path) -> list[str]:
     host = inventory.control_planes[0]
     settings, secrets = bundles.secret_settings(directory)
+    settings["kube_backup_repository"] = ""  # the planted credentials would not open it
     (directory / "settings.json").touch(0o600)
     (directory / "settings.json").write_text(json.dumps(settings), encoding="utf-8")
     files = remote.output(host, KEYS)
