@@ -92,10 +92,10 @@ def spool(result: Json) -> str:
 def write(path: str, report: object, hosts: Mapping[str, tuple[str, int]], secrets: Iterable[str]) -> None:
     """Write the archive atomically, with mode 0600. `hosts` has each host's spooled file and its share."""
     check_path(path)
-    hide_known = log_redaction.hiding(secrets)
+    redactor = log_redaction.Redactor(secrets)
 
     def redact(text: str) -> str:
-        return _CONTROL_CHARACTERS.sub(" ", log_redaction.hide_unknown(hide_known(text)))
+        return _CONTROL_CHARACTERS.sub(" ", redactor.hide_all(text))
 
     content = io.BytesIO()
     try:

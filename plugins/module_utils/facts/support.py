@@ -64,7 +64,7 @@ _CRI_RECORD = re.compile(r"^(\S+ )std(?:out|err) ([PF]) (.*)\n", re.MULTILINE)
 def collect(runner: Runner, disk: Disk, max_bytes: int, timeout: int) -> dict[str, str]:
     """The text of each item by file name. An item that cannot be collected has the error as its text."""
     probed = threads.parallel(dict(_items(runner, disk, timeout)), timeout)
-    hide = log_redaction.hiding(secrets(disk))
+    hide = log_redaction.Redactor(secrets(disk)).hide_known
     texts = {**probed.results, **probed.failed}
     return fit({name: hide(last_lines(text, ITEM_BYTES)) for name, text in texts.items() if text}, max_bytes)
 

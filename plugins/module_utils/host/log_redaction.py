@@ -8,8 +8,7 @@ import base64
 import contextlib
 import json
 import re
-from collections.abc import Callable, Iterable, Iterator, Sequence
-from functools import partial
+from collections.abc import Iterable, Iterator, Sequence
 from itertools import groupby
 from urllib.parse import quote, quote_plus, unquote
 
@@ -19,7 +18,9 @@ MIN_LENGTH = 4
 """Shorter values would match all over a log."""
 
 _NOT_SECRET = re.compile(r"true|false|null|none|-----.*-----", re.IGNORECASE)
-_LABEL = rf"(?:{CREDENTIAL_KEYS}|(?:certificate|private|secret|account|ssh).?key|key-data|signature|\bsig|\bauth)"
+_LABEL = (
+    rf"(?:{CREDENTIAL_KEYS}|(?:certificate|private|secret|account|ssh).?key|key-data|signature|\bsig|(?<![\w-])auth)"
+)
 _VALUE = r"""(?:(?<=")(?:[^"\\\n]|\\.)+|(?<=')[^'\n]+|[^\s"']+)"""
 # In each pattern, the first group is context, and the second is the secret.
 _CREDENTIALS = (
@@ -49,19 +50,40 @@ def find(text: str) -> Iterator[str]:
                 yield base64.b64decode(secret.removeprefix("Basic ")).decode().split(":", 1)[-1]
 
 
-def hide_unknown(text: str) -> str:
-    """Hide whatever looks like a secret. Hide known values first, because this may replace only a part of one."""
-    for pattern in (*_CREDENTIALS, *_FORMS):
-        text = pattern.sub(rf"\1{HIDDEN}", text)
-    return text
+class Redactor:
+    """Knows each line of these secrets, in any common encoding.
+
+    All matches are found before any is replaced, because a partly replaced secret or label would no longer match.
+    """
+
+    def __init__(self, secrets: Iterable[str]) -> None:
+        lines = {line.strip() for secret in set(secrets) for line in secret.splitlines()}
+        lines = {line for line in lines if len(line) >= MIN_LENGTH and not _NOT_SECRET.fullmatch(line)}
+        forms = {form for line in lines for form in _encodings(line)}
+        self._known = re.compile(_any_of(sorted(forms, reverse=True)) or "(?!)")
+
+    def hide_all(self, text: str) -> str:
+        """Hide the known values, and whatever looks like a secret."""
+        return self._hide(text, _suspects(text))
+
+    def hide_known(self, text: str) -> str:
+        """Hide the known values and the secrets that contain one. The rest stays for a Redactor that knows others."""
+        if not self._known.search(text):
+            return text
+        return self._hide(text, (match for match in _suspects(text) if self._known.search(match[0])))
+
+    def _hide(self, text: str, suspects: Iterable[re.Match[str]]) -> str:
+        spans = [match.span() for match in self._known.finditer(text)] + [match.span(2) for match in suspects]
+        visible, position = [], 0
+        for start, end in sorted(spans):
+            if start >= position:
+                visible.append(text[position:start])
+            position = max(position, end)
+        return HIDDEN.join([*visible, text[position:]])
 
 
-def hiding(secrets: Iterable[str]) -> Callable[[str], str]:
-    """A function that hides each line of these values, in any common encoding."""
-    lines = {line.strip() for secret in set(secrets) for line in secret.splitlines()}
-    lines = {line for line in lines if len(line) >= MIN_LENGTH and not _NOT_SECRET.fullmatch(line)}
-    forms = {form for line in lines for form in _encodings(line) if len(form) >= MIN_LENGTH}
-    return partial(re.compile(_any_of(sorted(forms, reverse=True))).sub, HIDDEN) if forms else str
+def _suspects(text: str) -> Iterator[re.Match[str]]:
+    return (match for pattern in (*_CREDENTIALS, *_FORMS) for match in pattern.finditer(text))
 
 
 def _encodings(secret: str) -> Iterator[str]:
@@ -73,8 +95,8 @@ def _encodings(secret: str) -> Iterator[str]:
         yield re.sub("[<>&]", lambda char: f"\\u{ord(char[0]):04x}", secret)  # Go's JSON encoder
     for offset in range(3):  # within a longer text, the base64 of a value depends on its position
         aligned = data[offset:]
-        yield base64.b64encode(aligned).decode()
-        yield base64.b64encode(aligned[: len(aligned) // 3 * 3]).decode()
+        parts = (aligned, aligned[: len(aligned) // 3 * 3])
+        yield from (base64.b64encode(part).decode() for part in parts if len(part) >= MIN_LENGTH)
 
 
 def _any_of(texts: Sequence[str], depth: int = 3) -> str:

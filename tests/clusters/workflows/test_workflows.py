@@ -68,6 +68,7 @@ def test_upstream_passes(inventory: Inventory, variables: dict[str, object]) -> 
 
 
 def test_upstream_reports_every_difference(inventory: Inventory, variables: dict[str, object]) -> None:
+    remote.output(inventory.control_planes[0], "dpkg --purge --force-hold kubeadm")  # so that the key is needed
     wrong = {"kube_package_key_fingerprint": "A" * 40, "kube_etcd_archive_checksum": f"sha256:{'a' * 64}"}
     done = make(inventory, "upstream", {**variables, **wrong}, f"--minors={RELEASE.minor}", "--architectures=s390x")
     assert done.returncode

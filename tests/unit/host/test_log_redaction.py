@@ -10,7 +10,7 @@ from collections.abc import Callable
 from urllib.parse import quote_plus
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host.log_redaction import find, hide_unknown, hiding
+from ansible_collections.quorum.kubernetes.plugins.module_utils.host.log_redaction import Redactor, find
 
 PASSWORD = 'horse "bättery" & staple'
 KEY = hashlib.sha512(b"key").digest()
@@ -36,17 +36,30 @@ def escaped(text: str) -> str:
     ],
 )
 def test_a_known_value_is_hidden_in_each_encoding(encode: Callable[[str], str]) -> None:
-    assert hiding(["horse", PASSWORD])(f"a{encode(PASSWORD)}b") == "a(hidden)b"
+    assert Redactor(["horse", PASSWORD]).hide_known(f"a{encode(PASSWORD)}b") == "a(hidden)b"
 
 
 @pytest.mark.parametrize("user", ["abc", "abcd", "abcde"])
 def test_a_password_is_hidden_in_basic_authentication(user: str) -> None:
     header = b64(f"{user}:{PASSWORD}")
-    assert hiding([PASSWORD])(header) == f"{header[:8]}(hidden)"
+    assert Redactor([PASSWORD]).hide_known(header) == f"{header[:8]}(hidden)"
+
+
+@pytest.mark.parametrize(
+    ("line", "known", "expected"),
+    [
+        ("eyJhbGciOi.eyJzdWIiOi.c2ln", "zdWI", "(hidden)"),
+        ("password=other", "password", "(hidden)=(hidden)"),
+        ("password=two words", "two words", "password=(hidden)"),
+    ],
+)
+def test_one_match_does_not_prevent_another(line: str, known: str, expected: str) -> None:
+    for host, controller in (([known], []), ([], [known])):
+        assert Redactor(controller).hide_all(Redactor(host).hide_known(line)) == expected
 
 
 def test_trivial_values_hide_nothing() -> None:
-    assert hiding(["", "a", "true", "\n"])("a is true\n") == "a is true\n"
+    assert Redactor(["", "a", "true", "\n"]).hide_known("a is true\n") == "a is true\n"
 
 
 @pytest.mark.parametrize(
@@ -71,19 +84,19 @@ def test_trivial_values_hide_nothing() -> None:
     ],
 )
 def test_an_unknown_secret_is_hidden_by_its_form_or_label(line: str, secret: str) -> None:
-    assert hide_unknown(line.format(secret)) == line.format("(hidden)")
+    assert Redactor([]).hide_all(line.format(secret)) == line.format("(hidden)")
 
 
 @pytest.mark.parametrize(
     "line",
     [
         f"pulled registry.k8s.io/pause@sha256:{KEY.hex()[:64]}",
-        'secret "web-tls" not found; invalid bearer token; --authorization-mode=Node,RBAC',
+        'secret "web-tls" not found; invalid bearer token; --authorization-mode=Node,RBAC --client-cert-auth=true',
         "GET https://10.0.0.1:6443/api/v1/namespaces/default/persistentvolumeclaims/database0/status/and/more",
     ],
 )
 def test_ordinary_lines_stay(line: str) -> None:
-    assert hide_unknown(line) == line
+    assert Redactor([]).hide_all(line) == line
 
 
 @pytest.mark.parametrize(
@@ -103,5 +116,5 @@ def test_credentials_in_files_are_decoded(text: str) -> None:
 @pytest.mark.parametrize("part", ["a", "-", "A", "eyJ", "://", "token", "\\", " "])
 def test_a_repetitive_line_takes_no_quadratic_time(part: str) -> None:
     started = time.process_time()
-    hide_unknown(part * 50_000)
+    Redactor([]).hide_all(part * 50_000)
     assert time.process_time() - started < 3

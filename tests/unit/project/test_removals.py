@@ -68,7 +68,10 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
         "module_utils/rotation/store.py Store.write: os.remove, os.replace",
         "module_utils/rotation/store.py _write_like: open, os.fchmod",
     ),
-    "The file on the controller that the user names for it.": ("plugin_utils/output.py write: open, os.chmod",),
+    "The file on the controller that the user names for it.": (
+        "plugin_utils/output.py write: open, os.chmod",
+        "plugin_utils/support_bundle.py write: os.chmod",
+    ),
     "The setting of the kubelet that this collection has written.": (
         "module_utils/host/configuration.py HostConfig.allow_swap: remove_files",
     ),
