@@ -1,12 +1,11 @@
 ---
 # For make upstream. It leaves out the preflight checks, which a container without systemd would fail.
-- name: Install the newest packages of a minor version
+- name: Install the packages of kube_version
   hosts: kube_node
   become: true
   gather_subset: [min]
   roles:
     - role: quorum.kubernetes.kube_packages
-      kube_packages_version: "{{ minor }}.*"
       kube_packages_os:
         id: "{{ ansible_facts.distribution | lower }}"
         family: "{{ ansible_facts.os_family | lower }}"

@@ -5,7 +5,7 @@ set -eu
 
 dpkg-query --show --showformat '${Package}\n' | grep -E '^(docker|moby|containerd|kubectl)' |
   DEBIAN_FRONTEND=noninteractive xargs -r apt-get purge -y -qq --allow-change-held-packages -o DPkg::Lock::Timeout=300
-rm -rf /etc/cni/net.d /etc/containerd /etc/docker /var/lib/containerd /usr/local/bin/kubectl
+rm -rf /etc/cni/net.d /etc/containerd /etc/docker /usr/local/bin/kubectl
 rm -f /etc/apt/sources.list.d/docker.* /etc/apt/sources.list.d/kubernetes.*
 
 if [ -e /sys/class/net/docker0 ]; then

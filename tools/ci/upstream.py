@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import json
 import math
+import re
 import sys
 import time
 from collections.abc import Iterator, Mapping
@@ -41,9 +42,21 @@ def inventory_of(version: str, settings: Mapping[str, object]) -> model.Inventor
     return reading.inventory_of(raw, date.today())
 
 
+def url_of(host: Host, variable: str, minor: str) -> str:
+    return str(host.variables.get(variable, variables.default_of(variable))).replace("{minor}", minor).rstrip("/")
+
+
+def newest_patch(host: Host, minor: str) -> str:
+    url = f"{url_of(host, 'kube_package_repository', minor)}/Packages"
+    patches = re.findall(r"^Package: kubeadm\n(?:.+\n)*?Version: \d+\.\d+\.(\d+)-", host.run(*CURL, url), re.MULTILINE)
+    if not patches:
+        raise JobError(f"{url} lists no release of kubeadm")
+    return f"{minor}.{max(map(int, patches))}"
+
+
 def describe_key(host: Host, minor: str) -> Iterator[str]:
     """An expired copy is no failure: the installation shows whether the collection finds a valid one."""
-    url = inventory_of(versions.example(minor), host.variables).text("kube_package_key_url").replace("{minor}", minor)
+    url = url_of(host, "kube_package_key_url", minor)
     for fingerprint, key in openpgp.keys(host.run(*CURL, url).encode()).items():
         expiry = openpgp.expiry(key)
         yield f"{fingerprint}, expiry: {'none' if math.isinf(expiry) else time.strftime('%F', time.gmtime(expiry))}"
@@ -94,8 +107,8 @@ def main() -> None:
             print(f"The signing key of {minor}:", *describe_key(host, minor))
         version = versions.example(minor)
         with step(f"the packages of {minor}, and kubeadm's images", failures):
-            host.play(str(HERE / "packages.yml"), minor=minor)
-            version = host.run("kubeadm", "version", "--output=short").strip().removeprefix("v")
+            version = newest_patch(host, minor)
+            host.play(str(HERE / "packages.yml"), kube_version=version)
             check_kubeadm_images(host, version)
         inventories += [inventory_of(version, {**features, **host.variables}) for features in FEATURES]
     names = {str(image) for inventory in inventories for image in downloads.images(inventory, ())}
