@@ -25,7 +25,7 @@ help:  ## List these commands
 venv:  ## Create .venv with all tools, and link this clone as the collection
 	@$(PYTHON) tools/venv.py
 
-lab: venv  ## Build a real cluster on this machine (TOPOLOGY=ha, single, small, pair, local-lb, external-etcd, five-etcd; OS=debian12, debian13, mixed; NETWORK=flannel, cilium, calico; SOURCE=auto, public, mirror)
+lab: venv  ## Build a real cluster on this machine (TOPOLOGY=ha, compact, single, small, pair, local-lb, external-etcd, five-etcd; OS=debian12, debian13, mixed; NETWORK=flannel, cilium, calico; SOURCE=auto, public, mirror)
 	@$(LAB) up --topology $(TOPOLOGY) --name $(CLUSTER) --os $(OS) --network $(NETWORK) --source $(SOURCE)
 	ansible-playbook -i "$$($(LAB) inventory --name $(CLUSTER) | tail -n 1)" playbooks/cluster.yml
 	@printf '\nInspect it:  %s\nDelete it:   make lab-down %s\n' \

@@ -149,6 +149,7 @@ kube_check_timeout: 25
 kube_check_json: ''
 kube_check_service: ''
 kube_check_page: ''
+kube_support_bundle: ''
 kube_confirm_reset: ''
 kube_reset_packages: false
 kube_backup_directory: /var/backups/kubernetes
@@ -274,6 +275,7 @@ quorum_settings:
   kube_check_json: "{{ '' if 'kube_check_json' in __quorum_own_variables else kube_check_json }}"
   kube_check_service: "{{ '' if 'kube_check_service' in __quorum_own_variables else kube_check_service }}"
   kube_check_page: "{{ '' if 'kube_check_page' in __quorum_own_variables else kube_check_page }}"
+  kube_support_bundle: "{{ '' if 'kube_support_bundle' in __quorum_own_variables else kube_support_bundle }}"
   kube_backup_repository: "{{ '' if 'kube_backup_repository' in __quorum_own_variables else kube_backup_repository }}"
   kube_backup_repository_password: "{{ '' if 'kube_backup_repository_password' in __quorum_own_variables else kube_backup_repository_password }}"
   kube_backup_repository_environment: "{{ {} if 'kube_backup_repository_environment' in __quorum_own_variables else kube_backup_repository_environment }}"
