@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import shutil
+import time
 from pathlib import Path
 
 from lab.cache import KEYS
@@ -68,6 +69,34 @@ class SigningKey:
 
     def _command(self) -> list[str]:
         return ["gpg", "--homedir", str(self._home), "--batch", "--quiet", "--pinentry-mode", "loopback"]
+
+
+class ExpiredKey(SigningKey):
+    """A copy of a key with the history of the key of pkgs.k8s.io: it signed, was extended, and would have expired.
+
+    These events are dated to the first seconds of the key's life, so the fingerprint stays the same. The public keys
+    `expired` and `extended` have one self-signature each, and whatever this object signs is dated between the two.
+    """
+
+    def __init__(self, original: SigningKey, home: Path) -> None:
+        original.fingerprint()
+        shutil.copytree(original._home, home, ignore=shutil.ignore_patterns("S.*", "*.lock", ".#*"), dirs_exist_ok=True)
+        created = next(int(line.split(":")[5]) for line in original._list().splitlines() if line.startswith("sec:"))
+        time.sleep(max(0.0, created + 5 - time.time()))
+        self._home, self._now = home, created + 1
+        self.expired = self._expire_after("seconds=3")
+        keyring = (home / "pubring.kbx").read_bytes()
+        self._now = created + 3
+        self.extended = self._expire_after("800d")
+        (home / "pubring.kbx").write_bytes(keyring)
+        self._now = created + 2
+
+    def _expire_after(self, period: str) -> str:
+        self._gpg("--quick-set-expire", self.fingerprint(), period)
+        return self.armored()
+
+    def _command(self) -> list[str]:
+        return [*super()._command(), f"--faked-system-time={self._now}!"]
 
 
 def parse_fingerprint(colons: str) -> str:
