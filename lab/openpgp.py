@@ -83,20 +83,21 @@ class ExpiredKey(SigningKey):
         shutil.copytree(original._home, home, ignore=shutil.ignore_patterns("S.*", "*.lock", ".#*"), dirs_exist_ok=True)
         created = next(int(line.split(":")[5]) for line in original._list().splitlines() if line.startswith("sec:"))
         time.sleep(max(0.0, created + 5 - time.time()))
-        self._home, self._now = home, created + 1
+        self._home = home
+        self._set_clock(created + 1)
         self.expired = self._expire_after("seconds=3")
         keyring = (home / "pubring.kbx").read_bytes()
-        self._now = created + 3
+        self._set_clock(created + 3)
         self.extended = self._expire_after("800d")
         (home / "pubring.kbx").write_bytes(keyring)
-        self._now = created + 2
+        self._set_clock(created + 2)
 
     def _expire_after(self, period: str) -> str:
         self._gpg("--quick-set-expire", self.fingerprint(), period)
         return self.armored()
 
-    def _command(self) -> list[str]:
-        return [*super()._command(), f"--faked-system-time={self._now}!"]
+    def _set_clock(self, now: int) -> None:
+        (self._home / "gpg.conf").write_text(f"faked-system-time {now}!\n", encoding="utf-8")
 
 
 def parse_fingerprint(colons: str) -> str:

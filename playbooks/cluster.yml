@@ -11,6 +11,9 @@
 - name: Gather facts and plan
   ansible.builtin.import_playbook: steps/hosts.yml
 
+- name: Check the package repositories
+  ansible.builtin.import_playbook: steps/repositories.yml
+
 - name: Open the firewalls
   ansible.builtin.import_playbook: steps/firewall.yml
 

@@ -34,11 +34,13 @@ options:
         elements: str
         default: []
       key_url:
-        description: URL of the signing key.
+        description: >-
+          URL of the signing key. If the key expires soon and the URL's path has a Kubernetes minor version, the copies
+          of newer minors are merged into it.
         type: str
         required: true
       key_fingerprint:
-        description: OpenPGP fingerprint that the signing key must have.
+        description: OpenPGP fingerprint that the signing key must have, or several separated by commas.
         type: str
         required: true
   packages:
@@ -121,7 +123,7 @@ options:
 attributes:
   check_mode:
     support: full
-    description: Reports what would change. Downloads only a signing key that expires soon.
+    description: Reports what would change. Downloads signing keys, and with apt the indexes of new repositories.
   diff_mode:
     support: full
     description: Shows repository files and package versions.

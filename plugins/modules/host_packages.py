@@ -11,7 +11,7 @@ version_added: 1.0.0
 description:
   - Configures signed apt or dnf repositories, installs the requested package versions, and holds the packages.
   - Downloads a repository's signing key if something must be installed, or if the key on the host expires within 60
-    days. Only the key with the given OpenPGP fingerprint is kept, even if the file contains others.
+    days. Only keys with a given OpenPGP fingerprint are kept, even if the file contains others.
   - First configures packages that an interrupted run left half installed. Waits for the package manager's locks.
   - Downloads no packages if all are installed. Never removes a package to install another one, unless
     an rpm declares it obsolete.

@@ -12,6 +12,7 @@ author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Runs one step of C(patch.yml) on a host. The caller drains and reboots the host.
   - Never updates Kubernetes or other held packages, and keeps configuration files.
+  - A failure of the Kubernetes repository is only a warning.
   - apt removes no package. dnf removes obsolete packages and, above its limit, the oldest kernel.
 extends_documentation_fragment:
   - quorum.kubernetes.proxy
@@ -34,6 +35,14 @@ options:
     description: Version patterns by package name. V(plan) fails if an update does not match its pattern.
     type: dict
     default: {}
+  repositories:
+    description:
+      - V(plan) first renews the signing keys that the host has for these repositories. It adds no repository.
+      - The format is that of the option C(repositories) of M(quorum.kubernetes.host_packages).
+    type: list
+    elements: dict
+    default: []
+    version_added: 1.1.0
   reboot:
     description: When the host is to be rebooted.
     type: str
@@ -101,7 +110,7 @@ from ..module_utils.core.module import Result, changed, finish
 from ..module_utils.core.runner import Runner, SubprocessRunner
 from ..module_utils.host import failover, options, package_backends, patch_progress, probes, proxy
 from ..module_utils.host.kernel import KernelView
-from ..module_utils.host.package_manager import TRANSACTION_TIMEOUT
+from ..module_utils.host.package_manager import TRANSACTION_TIMEOUT, Repository
 from ..module_utils.host.patching import REBOOT_POLICIES, Patch
 from ..module_utils.host.rollout import Rollout
 from ..module_utils.host.runtime import CONTAINERD
@@ -114,6 +123,7 @@ class Params(TypedDict):
     step: str
     containerd_version: str
     pins: dict[str, object]
+    repositories: list[Repository]
     reboot: str
     controller_boot_id: str
     probes: probes.Options
@@ -157,6 +167,12 @@ def install_runtime(params: Params, runner: Runner, version: str) -> list[str]:
     return setup.changes
 
 
+def plan(params: Params, patch: Patch) -> Result:
+    patch.manager.renew_keys(params["repositories"])
+    pending = patch.plan(params["pins"])
+    return {**changed(patch.manager.changes), "pending": pending, "warnings": patch.manager.warnings}
+
+
 def update(params: Params, patch: Patch, runner: Runner) -> Result:
     patch.begin(rollout_of(params, runner, patch.disk))
     if params["virtual_endpoint"]:
@@ -185,13 +201,14 @@ def verify(params: Params, patch: Patch, runner: Runner) -> Result:
 def run(params: Params, patch: Patch, runner: Runner, check_mode: bool) -> Result:
     step = params["step"]
     if params["proxy"]:
-        os.environ.update(proxy.environment(params["proxy"], patch.manager.repository_urls()))
+        urls = [*patch.manager.repository_urls(), *(repository.key_url for repository in params["repositories"])]
+        os.environ.update(proxy.environment(params["proxy"], urls))
     if check_mode:
-        return {"changed": False, "pending": patch.plan(params["pins"])} if step == "plan" else {"changed": False}
+        return plan(params, patch) if step == "plan" else {"changed": False}
     # A module keeps running if ansible-playbook is killed. The lock makes the next run wait until it is done.
     with LongCommand(runner).sequence(TRANSACTION_TIMEOUT):
         if step == "plan":
-            return {"changed": False, "pending": patch.plan(params["pins"])}
+            return plan(params, patch)
         if step == "update":
             return update(params, patch, runner)
         if step == "verify":
@@ -209,6 +226,7 @@ def main() -> None:
             "step": {"type": "str", "choices": ["plan", "update", "verify", "complete", "end"], "required": True},
             "containerd_version": {"type": "str", "default": ""},
             "pins": {"type": "dict", "default": {}},
+            "repositories": options.DICT_LIST,
             "reboot": {"type": "str", "choices": list(REBOOT_POLICIES), "default": "needed"},
             "controller_boot_id": {"type": "str", "default": ""},
             "probes": {"type": "dict", "default": {}},
@@ -224,6 +242,10 @@ def main() -> None:
     if validation.error_messages:
         module.fail_json(msg=validation.errors.msg)
     params["probes"] = validation.validated_parameters
+    validation = ArgumentSpecValidator(options.PACKAGES).validate({"repositories": params["repositories"]})
+    if validation.error_messages:
+        module.fail_json(msg=validation.errors.msg)
+    params["repositories"] = [Repository(**entry) for entry in validation.validated_parameters["repositories"]]
     manager = package_backends.of_host(runner, KernelView(), module.check_mode, params["timeout"])
     patch = Patch(manager, Disk(), params["containerd_version"], params["reboot"], params["controller_boot_id"])
     finish(module, lambda: run(params, patch, runner, module.check_mode))

@@ -11,7 +11,8 @@ from typing import Any, NamedTuple
 from ansible.parsing.dataloader import DataLoader
 from ansible.template import Templar
 
-from ..module_utils.host import baseline, os_family
+from ..module_utils.core.versions import SUPPORTED
+from ..module_utils.host import baseline, os_family, signing_keys
 from ..module_utils.host.package_manager import Repository
 from ..module_utils.inventory.model import Inventory
 from ..module_utils.plan import endpoint, load_balancer
@@ -48,6 +49,9 @@ def find(inventory: Inventory, variables_of: VariablesOf, templar: Templar, load
             for entry in renderer.template(role_variables["__kube_packages_node_repositories"]):
                 repo = family.repository(Repository(**{"suites": ["/"], "components": [], **entry}))
                 repositories.append((" ".join([*repo.uris, *repo.suites, *repo.components]), str(repo.key_url)))
+                # The minor after the newest supported one may not exist yet.
+                copies = signing_keys.fallback_urls(repo.key_url)
+                repositories += [("(newest copy of its key)", url) for url in copies if SUPPORTED[-1] in url]
     balancers = load_balancer.hosts(inventory, endpoint.kind_of(inventory))
     for host in inventory.hosts:
         versions += _names_and_versions(plan_packages.extra_packages(inventory, balancers, host))

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""A stand-in for a Red Hat host: one container without a network, which serves its repositories on loopback."""
+"""One container without a network, which serves its repositories on loopback. By default it stands in for Red Hat."""
 
 from __future__ import annotations
 

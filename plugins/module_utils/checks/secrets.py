@@ -40,9 +40,10 @@ def check_fingerprints(inventory: Inventory) -> Iterator[Finding]:
     for name in _FINGERPRINTS:
         for host in inventory.holders(name):
             text = inventory.text(name, host)
-            if not _FINGERPRINT.fullmatch(text):
-                digits = re.sub(r"^0x|[^0-9A-Za-z]", "", text)
-                fix = f"set it to '{digits}'" if _FINGERPRINT.fullmatch(digits) else "use all 40 digits, without spaces"
+            if not all(map(_FINGERPRINT.fullmatch, re.split(", *", text))):
+                items = [re.sub(r"^ *0x|[^0-9A-Za-z]", "", item) for item in text.strip(",").split(",")]
+                is_complete = all(map(_FINGERPRINT.fullmatch, items))
+                fix = f"set it to '{','.join(items)}'" if is_complete else "use all 40 digits, without spaces"
                 yield about(inventory, "E0708", name, "is not a fingerprint of 40 hexadecimal digits", fix, host=host)
 
 

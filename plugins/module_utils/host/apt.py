@@ -88,9 +88,10 @@ def apt_error(command: str, result: Result, earlier_warnings: Iterable[str] = ()
 
 _ERROR_PREFIXES = ("E:", "dpkg: error", "W: GPG", "W: OpenPGP", "W: Failed to fetch")
 
-_EXPIRED_KEY_FIX = (
-    "the repository's signing key has expired: set kube_package_key_url to a URL with the renewed key, such as the "
-    "Release.key of the newest Kubernetes minor version (for containerd.io, set kube_containerd_key_url)"
+EXPIRED_KEY_FIX = (
+    "add the Release.key of the newest Kubernetes minor version to your mirror, or set kube_package_key_url (for "
+    "containerd.io, kube_containerd_key_url) to an extended copy of the expired key. If there is none, use a mirror "
+    "that you sign yourself (docs/offline.md#signing-keys)"
 )
 _WRONG_KEY_FIX = (
     "the repository is not signed with the expected key: correct its URL, or the URL and fingerprint of its key"
@@ -98,14 +99,18 @@ _WRONG_KEY_FIX = (
 
 # gpgv checks signatures, or sqv since apt 3 (Debian 13). Their messages differ.
 _FIXES = (
-    ("EXPKEYSIG", _EXPIRED_KEY_FIX),
-    ("because: Expired on", _EXPIRED_KEY_FIX),
+    ("EXPKEYSIG", EXPIRED_KEY_FIX),
+    ("because: Expired on", EXPIRED_KEY_FIX),
     ("NO_PUBKEY", _WRONG_KEY_FIX),
     ("error message is: Missing key", _WRONG_KEY_FIX),
     (
         "is not considered secure",
         "the repository uses a signature algorithm that this host rejects (/usr/share/apt/default-sequoia.config): "
         "use a release that is still maintained, or a mirror with a stronger signature",
+    ),
+    (
+        "No binding signature at time",
+        "the key was extended after the index was signed: set kube_package_key_url to the repository's own Release.key",
     ),
     ("remove is disabled", "remove the conflicting package if it is unused (apt-get install --simulate shows it)"),
     ("without --allow-downgrades", "a newer version is installed (dpkg-query --show PACKAGE): use that version"),

@@ -7,14 +7,13 @@ from __future__ import annotations
 
 import os
 import platform
-import shutil
-import tempfile
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import ExitStack, contextmanager
 
 from ..core.disk import Disk
+from ..core.errors import QuorumError
 from ..core.runner import Result, Runner
-from . import apt, apt_sources, apt_updates, signing_keys, writeback
+from . import apt, apt_sandbox, apt_sources, apt_updates, signing_keys, writeback
 from . import files as host_files
 from .apt_locks import retry_while_locked, wait_for_locks
 from .apt_removal import Removal
@@ -23,6 +22,7 @@ from .files import DesiredFile
 from .kernel import KernelView
 from .package_manager import (
     HEADER,
+    KUBERNETES,
     TRANSACTION_TIMEOUT,
     Installed,
     Package,
@@ -32,10 +32,10 @@ from .package_manager import (
     installation_diff,
     missing,
     preinstalled,
+    skipped_kubernetes,
 )
 
 JOURNAL = "/var/lib/dpkg/updates"
-INDEXES = "/var/lib/apt/lists"
 
 ENVIRONMENT = {
     "DEBIAN_FRONTEND": "noninteractive",
@@ -58,6 +58,8 @@ class Apt:
         self._now = now
         self._fetch_warnings: list[str] = []
         self._directory_options: list[str] = []
+        self._needs_kubernetes = False
+        self._unwritten_keys: dict[str, str] = {}
         self.warnings: list[str] = []
         self._host = HostConfig(runner, KernelView(), check_mode)
         self.changes, self.diff = self._host.changes, self._host.diff
@@ -77,6 +79,7 @@ class Apt:
         fetch_status = self.installed([package.name for package in fetch])
         to_fetch = missing(fetch, fetch_status)
         present = sorted(name for name, package in {**installed_before, **fetch_status}.items() if package.unpacked)
+        self._needs_kubernetes = any(repository.name == KUBERNETES for repository in repositories)
         self._write_repositories(repositories, present, refresh=bool(to_install or to_fetch))
         if to_install:
             self._install(to_install)
@@ -86,6 +89,16 @@ class Apt:
         self._hold(apt.not_held(hold, installed_after))
         return installed_after
 
+    def renew_keys(self, repositories: Sequence[Repository]) -> None:
+        for repository in repositories:
+            path = apt.key_path(repository.name)
+            if signing_keys.pinned_keys(_read(path), repository.key_fingerprint):
+                text, warnings = signing_keys.renew(repository, _read(path), False, self._now, force=True)
+                self.warnings += warnings
+                self._host.write_files([DesiredFile(path, text)])
+                if text != _read(path):
+                    self._unwritten_keys[path] = text
+
     def repository_urls(self) -> list[str]:
         lines = self._apt_get(["update", "--print-uris"]).stdout.splitlines()
         return [line.split("'")[1] for line in lines if line.startswith("'")]
@@ -94,22 +107,11 @@ class Apt:
     def refreshed(self) -> Iterator[None]:
         with ExitStack() as stack:
             if self._check_mode:
-                stack.enter_context(self._temporary_indexes())
+                self._directory_options = stack.enter_context(apt_sandbox.indexes("*_*"))
+                stack.callback(self._directory_options.clear)
             # By default an unreachable repository is only a warning, and the host would seem to be up to date.
-            self._apt_get(["update", "--option=APT::Update::Error-Mode=any"])
+            self._update("--option=APT::Update::Error-Mode=any")
             yield
-
-    @contextmanager
-    def _temporary_indexes(self) -> Iterator[None]:
-        with tempfile.TemporaryDirectory(prefix="quorum-apt-") as directory:
-            os.chmod(directory, 0o755)  # noqa: S103 - apt downloads as an unprivileged user
-            shutil.copytree(INDEXES, f"{directory}/lists", ignore=shutil.ignore_patterns("partial", "lock"))
-            settings = (f"State::Lists={directory}/lists", f"Cache={directory}", f"Log={directory}")
-            self._directory_options = [f"--option=Dir::{setting}" for setting in settings]
-            try:
-                yield
-            finally:
-                self._directory_options = []
 
     def updates(self) -> list[Update]:
         return apt_updates.parse_simulation(self._apt_get([*_UPGRADE, "--simulate"]).stdout)
@@ -159,8 +161,12 @@ class Apt:
             removal.apply(plan, self._apt_get)
 
     def _write_repositories(self, repositories: list[Repository], present: list[str], refresh: bool) -> None:
+        keys = self._usable_keys(repositories, refresh)
         for repository in repositories:
-            self._write_key(repository, refresh)
+            if key := keys[apt.key_path(repository.name)]:
+                self._host.write_files([DesiredFile(apt.key_path(repository.name), key)])
+            else:  # check mode could not download it
+                self.changes.append(f"write {apt.key_path(repository.name)}")
             path = apt.sources_path(repository.name)
             text = host_files.read(path).content or ""
             # Without a managed sources file, the packages that are present were not installed by this collection.
@@ -172,14 +178,49 @@ class Apt:
             self._host.write_files(files)
             self._host.write_files([DesiredFile(path, apt.sources(repository, kept))])
 
-    def _write_key(self, repository: Repository, refresh: bool) -> None:
-        text = host_files.read(apt.key_path(repository.name)).content or ""
-        if self._check_mode and not signing_keys.pinned_key(text, repository.key_fingerprint):
-            self.changes.append(f"write {apt.key_path(repository.name)}")
-            return
-        text, warnings = signing_keys.renew(repository, text, refresh and not self._check_mode, self._now)
-        self.warnings += warnings
-        self._host.write_files([DesiredFile(apt.key_path(repository.name), text)])
+    def _usable_keys(self, repositories: list[Repository], refresh: bool) -> dict[str, str]:
+        """The desired key files by path. Before an installation, apt tries new settings and expiring keys."""
+        keys, untried, problems = {}, {}, []
+        for repository in repositories:
+            key_path, path = apt.key_path(repository.name), apt.sources_path(repository.name)
+            key, warnings = signing_keys.renew(repository, _read(key_path), refresh, self._now, self._check_mode)
+            keys[key_path] = key
+            problems += warnings
+            entry = apt.sources(repository, preinstalled(_read(path)))
+            if refresh and key and (warnings or (key, entry) != (_read(key_path), _read(path))):
+                untried[path] = entry
+        # A rejected repository in /etc/apt would make every apt-get update fail. The host's Release files are needed,
+        # because apt tolerates a rejected index if it has an earlier one.
+        if untried:
+            try:
+                with apt_sandbox.indexes("*Release*") as options:
+                    self._update_from(untried, keys, options)
+            except QuorumError as error:
+                if problems and error.fix == apt.EXPIRED_KEY_FIX:
+                    problem = f"apt rejects an expired key. {' '.join(problems)}"
+                    raise QuorumError("E2428", problem, error.fix) from error
+                raise
+        self.warnings += problems
+        return keys
+
+    def _update(self, *options: str) -> None:
+        """Refresh the indexes. If that fails and the Kubernetes repository is not needed, try without it."""
+        sources = {path: Disk().read(path) for path in apt_sources.files(Disk())}
+        try:
+            if self._unwritten_keys:
+                self._update_from(sources, self._unwritten_keys, options)
+            else:
+                self._apt_get(["update", *options])
+        except QuorumError as error:
+            if error.code != "E2416" or self._needs_kubernetes or apt.sources_path(KUBERNETES) not in sources:
+                raise
+            del sources[apt.sources_path(KUBERNETES)]
+            self._update_from(sources, self._unwritten_keys, options)
+            self.warnings.append(skipped_kubernetes(error))
+
+    def _update_from(self, sources: Mapping[str, str], keys: Mapping[str, str], options: Sequence[str]) -> None:
+        with apt_sandbox.sources(sources, keys) as replaced:
+            self._apt_get(["update", *options, *replaced])
 
     def _install(self, packages: list[Package]) -> None:
         current = self.installed([package.name for package in packages])
@@ -188,7 +229,7 @@ class Apt:
         if self._check_mode:
             return
         self._configure_pending()
-        self._apt_get(["update"])
+        self._update()
         options = ["--yes", "--no-install-recommends", "--fix-broken", apt.ALLOW_HELD, "--no-remove"]
         options += _DPKG_OPTIONS
         # apt allows downgrades only for a whole transaction, so packages that may be downgraded are installed first.
@@ -203,7 +244,7 @@ class Apt:
     def _fetch(self, packages: list[Package], updated: bool) -> None:
         """Download packages into apt's cache. This does not count as a change of the host."""
         if not updated:
-            self._apt_get(["update"])
+            self._update()
         options = ["--yes", "--download-only", "--no-install-recommends", apt.ALLOW_HELD]
         options += ["--allow-downgrades"] if any(package.allow_downgrade for package in packages) else []
         self._apt_get(["install", *options, *map(apt.argument, packages)])
@@ -240,3 +281,7 @@ class Apt:
         result = self._run(["apt-mark", "hold", *names])
         if not result.ok:
             raise apt.apt_error("apt-mark hold", result)
+
+
+def _read(path: str) -> str:
+    return host_files.read(path).content or ""

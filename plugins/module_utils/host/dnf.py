@@ -47,13 +47,13 @@ def adapt(repository: Repository) -> Repository:
     """The rpm counterpart of a repository in the layout of pkgs.k8s.io or Docker, so one setting serves all hosts."""
     uris = [re.sub(r"/deb/?$", "/rpm/", uri) for uri in repository.uris]
     paths = [f"{suite}/$basearch/{component}" for suite in repository.suites for component in repository.components]
-    fingerprint = openpgp.normalize_fingerprint(repository.key_fingerprint)
+    fingerprints = openpgp.fingerprints(repository.key_fingerprint)
     return repository._replace(
         uris=[f"{uri.rstrip('/')}/{paths[0]}" for uri in uris] if paths else uris,
         suites=(),
         components=(),
         key_url=re.sub(r"/deb/Release\.key$", "/rpm/repodata/repomd.xml.key", repository.key_url),
-        key_fingerprint=_RPM_KEYS.get(fingerprint, fingerprint),
+        key_fingerprint=",".join(_RPM_KEYS.get(fingerprint, fingerprint) for fingerprint in fingerprints),
     )
 
 

@@ -22,6 +22,7 @@ from .dnf_removal import DnfRemoval, imported_keys
 from .files import DesiredFile
 from .kernel import KernelView
 from .package_manager import (
+    KUBERNETES,
     TRANSACTION_TIMEOUT,
     Installed,
     Package,
@@ -31,11 +32,14 @@ from .package_manager import (
     installation_diff,
     missing,
     preinstalled,
+    skipped_kubernetes,
 )
 
 _OPTIONS = ("--color=never", "--debuglevel=2", "--setopt=exit_on_lock=1", "--setopt=install_weak_deps=0")
 # Without keepcache, the next transaction would delete the downloads.
 _DOWNLOAD = ("--downloadonly", "--setopt=keepcache=1")
+# If an unreachable repository were skipped, the host would seem to be up to date.
+_SKIP_NONE = "--setopt=*.skip_if_unavailable=0"
 
 
 class Dnf:
@@ -45,6 +49,7 @@ class Dnf:
         self._runner, self._kernel, self._disk = runner, kernel, kernel.disk
         self._check_mode, self._lock_timeout, self._now = check_mode, lock_timeout, now
         self._cache_options: list[str] = []
+        self._needs_kubernetes = False
         self._held: set[str] = set()
         self._host = HostConfig(runner, kernel, check_mode)
         self.changes, self.diff = self._host.changes, self._host.diff
@@ -60,8 +65,11 @@ class Dnf:
         to_install, to_fetch = missing(packages, before), missing(fetch, before)
         to_hold = sorted(set(hold) - dnf.held(self._disk))
         self._held.update(hold)
-        for repository in map(dnf.adapt, repositories):
-            self._write_repository(repository, sorted(before), refresh=bool(to_install or to_fetch))
+        self._needs_kubernetes = any(repository.name == KUBERNETES for repository in repositories)
+        adapted = list(map(dnf.adapt, repositories))
+        keys = [self._desired_key(repository, bool(to_install or to_fetch)) for repository in adapted]
+        for repository, key in zip(adapted, keys):
+            self._write_repository(repository, key, sorted(before))
         self._hold(to_hold, [repository.name for repository in repositories])
         if to_install:
             self.changes.extend(f"install {package}" for package in to_install)
@@ -72,6 +80,11 @@ class Dnf:
             if hold and (to_install or to_hold):
                 self._check_holds(hold)
         return self.installed(sorted({*(package.name for package in packages), *hold}))
+
+    def renew_keys(self, repositories: Sequence[Repository]) -> None:
+        for repository in map(dnf.adapt, repositories):
+            if signing_keys.pinned_keys(self._disk.read(dnf.key_path(repository.name)), repository.key_fingerprint):
+                self._write_key(repository, self._desired_key(repository, for_install=False, force=True))
 
     def module_packages(self, modules: Sequence[str]) -> list[Package]:
         unloaded = (name for name in modules if not self._kernel.has_module(name))
@@ -90,8 +103,7 @@ class Dnf:
         with tempfile.TemporaryDirectory(prefix="quorum-dnf-") as directory:
             self._cache_options = [f"--setopt=cachedir={directory}"] if self._check_mode else []
             try:
-                # If an unreachable repository were skipped, the host would seem to be up to date.
-                self._dnf(["makecache", "--refresh", "--setopt=*.skip_if_unavailable=0"])
+                self._refresh()
                 yield
             finally:
                 self._cache_options = []
@@ -134,24 +146,40 @@ class Dnf:
         if not self._check_mode:
             removal.apply(plan, self._dnf)
 
-    def _write_repository(self, repository: Repository, present: list[str], refresh: bool) -> None:
-        text, key = dnf.managed(self._disk).get(repository.name, ""), dnf.key_package(repository.key_fingerprint)
-        path = dnf.key_path(repository.name)
-        current_key, own_keys = self._disk.read(path), imported_keys(self._disk, repository.name)
-        is_pinned = bool(signing_keys.pinned_key(current_key, repository.key_fingerprint))
+    def _refresh(self) -> None:
+        try:
+            self._dnf(["makecache", "--refresh", _SKIP_NONE])
+        except QuorumError as error:
+            if error.code != "E2416" or not self._may_skip_kubernetes():
+                raise
+            self._dnf(["makecache", "--refresh", _SKIP_NONE, f"--disablerepo={dnf.PREFIX}{KUBERNETES}"])
+            self.warnings.append(skipped_kubernetes(error))
+
+    def _may_skip_kubernetes(self) -> bool:
+        return not self._needs_kubernetes and KUBERNETES in dnf.managed(self._disk)
+
+    def _desired_key(self, repository: Repository, for_install: bool, force: bool = False) -> str:
+        current = self._disk.read(dnf.key_path(repository.name))
+        key, warnings = signing_keys.renew(repository, current, for_install, self._now, self._check_mode, force)
+        self.warnings += warnings
+        return key
+
+    def _write_repository(self, repository: Repository, key: str, present: list[str]) -> None:
+        text = dnf.managed(self._disk).get(repository.name, "")
         # Without a managed file, the packages that are present were not installed by this collection.
         kept = preinstalled(text) if text else present
-        if not is_pinned and key not in kept and rpm.query(self._runner, [key]):
-            kept = [*kept, key]
-        if self._check_mode and not is_pinned:
-            self.changes.append(f"write {path}")
-        else:
-            new_key, warnings = signing_keys.renew(repository, current_key, refresh and not self._check_mode, self._now)
-            self.warnings += warnings
-            if new_key != current_key:
-                self._replace_key(path, new_key, {key, *own_keys})
+        new = _key_packages(repository, key) - {*kept, *imported_keys(self._disk, repository.name)}
+        kept = [*kept, *(name for name in sorted(new) if rpm.query(self._runner, [name]))]
+        self._write_key(repository, key)
         content = dnf.with_excludes(dnf.repository_text(repository, kept), {*dnf.excludes(text), *self._held})
         self._write(dnf.repository_path(repository.name), content)
+
+    def _write_key(self, repository: Repository, key: str) -> None:
+        path = dnf.key_path(repository.name)
+        if not key:  # check mode could not download it
+            self.changes.append(f"write {path}")
+        elif key != self._disk.read(path):
+            self._replace_key(path, key, {*_key_packages(repository, key), *imported_keys(self._disk, repository.name)})
 
     def _replace_key(self, path: str, text: str, outdated: Iterable[str]) -> None:
         """rpm never updates an imported key, so it is erased first. After an interruption, dnf imports the file."""
@@ -222,6 +250,8 @@ class Dnf:
     def _dnf(self, arguments: list[str]) -> Result:
         with tempfile.TemporaryDirectory(prefix="quorum-dnf-") as directory:
             options = [*_OPTIONS, *self._cache_options, *([f"--setopt=logdir={directory}"] if self._check_mode else [])]
+            if _SKIP_NONE not in arguments and self._may_skip_kubernetes():
+                options.append(f"--setopt={dnf.PREFIX}{KUBERNETES}.skip_if_unavailable=1")
             options += [] if "--assumeno" in arguments else ["--assumeyes"]
             with writeback.batched_sync(self._runner, self._disk, "/usr", "/var/cache"):
                 return self._run(["dnf", *arguments, *options])
@@ -240,6 +270,10 @@ class Dnf:
         if not (result.ok or ("--assumeno" in argv and dnf.was_declined(result))):
             raise dnf.dnf_error(" ".join(argv[:2]), result)
         return result
+
+
+def _key_packages(repository: Repository, key: str) -> set[str]:
+    return set(map(dnf.key_package, signing_keys.pinned_keys(key, repository.key_fingerprint)))
 
 
 def _choose(package: Package, available: Sequence[str], current: Installed | None) -> str:

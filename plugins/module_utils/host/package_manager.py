@@ -12,6 +12,8 @@ from fnmatch import fnmatchcase
 from typing import NamedTuple, Protocol
 
 from ..core.disk import Disk
+from ..core.errors import QuorumError
+from .files import redact
 from .options import PackageOptions
 from .proxy import environment
 
@@ -21,12 +23,15 @@ HEADER = "# Ansible managed (quorum.kubernetes)"
 PREINSTALLED = "# There before: "
 """The prefix of the line that lists packages installed before the repository was added. They are never removed."""
 
+KUBERNETES = "kubernetes"
+"""The name of the Kubernetes repository. Its packages are held, so its failure stops only tasks that configure it."""
+
 TRANSACTION_TIMEOUT = 1800.0
 UNTRUSTED_CERTIFICATE = "install ca-certificates on this host, add the CA of your mirror or proxy, and check its clock"
 
 
 class Repository(NamedTuple):
-    """A signed repository. `name` is the base name of its files."""
+    """A signed repository. `name` is the base name of its files. Several fingerprints are comma-separated."""
 
     name: str
     uris: Sequence[str]
@@ -125,6 +130,9 @@ class PackageManager(Protocol):
         The packages in `fetch` are only downloaded. The packages in `hold` are held at their installed version.
         """
 
+    def renew_keys(self, repositories: Sequence[Repository]) -> None:
+        """Renew the pinned keys that the host already has. A failed download is not an error."""
+
     def purge(self, unwanted: Sequence[PackageToRemove], repositories: Sequence[str]) -> None:
         """Purge the packages that this collection installed, then remove their leftover files and repositories."""
 
@@ -151,6 +159,11 @@ class PackageManager(Protocol):
 
     def reboot_reason(self, disk: Disk) -> str:
         """Why installed updates need a reboot, or "" if they do not."""
+
+
+def skipped_kubernetes(error: QuorumError) -> str:
+    """The warning if the indexes can be refreshed only without the Kubernetes repository."""
+    return redact(str(QuorumError("W2429", f"the Kubernetes repository was skipped: {error.problem}", error.fix)))
 
 
 def preinstalled(text: str) -> list[str]:

@@ -68,6 +68,8 @@ def typed(variable: Variable, value: object) -> object:
     """
     if variable.name in _COMMA_SEPARATED and isinstance(value, list) and value:
         raise WrongType(f"expects a string, {_describe_actual(value)}", f"write '{','.join(map(str, value))}'")
+    if variable.name.endswith("_key_fingerprint") and isinstance(value, list):
+        return ",".join(_to_string_list(value))
     converted = _CONVERTERS[variable.kind](value)
     if variable.name in VERSIONS:
         return re.sub(r"^v(?=[0-9])", "", str(converted))

@@ -53,7 +53,7 @@ argument_specs:
         description: URL of the signing key of that repository. C({minor}) is substituted.
       kube_packages_key_fingerprint:
         type: str
-        description: OpenPGP fingerprint that this key must have.
+        description: OpenPGP fingerprint that this key must have, or a list of accepted ones.
       kube_packages_containerd_version:
         type: str
         description: >-
@@ -67,7 +67,7 @@ argument_specs:
         description: URL of the signing key of that repository. C({os}) is substituted.
       kube_packages_containerd_key_fingerprint:
         type: str
-        description: OpenPGP fingerprint that this key must have.
+        description: OpenPGP fingerprint that this key must have, or a list of accepted ones.
   removable:
     short_description: Fail if other packages depend on the packages to remove
     options: &unwanted

@@ -15,13 +15,13 @@ __kube_packages_node_repositories: >-
   {{ [{'name': 'kubernetes',
        'uris': [kube_packages_repository | replace('{minor}', __kube_packages_minor)],
        'key_url': kube_packages_key_url | replace('{minor}', __kube_packages_minor),
-       'key_fingerprint': kube_packages_key_fingerprint},
+       'key_fingerprint': [kube_packages_key_fingerprint] | flatten | join(',')},
       {'name': 'containerd',
        'uris': [kube_packages_containerd_repository.url | replace('{os}', __kube_packages_os_id)],
        'suites': [kube_packages_containerd_repository.suite | replace('{codename}', kube_packages_os.codename | default(''))],
        'components': ([kube_packages_containerd_repository.components | default([])] | flatten | join(' ')).split(),
        'key_url': kube_packages_containerd_key_url | replace('{os}', __kube_packages_os_id),
-       'key_fingerprint': kube_packages_containerd_key_fingerprint}] }}
+       'key_fingerprint': [kube_packages_containerd_key_fingerprint] | flatten | join(',')}] }}
 
 __kube_packages_held: [containerd.io, kubeadm, kubelet, kubectl, kubernetes-cni, cri-tools]
 __kube_packages_node_packages: >-

@@ -1,8 +1,16 @@
 ---
+- name: Plan | Load the package variables
+  ansible.builtin.import_role:
+    name: quorum.kubernetes.kube_packages
+    tasks_from: settings
+    public: true
+
 - name: Plan | Find and download the updates
   quorum.kubernetes.host_patch:
     step: plan
     containerd_version: "{{ __patch_containerd_version }}"
+    # An incomplete repository setting must not stop OS updates. to_json makes all of it undefined.
+    repositories: "{{ __kube_packages_node_repositories | to_json | from_json | default([]) if quorum_host.is_node else [] }}"
     pins: "{{ patch_pins }}"
     reboot: "{{ patch_reboot }}"
     controller_boot_id: "{{ __patch_controller_boot_id }}"

@@ -82,7 +82,8 @@ def test_new_host_gets_repository_packages_and_holds(disk: Disk) -> None:
         "install kubeadm=1.37.1-*",
         "hold kubeadm",
     ]
-    update, install, hold = _commands(runner)
+    trial, update, install, hold = _commands(runner)
+    assert "Dir::State::Lists=/tmp/" in trial
     assert update.endswith("--option=DPkg::Lock::Timeout=7 update")
     assert install.endswith("kubeadm=1.37.1-*")
     assert hold == "apt-mark hold kubeadm"
@@ -194,9 +195,8 @@ def test_a_wrong_key_stops_before_anything_is_installed(disk: Disk, monkeypatch:
     assert (_commands(runner), disk.files) == ([], {})
 
 
-def test_check_mode_reports_the_same_changes_without_making_them(disk: Disk, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(signing_keys, "download", lambda _url, _patient: pytest.fail("downloaded"))
-    runner = FakeRunner().on("dpkg-query", OLD)
+def test_check_mode_reports_the_same_changes_without_making_them(disk: Disk) -> None:
+    runner = FakeRunner().on("dpkg-query", OLD).on("apt-get update")
     host = _apt(runner, check_mode=True)
     host.reconcile([REPOSITORY], [KUBEADM], ["kubeadm"])
     assert host.changes == [
@@ -205,8 +205,21 @@ def test_check_mode_reports_the_same_changes_without_making_them(disk: Disk, mon
         "install kubeadm=1.37.1-*",
         "hold kubeadm",
     ]
-    assert (_commands(runner), disk.files) == ([], {})
+    (trial,) = _commands(runner)
+    assert ("Dir::State::Lists=/tmp/" in trial, disk.files) == (True, {})
     assert host.diff[-1]["before"] == "kubeadm 1.36.3-1.1 (ii )\n"
+
+
+@pytest.mark.parametrize("check_mode", [False, True])
+@pytest.mark.parametrize(("symptom", "code"), [("EXPKEYSIG", "E2428"), ("NO_PUBKEY", "E2416")])
+def test_a_rejected_repository_is_not_added(
+    disk: Disk, monkeypatch: pytest.MonkeyPatch, check_mode: bool, symptom: str, code: str
+) -> None:
+    monkeypatch.setattr(signing_keys, "download", lambda _url, _patient: test_openpgp.ENDS_IN_2027)
+    runner = FakeRunner().on("dpkg-query", OLD).on("apt-get update", Result(100, "", f"W: GPG error: {symptom}"))
+    with pytest.raises(QuorumError, match=code):
+        _apt(runner, check_mode, FEBRUARY).reconcile([ENDING], [KUBEADM], [])
+    assert disk.files == {}
 
 
 def test_half_installed_packages_are_configured_first(disk: Disk) -> None:
@@ -234,7 +247,7 @@ def test_fetched_packages_are_not_installed(disk: Disk) -> None:
     )
     host = _apt(runner)
     host.reconcile([REPOSITORY], [KUBEADM], [], [Package("kubelet", "1.37.1-*")])
-    update, fetch = _commands(runner)
+    _trial, update, fetch = _commands(runner)
     assert update.endswith(" update")
     assert "--download-only" in fetch
     assert fetch.endswith(" kubelet=1.37.1-*")

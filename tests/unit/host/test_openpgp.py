@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import base64
+import contextlib
 import math
 
 import pytest
@@ -165,3 +166,45 @@ def test_corrupt_signature_is_rejected() -> None:
     key, user_id, _signature, *_others = openpgp.packets(openpgp.dearmor(ENDS_IN_2027))
     with pytest.raises(QuorumError, match="E2411"):
         openpgp.expiry(key.octets + user_id.octets + b"\xc2\x04\x04\x13\x16\x08")
+
+
+# Created on 2026-01-01 for one day. Its user id is signed with SHA-256, and its subkey with SHA-512.
+RSA = b"""-----BEGIN PGP PUBLIC KEY BLOCK-----
+
+mI0EaVW5AAEEAPtqih1syXSsPCnH56QTVwG5vwOT8o9OX0K5i/reoIDOb99Ws0oi
+Ski7WB/Lc4XQdrVyHGYUrdRhr/XvctOvEyo+GWeZ6wzkh3fDNyyO35Yswth7h+/w
+4bVXLM3T0kA5w8sPQET/7hCGTzT2Fh71IWaoARV1i/KVqswWcClUEyWnABEBAAG0
+D3F1b3J1bSB0ZXN0IHJzYYjUBBMBCAA+FiEER4RnVscfSw3CM5mopA8tjscOSUkF
+AmlVuQACGwMFCQABUYAFCwkIBwIGFQoJCAsCBBYCAwECHgECF4AACgkQpA8tjscO
+SUlIUAQA9ArXyatB2z0MbE3eF4DyVcGGD85b0D3V5SzLdOA7Ya7IvNJ39ICEexQ4
+gC/PSbp0Rc1qe5pDVQOGDSEW1uQxpvMvkUhPpQdbe7hVKUIEwg/Xw27bjKEGhoKq
+SGnNjPddtHvq3Ihmu7zdhtCS983ktpRiQjff6QeBCpNdL4osEIa4OARpVbkBEgor
+BgEEAZdVAQUBAQdAkm/AkbgOnGjIiXfTsn+XH0RUyLeIdKfp/VJS10p55WcDAQgH
+iLYEGAEKACAWIQRHhGdWxx9LDcIzmaikDy2Oxw5JSQUCaVW5AQIbDAAKCRCkDy2O
+xw5JSTi2BACNHv1JcmrO7+/2XXLm5AeO+3yd9GNt+44fa7YR/NE3uBIcg5cqT/uX
+a6Fkmhkt5+l/H11XlREQVMu7Hmtz+Wv5B5hSWc0b5yG6VW2P8SsSzjujLldSYmHw
+lMyprGDcLhXO2FhdVXJuz8asZG3v4i+QahEJopI8cNMh+Fb4m1Z18g==
+=GwIW
+-----END PGP PUBLIC KEY BLOCK-----
+"""
+
+
+def test_merge_puts_user_ids_before_subkeys() -> None:
+    key = openpgp.dearmor(RSA)
+    primary, _user_id, _signature, subkey, binding = (packet.octets for packet in openpgp.packets(key))
+    assert openpgp.merge(primary, key) == openpgp.merge(primary + subkey + binding, key) == key
+    assert openpgp.expiry(key) == 1767312000
+
+
+def test_no_changed_octet_of_an_rsa_key_alters_the_merged_expiry() -> None:
+    key = openpgp.dearmor(RSA)
+    for position in range(len(key)):
+        with contextlib.suppress(QuorumError):
+            changed = key[:position] + bytes([key[position] ^ 1]) + key[position + 1 :]
+            assert openpgp.expiry(openpgp.merge(key, changed)) == 1767312000
+
+
+def test_a_subkey_with_a_wrong_rsa_signature_is_not_merged() -> None:
+    key = openpgp.dearmor(RSA)
+    without_subkey = b"".join(packet.octets for packet in list(openpgp.packets(key))[:3])
+    assert openpgp.merge(without_subkey, key[:-8] + bytes(8)) == without_subkey

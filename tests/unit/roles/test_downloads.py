@@ -12,6 +12,7 @@ import sys
 from pathlib import Path
 
 import yaml
+from ansible_collections.quorum.kubernetes.plugins.module_utils.core.versions import SUPPORTED
 
 from tools.collection_link import ROOT, ensure_link
 
@@ -20,7 +21,7 @@ INVENTORY = """\
 ansible_ssh_executable={folder}/ssh
 kube_version=1.37.1
 kube_package_repository=https://me:secret@mirror.example.com/v{{minor}}/
-kube_package_key_url=https://me:secret@mirror.example.com/key
+kube_package_key_url=https://me:secret@mirror.example.com/v{{minor}}/key
 
 [kube_control_plane]
 cp1 ansible_host=192.0.2.11
@@ -31,7 +32,7 @@ w1 ansible_host=192.0.2.21 kube_containerd_version=2.2.*
 [load_balancer]
 lb1 ansible_host=192.0.2.5
 """
-TABLE = """\
+TABLE = f"""\
 Packages (their dependencies are needed too)
   containerd.io   2.4.*
   kubeadm         1.37.1-*
@@ -46,9 +47,10 @@ Packages (their dependencies are needed too)
   chrony
 
 Additional package repositories and their signing keys
-  https://mirror.example.com/v1.37/ /                         https://mirror.example.com/key
-  https://download.docker.com/linux/debian {codename} stable  https://download.docker.com/linux/debian/gpg
-  https://download.docker.com/linux/ubuntu {codename} stable  https://download.docker.com/linux/ubuntu/gpg
+  https://mirror.example.com/v1.37/ /                         https://mirror.example.com/v1.37/key
+  (newest copy of its key)                                    https://mirror.example.com/v{SUPPORTED[-1]}/key
+  https://download.docker.com/linux/debian {{codename}} stable  https://download.docker.com/linux/debian/gpg
+  https://download.docker.com/linux/ubuntu {{codename}} stable  https://download.docker.com/linux/ubuntu/gpg
 
 Images
   registry.k8s.io/kube-apiserver:v1.37.1                 unknown
@@ -83,7 +85,8 @@ def test_everything_is_listed_without_a_connection_to_a_host(tmp_path: Path) -> 
     assert "secret" not in done.stdout
     found = {path.name: path.read_text(encoding="utf-8") for path in lists.iterdir()}
     assert "kubeadm=1.37.1-*\nkubelet=1.37.1-*\n" in found["packages.txt"]
-    assert "unknown  https://mirror.example.com/key\n" in found["files.txt"]
+    for minor in ("1.37", SUPPORTED[-1]):
+        assert f"unknown  https://mirror.example.com/v{minor}/key\n" in found["files.txt"]
     assert "registry.k8s.io/coredns/coredns:v1.14.6\n" in found["images.txt"]
     synced = yaml.safe_load(found["images.yml"])
     assert synced["registry.k8s.io"]["images"]["coredns/coredns"] == ["v1.14.6"]

@@ -35,6 +35,13 @@ WRONG = [
     ),
     Case(
         "E0708",
+        value("kube_package_key_fingerprint", ["AB" * 20, "DE15B144"]),
+        "kube_package_key_fingerprint",
+        "40 hexadecimal digits",
+        fix=value("kube_package_key_fingerprint", ["AB" * 20, "CD" * 20]),
+    ),
+    Case(
+        "E0708",
         value("kube_containerd_key_fingerprint", ""),
         "kube_containerd_key_fingerprint",
         "40 hexadecimal digits",
