@@ -7,4 +7,4 @@ bugfixes:
   - The playbook ``patch.yml`` renews signing keys, and only warns if the Kubernetes repository alone fails (W2429).
 minor_changes:
   - The variables ``kube_package_key_fingerprint`` and ``kube_containerd_key_fingerprint`` accept a list.
-  - The sample's ``ansible.cfg`` trusts the SSH key of a new host on the first connection, and retries failed connections.
+  - The sample's ``ansible.cfg`` trusts the SSH key of a new host on the first connection.

@@ -53,7 +53,6 @@ def test_the_sample_has_the_settings_of_a_clone() -> None:
     del clone["defaults", "collections_path"]  # an installed collection is found without it
     # Only a new copy of the sample gets these. A git pull must not change which hosts a user trusts.
     clone["ssh_connection", "ssh_args"] += " -o StrictHostKeyChecking=accept-new"
-    clone["ssh_connection", "retries"] = "3"
     assert settings(SAMPLE / "ansible.cfg") == clone
 
 
