@@ -1698,6 +1698,14 @@ Packages and images:
   E2427:
     title: A registry's token service does not use https
     explanation: containerd would send the password to it in plain text. Correct the registry's external URL or token realm.
+  E2428:
+    title: A repository's signing key has expired
+    explanation: >-
+      apt rejects the key, and no extended copy was found. The host's repositories were not changed. See
+      [signing keys](offline.md#signing-keys).
+  W2429:
+    title: The Kubernetes repository was skipped
+    explanation: Its packages are held, so other updates do not need it. Repair it before you add a node or upgrade Kubernetes.
 
 Resetting a cluster:
   E2430:

@@ -70,8 +70,8 @@ LONG = {
     "firewalls": ("a cluster works behind firewalld and ufw, and a reset leaves their rules as before", 30),
     "dns": ("DNS settings survive an upgrade, and a cloud controller from kube_manifests initializes nodes", 30),
     "tutorial": ("the commands of the tutorial work with the installed archive", 30),
-    "public": ("make lab builds nothing and uses the default URLs, for which the mirror stands in", 15),
     "workflows": ("make native and make upstream work against the stand-in for the public repositories", 40),
+    "public": ("make lab and the quick start work with the default URLs, for which the mirror stands in", 30),
     "released": ("a cluster and a backup of commit 70bc996 work with today's playbooks", 40),
     "released_922012a": ("a cluster and a backup of commit 922012a work with today's playbooks", 40),
     "take_over": ("a cluster built by kubeadm's instructions is adopted, upgraded and scaled down", 40),
@@ -192,7 +192,7 @@ GATES: tuple[Gate, ...] = (
     Gate(
         "dnf",
         "long",
-        "packages are installed, held, patched and removed with real dnf",
+        "packages are installed, held, patched and removed with real dnf; gpgv, sqv and rpm accept renewed keys",
         (PYTHON, "-m", "pytest", "tests/dnf", "-q"),
         20,
         expensive=True,

@@ -382,7 +382,7 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "kube_package_key_fingerprint",
             "str",
             "DE15B14486CD377B9E876E1A234654DA9A296436",
-            "Expected OpenPGP fingerprint of the Kubernetes repository's key.",
+            "Expected OpenPGP fingerprint of the Kubernetes repository's key, or [a list](offline.md#signing-keys).",
             scope=HOST,
         ),
         Variable(
@@ -411,7 +411,7 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "kube_containerd_key_fingerprint",
             "str",
             "9DC858229FC7DD38854AE2D88D81803C0EBFCD88",
-            "Expected OpenPGP fingerprint of the containerd repository's key.",
+            "Expected OpenPGP fingerprint of the containerd repository's key, or a list.",
             scope=HOST,
         ),
         Variable("kube_downloads_directory", "str", "", "Directory on the controller for the output of downloads.yml."),

@@ -82,10 +82,11 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
         "module_utils/host/files.py replace: os.replace, os.unlink",
         "module_utils/host/configuration.py configure: remove_files",
     ),
-    "The progress files of patch.yml, and the temporary directory of its check mode.": (
+    "The progress files of patch.yml, and new temporary directories for apt.": (
         "module_utils/host/patch_progress.py complete: remove",
         "module_utils/host/patch_progress.py end_run: remove",
-        "module_utils/host/apt_manager.py Apt._temporary_indexes: os.chmod, shutil.copytree",
+        "module_utils/host/apt_sandbox.py indexes: write_text",
+        "module_utils/host/apt_sandbox.py sources: write_text",
     ),
     "Files that a role names and that the change has created; and the checkpoint itself.": (
         "module_utils/host/checkpoint.py discard: remove",

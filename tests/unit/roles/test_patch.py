@@ -43,7 +43,7 @@ Run = Callable[..., tuple[Calls, str]]
 @pytest.fixture
 def run(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Run:
     collection = tmp_path / "ansible_collections/quorum/kubernetes"
-    for role in ("control_plane", "decisions", "hooks", "patch"):
+    for role in ("control_plane", "decisions", "hooks", "kube_packages", "patch"):
         shutil.copytree(ROOT / "roles" / role, collection / "roles" / role)
     reboot = collection / "roles/patch/tasks/reboot.yml"
     reboot.write_text(reboot.read_text().replace("ansible.builtin.reboot", "quorum.kubernetes.reboot"))
@@ -101,6 +101,14 @@ def test_a_batch_is_finished_but_the_next_does_not_start_after_a_failure(run: Ru
 def test_nothing_follows_a_refused_quorum_or_a_failed_drain(run: Run, fails: str) -> None:
     calls, _output = run(deployed(), "cp1,w1", fails=fails)
     assert calls[-1][0] == fails
+
+
+def test_an_incomplete_repository_setting_does_not_stop_the_plan(run: Run) -> None:
+    repository = "{{ {'suite': 'stable'} if inventory_hostname == 'w1' else {'url': 'http://m', 'suite': 'stable'} }}"
+    variables = {"kube_containerd_repository": repository, "kube_package_key_fingerprint": ["AB", "CD"]}
+    calls = dict(run(deployed(), "w1,w2", fails="w1 host_patch plan", **variables)[0])
+    assert calls["w1 host_patch plan"]["repositories"] == []
+    assert calls["w2 host_patch plan"]["repositories"][0]["key_fingerprint"] == "AB,CD"
 
 
 def test_the_versions_that_cluster_yml_requires_reach_the_plan(run: Run) -> None:
