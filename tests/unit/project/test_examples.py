@@ -51,7 +51,7 @@ def settings(path: Path) -> dict[tuple[str, str], str]:
 def test_the_sample_has_the_settings_of_a_clone() -> None:
     clone = settings(ROOT / "ansible.cfg")
     del clone["defaults", "collections_path"]  # an installed collection is found without it
-    # Only a new copy of the sample gets these. A git pull must not change which hosts a user trusts.
+    # Only a new copy of the sample gets this. A git pull must not change which hosts a user trusts.
     clone["ssh_connection", "ssh_args"] += " -o StrictHostKeyChecking=accept-new"
     assert settings(SAMPLE / "ansible.cfg") == clone
 
