@@ -36,7 +36,7 @@ _NFT_ALLOW_REPLIES = "nft insert rule {chain} ip{ipv6_suffix} daddr {source} acc
 _VXLAN_PORTS = (4789, 8472)
 # Documentation addresses, which stand for any outside source when rules are evaluated.
 _OUTSIDERS = {4: "198.51.100.1", 6: "2001:db8::1"}
-_LOCAL_BRIDGES = ("docker", "br-", "virbr", "podman", "cni", "flannel", "cilium", "vxlan", "kube-")
+_LOCAL_BRIDGES = ("docker0", "br-", "virbr", "podman", "cni", "flannel", "cilium", "vxlan", "kube-")
 
 
 def check_blocked_traffic(context: Context) -> Iterator[Finding]:

@@ -105,9 +105,10 @@ def test_identity_does_not_reveal_the_key() -> None:
 
 
 def test_unwritable_copy_gives_a_one_line_error(tmp_path: Path) -> None:
-    result = Fetch({"path": str(tmp_path / "none" / "cluster.kubeconfig")}).run()
+    (tmp_path / "file").touch()
+    result = Fetch({"path": str(tmp_path / "file" / "new" / "cluster.kubeconfig")}).run()
     assert result["failed"] is True
-    assert result["msg"].endswith("No such file or directory. Fix: make its directory writable, or choose another path")
+    assert result["msg"].endswith("Not a directory. Fix: make its directory writable, or choose another path")
 
 
 def test_check_mode_writes_nothing_and_needs_no_cluster(tmp_path: Path) -> None:

@@ -240,6 +240,7 @@ def test_the_out_of_service_sequence_is_not_duplicated() -> None:
     assert users - {"remove_node/main.yml", "defrag/member.yml", "load_balancer/balance.yml"} == {
         "control_plane/leave.yml",
         "control_plane/come_back.yml",
+        "maintenance/api_server.yml",  # unlike leave.yml, it must work while the host or a load balancer is down
     }
 
 
