@@ -7,3 +7,4 @@ minor_changes:
 bugfixes:
   - A restart of the API server respects its ``shutdown-delay-duration``. It was killed after five seconds.
   - "``kube_maintenance_hosts`` and ``kube_remove_hosts`` take effect if the inventory or ``set_fact`` sets them."
+  - "``check.yml`` probes the virtual IP from control planes that are load balancers, so it needs no worker to notice an outage."

@@ -284,6 +284,8 @@ plan:
                 api_server_peers: {type: list, elements: str, description: "The other API servers."}
                 load_balancer_peers: {type: list, elements: str, description: "The other load balancers."}
             keeps_runtime: {type: bool, description: "Whether containerd's configuration is left unchanged."}
+            vip_peers: {type: list, elements: str, description: "C(host:port) of the other load balancers, except those
+              known not to run keepalived."}
         documents: {type: list, elements: dict, description: "kubeadm configuration for the action."}
         added_kubelet_args: {type: list, elements: dict, description: "Kubelet flags in addition to
           kube_kubelet_extra_args."}

@@ -254,7 +254,8 @@ host:
     load_balancer:
       description: >-
         The API load balancer on this host. C(binds) has HAProxy's addresses and ports, C(addresses) keepalived's
-        virtual IPs, and C(drained) the API servers that are drained.
+        virtual IPs, and C(drained) the API servers that are drained. With a virtual IP, C(keepalived_active) says
+        whether that service is running.
       type: dict
     theirs:
       description: >-

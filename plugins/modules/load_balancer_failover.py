@@ -13,10 +13,11 @@ description:
   - Stops keepalived, waits until another host serves the API on the virtual IP, and starts it again as a backup.
   - Does nothing on a host that does not hold the virtual IP.
   - If no other host takes over within ten seconds, the module fails and this host takes the virtual IP back.
+    The API is unreachable meanwhile.
 options:
   peers:
     description:
-      - The C(host:port) of haproxy on the other load balancers.
+      - The C(host:port) of haproxy on the other load balancers that run keepalived.
       - If none of them reaches a ready API server, the module fails before any change.
     type: list
     elements: str

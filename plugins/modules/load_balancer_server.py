@@ -39,6 +39,13 @@ options:
     type: bool
     default: true
     aliases: [close_connections]
+  exclusive:
+    description:
+      - Whether O(state=drained) first re-enables the other servers that are drained but healthy.
+      - Otherwise a forgotten drain could leave the API with a single server.
+    type: bool
+    default: false
+    version_added: 1.1.0
   timeout:
     description: Seconds to wait until the server is up again. With V(0), the module does not wait.
     type: float
@@ -97,6 +104,7 @@ class Options(TypedDict):
     backend: str
     grace: float
     cut: bool
+    exclusive: bool
     timeout: float
     socket: str
     master_socket: str
@@ -105,7 +113,8 @@ class Options(TypedDict):
 def run(params: Options, check_mode: bool, server: haproxy.Server) -> Result:
     """Drain or re-enable one server."""
     if params["state"] == "drained":
-        changed = server.would_drain() if check_mode else server.drain(params["grace"], params["cut"])
+        changed = params["exclusive"] and server.enable_others(check_mode)
+        changed |= server.would_drain() if check_mode else server.drain(params["grace"], params["cut"])
     else:
         changed = bool(server.states()[0].admin & haproxy.DRAINED) if check_mode else server.ready(params["timeout"])
     return {"changed": changed, "serves": server.states()[0].serves}
@@ -153,6 +162,7 @@ def main() -> None:
             "backend": {"type": "str", "default": haproxy.BACKEND},
             "grace": {"type": "float", "default": 3},
             "cut": {"type": "bool", "default": True, "aliases": ["close_connections"]},
+            "exclusive": {"type": "bool", "default": False},
             "timeout": {"type": "float", "default": 120},
             "socket": {"type": "path", "default": DEFAULT_SOCKET},
             "master_socket": {"type": "path", "default": "/run/haproxy-master.sock"},

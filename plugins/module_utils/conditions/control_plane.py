@@ -190,12 +190,12 @@ def unready_api_servers(cluster: Cluster) -> Iterator[Fault]:
 
 
 def unreachable_endpoint(cluster: Cluster) -> Iterator[Fault]:
-    """Nodes that cannot reach the API endpoint in their kubelet.conf."""
+    """Nodes that cannot reach the API endpoint."""
     # A control plane can be the cause too: a load balancer may forward to a failed API server or a bad certificate.
     suspects = (*cluster.load_balancers, *cluster.control_planes)
     for host, facts in cluster.facts_of(cluster.nodes):
         if facts.endpoint_error and facts.kubeadm:
-            message = f"the API is unreachable at {facts.kubeadm.server}"
+            message = f"the API is unreachable at {facts.endpoint_url or facts.kubeadm.server}"
             yield Fault(message, (host,), detail=facts.endpoint_error, suspects=suspects)
 
 

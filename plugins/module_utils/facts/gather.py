@@ -156,7 +156,7 @@ def host(runner: Runner, disk: Disk, options: Options) -> HostFacts:
             encryption=probe("encryption", lambda: secret_encryption.state(disk)),
             rotation=probe("rotation", lambda: stages.read_journal(disk)),
             authorities=probe("authorities", lambda: authorities.state(disk)),
-            load_balancer=probe("load_balancer", lambda: _load_balancer(disk)),
+            load_balancer=probe("load_balancer", lambda: _load_balancer(runner, disk)),
             # A probe is named after its key in the result of kubeadm_info.
             existing_setup=probe("theirs", lambda: existing_setup.read(disk)),
         )
@@ -183,8 +183,11 @@ def _images(runner: Runner, runtime: Runtime) -> list[str] | Unknown:
     return Unknown(f"{runtime.service} does not respond") if present is None else present
 
 
-def _load_balancer(disk: Disk) -> LoadBalancer:
-    return {**balancer_files.read(disk), "drained": haproxy.drained(disk.path(os_family.of_host(disk).haproxy_socket))}
+def _load_balancer(runner: Runner, disk: Disk) -> LoadBalancer:
+    drained = haproxy.drained(disk.path(os_family.of_host(disk).haproxy_socket))
+    listeners = balancer_files.read(disk)
+    is_active = bool(listeners["addresses"]) and runner.run(["systemctl", "is-active", "keepalived"], timeout=10).ok
+    return {**listeners, "drained": drained, "keepalived_active": is_active}
 
 
 def kubernetes_facts(runner: Runner, disk: Disk, options: Options) -> tuple[KubeadmState, ClusterFacts | None]:

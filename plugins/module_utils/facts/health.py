@@ -25,6 +25,7 @@ from ..core.runner import Runner, run_checked
 from ..etcd import monitoring
 from ..host import (
     apparmor,
+    balancer_files,
     containerd_edits,
     dns,
     haproxy,
@@ -50,6 +51,7 @@ from ..kubeadm import (
     disk_limits,
     drift,
     host_state,
+    kubeconfigs,
     kubelet,
     kubelet_config,
 )
@@ -119,7 +121,8 @@ def collect(runner: Runner, disk: Disk, options: Options) -> HealthFacts:
     repository_probe = _only_if(options.repository, control_plane_probe)
     in_pod_probe = _only_if(is_node and options.probe and pod_probe.is_supported(disk), probe)
     # kubeadm points the kubelet of a control plane at its own API server, which the cluster probes cover.
-    endpoint_probe = _only_if(on_disk.server and on_disk.server != server_url(*(on_disk.api or ("", ""))), probe)
+    endpoint = endpoint_url(on_disk, disk)
+    endpoint_probe = _only_if(endpoint, probe)
     cluster = cluster_probes(probe, runner, disk, on_disk.api, options) if on_disk.api else None
 
     def build() -> HealthFacts:
@@ -166,7 +169,8 @@ def collect(runner: Runner, disk: Disk, options: Options) -> HealthFacts:
                 "external_dns", lambda: external_dns(config, network.resolvers(disk), registry_mirrors.pull_host(disk))
             ),
             pod=in_pod_probe("pod", lambda: probe_from_pod(runner, disk, config, overlay.state(addresses(), disk))),
-            endpoint_error=endpoint_probe("endpoint", lambda: endpoint_error(on_disk.server, disk)),
+            endpoint_error=endpoint_probe("endpoint", lambda: endpoint_error(endpoint, disk)),
+            endpoint_url=endpoint,
             cluster=cluster() if cluster else NOT_REPORTED,
             configuration=control_plane_probe("configuration", lambda: gather.configuration(runner, disk)),
             signing_key=control_plane_probe("signing_key", lambda: signing_key_digest(disk)),
@@ -375,8 +379,19 @@ def probe_from_pod(runner: Runner, disk: Disk, config: KubeletConfig, state: ove
         return PodProbe(error=str(error))
 
 
+def endpoint_url(on_disk: disk_facts.OnDisk, disk: Disk) -> str:
+    """The API endpoint to probe, or "".
+
+    A control plane's kubelet uses the local API server. If the virtual IP is on the control planes, there may be no
+    other node to notice that it is down, so they probe it too.
+    """
+    if on_disk.server != server_url(*(on_disk.api or ("", ""))):
+        return on_disk.server
+    return kubeconfigs.server(disk.read(paths.ADMIN_CONF)) if balancer_files.read(disk)["addresses"] else ""
+
+
 def endpoint_error(server: str, disk: Disk) -> str:
-    """Why the API endpoint in kubelet.conf is not ready, "" if it is."""
+    """Why the API endpoint is not ready, "" if it is."""
     url = urlsplit(server)
     return cluster_facts.readyz(url.hostname or "", str(url.port or 443), disk.path(paths.CA_CERTIFICATE))
 

@@ -195,6 +195,7 @@ class HealthFacts:
     external_dns: ExternalDns | Unknown = NOT_REPORTED
     pod: PodProbe | Unknown = NOT_REPORTED
     endpoint_error: str | Unknown = field(default=NOT_REPORTED, metadata=json_format("endpoint"))
+    endpoint_url: str = ""
     # Only on control planes:
     cluster: ClusterHealth | Unknown = NOT_REPORTED
     configuration: Running | Unknown | None = NOT_REPORTED

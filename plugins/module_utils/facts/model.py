@@ -59,6 +59,7 @@ class LoadBalancer(Listeners):
     """The addresses on which this load balancer listens, and the API servers that are `drained` in HAProxy."""
 
     drained: list[str]
+    keepalived_active: bool  # false without a virtual IP
 
 
 @dataclass

@@ -49,8 +49,8 @@ def hand_over(
     if all(problems):
         raise QuorumError(
             "E2805",
-            f"no other load balancer can serve {endpoints[0]}: {'; '.join(problems) or 'this host is the only one'}",
-            "repair another load balancer, or add a host to load_balancer and run cluster.yml; then run again",
+            f"no other load balancer can serve {endpoints[0]}: {'; '.join(problems) or 'none runs keepalived'}",
+            "start haproxy and keepalived on another host of load_balancer (cluster.yml does that), then run again",
         )
     if not check_mode:
         leave(runner, lambda: "it is still on this host" if held_endpoints(runner, disk) else api_problem(endpoints[0]))

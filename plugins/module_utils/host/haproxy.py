@@ -165,6 +165,13 @@ class Server:
             self.sleep(POLL_SECONDS)
         return changed
 
+    def enable_others(self, check_mode: bool) -> bool:
+        """Re-enable the other servers that are drained but healthy. Return whether there are any."""
+        others = [state.name for state in self.states()[1] if state.running and state.admin & DRAINED]
+        for name in () if check_mode else others:
+            self._execute(f"set server {self.backend}/{name} state ready")
+        return bool(others)
+
     def would_drain(self) -> bool:
         this_server, other_servers = self.states()
         return not this_server.admin & DRAINED and any(state.serves for state in other_servers)

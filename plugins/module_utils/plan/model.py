@@ -172,6 +172,7 @@ class HostRollout(TypedDict):
     tier: str  # V(worker) or V(server), empty if the host is not yet a running node or load balancer.
     probes: Probes  # Health checks of the host.
     keeps_runtime: bool  # Whether containerd's configuration is left unchanged.
+    vip_peers: list[str]  # C(host:port) of the other load balancers, except those known not to run keepalived.
 
 
 class Encryption(TypedDict):

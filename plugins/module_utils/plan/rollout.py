@@ -70,7 +70,7 @@ class Rollout:
     def host(self, host: str) -> dict[str, object]:
         """A host's rollout settings: its step (see `step`), the group that it rolls out with, and its probe options."""
         if not self.in_service(host):
-            return {"step": "none", "tier": "", "probes": {}, "keeps_runtime": False}
+            return {"step": "none", "tier": "", "probes": {}, "keeps_runtime": False, "vip_peers": []}
         probes: dict[str, object] = {"load_balancer": host in self.haproxy_hosts}
         if self.facts[host].state == COMPLETE:
             probes.update(node_name=self.inventory.node_name(host), services=self._service_addresses)
@@ -80,7 +80,21 @@ class Rollout:
             probes["load_balancer_peers"] = _peer_addresses(self._load_balancers, host)
         # During a restore, manual changes to a worker's containerd are kept and do not stop the run.
         keeps_runtime = self.is_recovering and self.facts[host].state == COMPLETE
-        return {"step": self.step(host), "tier": self._tier(host), "probes": probes, "keeps_runtime": keeps_runtime}
+        return {
+            "step": self.step(host),
+            "tier": self._tier(host),
+            "probes": probes,
+            "keeps_runtime": keeps_runtime,
+            "vip_peers": _peer_addresses(self._vip_candidates, host) if host in self._load_balancers else [],
+        }
+
+    @cached_property
+    def _vip_candidates(self) -> dict[str, str]:
+        def may_run_keepalived(host: str) -> bool:
+            balancer = self.facts[host].load_balancer if host in self.facts else None
+            return balancer["keepalived_active"] if balancer else True
+
+        return {host: address for host, address in self._load_balancers.items() if may_run_keepalived(host)}
 
     @cached_property
     def _has_joined_nodes(self) -> bool:

@@ -5,6 +5,7 @@
       quorum.kubernetes.load_balancer_server:
         name: "{{ __defrag_member.name }}"
         state: drained
+        exclusive: true
         close_connections: "{{ __defrag_member.db_size_in_use >= defrag_disconnect_mib | int * 1024 * 1024 }}"
       delegate_to: "{{ item }}"
       loop: "{{ __defrag_drain_from }}"

@@ -8,6 +8,14 @@
   delegate_to: "{{ maintenance_speaker }}"
   when: __maintenance_is_control_plane and maintenance_local_etcd | bool
 
+- name: Check that another load balancer can take the virtual IP
+  quorum.kubernetes.load_balancer_failover:
+    peers: "{{ quorum_host.rollout.vip_peers }}"
+  check_mode: true
+  diff: false
+  changed_when: false  # it moves after the drain
+  when: __maintenance_has_peers
+
 - name: Run the before_drain hooks
   ansible.builtin.import_role:
     name: quorum.kubernetes.hooks
@@ -38,8 +46,8 @@
 # This precedes the hooks, which may power the host off.
 - name: Move the virtual IP to another load balancer
   quorum.kubernetes.load_balancer_failover:
-    peers: "{{ __maintenance_load_balancer_peers }}"
-  when: __maintenance_load_balancer_peers | length > 0
+    peers: "{{ quorum_host.rollout.vip_peers }}"
+  when: __maintenance_has_peers
 
 - name: Drain the API server in the load balancers
   ansible.builtin.import_tasks: api_server.yml

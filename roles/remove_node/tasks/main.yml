@@ -2,7 +2,7 @@
 # This comes first, so that the host stays as it is if no other load balancer takes over.
 - name: Move the virtual IP to another load balancer
   quorum.kubernetes.load_balancer_failover:
-    peers: "{{ quorum_host.rollout.probes.load_balancer_peers }}"
+    peers: "{{ quorum_host.rollout.vip_peers }}"
   when: __remove_node_steps.reset and quorum_host.rollout.probes.load_balancer_peers is defined
 
 - name: Run the before_drain hooks
@@ -39,6 +39,10 @@
   quorum.kubernetes.load_balancer_server:
     name: "{{ __remove_node_steps.name }}"
     state: drained
+    exclusive: true
+  register: __remove_node_backend
+  # A haproxy that is stopped, or that lacks this backend server, sends it no traffic.
+  failed_when: __remove_node_backend is failed and __remove_node_backend.code | default('') not in ['E2530', 'E2531']
   delegate_to: "{{ item }}"
   loop: "{{ remove_node_load_balancers | select('in', __remove_node_steps.balancers) }}"
   when: __remove_node_steps.kind == 'control_plane'

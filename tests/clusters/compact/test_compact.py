@@ -90,6 +90,10 @@ def test_the_holder_can_be_powered_off_during_maintenance(site: PatchSite, holde
     maintenance = ("maintenance.yml", f"--extra-vars=kube_maintenance_hosts={holder.name}")
     site.succeed(*maintenance, "--check")
     assert (vip_holder(site), etcd_leader(site), balancers.drained(site.inventory)) == (holder, holder, {})
+    # An earlier maintenance was ended with kubectl, which leaves that API server drained.
+    earlier = next(name for name in site.inventory.hosts if name != holder.name)
+    site.succeed("maintenance.yml", f"--extra-vars=kube_maintenance_hosts={earlier}")
+    site.kubectl(f"uncordon {earlier}")
     with available(site, figure, "maintenance of the holder") as watch:
         site.succeed(*maintenance)
         assert holder not in (vip_holder(site), etcd_leader(site))
@@ -119,14 +123,26 @@ def test_a_killed_holder_is_replaced_within_five_seconds(site: PatchSite, holder
     assert report.longest_gap < FAILOVER_SECONDS
 
 
-def test_the_holder_is_not_removed_if_no_other_load_balancer_works(site: PatchSite, holder: Host) -> None:
-    others = [host for host in site.inventory.load_balancers if host.name != holder.name]
-    remote.on_all(others, "systemctl stop haproxy")
+def test_the_holder_stays_in_service_if_no_other_load_balancer_works(site: PatchSite, holder: Host) -> None:
+    first, second = others = [host for host in site.inventory.load_balancers if host.name != holder.name]
+    remote.output(first, "systemctl stop haproxy")
+    remote.output(second, "systemctl stop keepalived")
+    keepalived = remote.output(holder, "systemctl show -P MainPID keepalived")
     try:
+        site.refused("E2805", "maintenance.yml", f"--extra-vars=kube_maintenance_hosts={holder.name}")
         site.refused("E2805", "remove_node.yml", f"--extra-vars=kube_remove_hosts={holder.name}")
     finally:
-        remote.on_all(others, "systemctl start haproxy")
-    assert vip_holder(site) == holder
+        remote.on_all(others, "systemctl start haproxy keepalived")
+    assert (vip_holder(site), remote.output(holder, "systemctl show -P MainPID keepalived")) == (holder, keepalived)
+
+
+def test_check_reports_an_unreachable_virtual_ip_without_any_worker(site: PatchSite) -> None:
+    rule = f"OUTPUT --destination {site.inventory.variable('kube_api_vip')} --protocol tcp --syn --jump REJECT"
+    site.on_all(f"iptables --insert {rule}")
+    try:
+        assert site.warnings()["EndpointAnswers"] == set(site.inventory.hosts)
+    finally:
+        site.on_all(f"iptables --delete {rule}")
 
 
 def test_the_holder_is_removed_and_a_new_machine_joins(site: PatchSite, holder: Host, figure: Figure) -> None:

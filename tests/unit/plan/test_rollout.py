@@ -64,3 +64,12 @@ def test_a_restore_without_control_planes_neither_waits_for_workers_nor_touches_
     assert (rollouts(made)["w1"]["step"], rollouts(made)["w1"]["keeps_runtime"]) == ("apply", True)
     assert "E1090" not in {finding.code for finding in made.check().findings}
     assert rollouts(deployed())["w1"]["keeps_runtime"] is False
+
+
+def test_a_load_balancer_without_keepalived_cannot_take_the_virtual_ip():
+    made = deployed()
+    made.facts["lb1"]["load_balancer"]["keepalived_active"] = True
+    made.facts["lb2"]["load_balancer"]["keepalived_active"] = False
+    assert [rollouts(made)[host]["vip_peers"] for host in ("lb1", "lb2", "w1")] == [[], ["10.0.0.5:6443"], []]
+    del made.facts["lb2"]
+    assert rollouts(made)["lb1"]["vip_peers"] == ["10.0.0.6:6443"]
