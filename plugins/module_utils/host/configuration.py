@@ -8,12 +8,14 @@ from __future__ import annotations
 import os
 import tempfile
 from collections.abc import Callable
+from contextlib import nullcontext
 
+from ..core.disk import Disk
 from ..core.errors import QuorumError
 from ..core.paths import KUBELET_CONFIG
 from ..core.runner import RC_NOT_FOUND, Runner, run_checked
 from . import files as host_files
-from . import services
+from . import haproxy, services
 from .files import CurrentFile, DesiredFile
 from .kernel import NO_SWAP, NO_SWAP_TEXT, KernelView, same_value, swap_devices, with_swap, without_swap
 from .options import ConfigurationOptions
@@ -180,7 +182,9 @@ class HostConfig:
             return
         for verb in verbs:
             fix = f"read its log: journalctl -u {service.name}"
-            run_checked(self._runner, ["systemctl", verb, service.name], "E2407", fix, timeout=SERVICE_TIMEOUT)
+            reloads_haproxy = (verb, service.name) == ("reload", "haproxy")
+            with haproxy.keeping_health(haproxy.connect_local(Disk())) if reloads_haproxy else nullcontext():
+                run_checked(self._runner, ["systemctl", verb, service.name], "E2407", fix, timeout=SERVICE_TIMEOUT)
 
     def _service_status(self, name: str) -> ServiceStatus:
         fix = "make sure that systemd is running on this host"

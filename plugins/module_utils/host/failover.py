@@ -20,7 +20,7 @@ from ..core.disk import Disk
 from ..core.errors import QuorumError
 from ..core.runner import Runner, run_checked
 from ..core.waiter import wait_until
-from . import balancer_files, haproxy, network, os_family
+from . import balancer_files, haproxy, network
 
 #: A peer takes over within a second. The API is down until this time has passed if none does.
 TAKEOVER_SECONDS = 10.0
@@ -108,7 +108,7 @@ def _quiesced(runner: Runner, disk: Disk) -> Iterator[None]:
                 for endpoint in endpoints:
                     stack.enter_context(ignoring_connections(endpoint))
                 time.sleep(IN_FLIGHT_SECONDS)
-                haproxy.close_connections(haproxy.connect(disk.path(os_family.of_host(disk).haproxy_socket)))
+                haproxy.close_connections(haproxy.connect_local(disk))
         yield
 
 

@@ -12,15 +12,19 @@ from __future__ import annotations
 import re
 import socket
 import time
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from typing import Callable
 
 from ..core.disk import Disk
 from ..core.errors import QuorumError
+from . import os_family
 
 BACKEND = "kube_api"
 TIMEOUT_SECONDS = 5.0
 POLL_SECONDS = 0.2
+RELOAD_POLLS, RELOAD_POLL_SECONDS = 200, 0.01
 _READ_LOG = "read the haproxy log: journalctl -u haproxy"
 
 # Columns of `show servers state` (haproxy's management guide). Operational state 2 means running. Each bit of
@@ -51,6 +55,11 @@ def connect(path: str) -> Socket:
     return send
 
 
+def connect_local(disk: Disk) -> Socket:
+    """Connect to the admin socket that the role configures on this host."""
+    return connect(disk.path(os_family.of_host(disk).haproxy_socket))
+
+
 def old_workers(master: Socket) -> list[int]:
     """The PIDs of the workers from before a reload. `master` is the socket of the master process.
 
@@ -60,13 +69,18 @@ def old_workers(master: Socket) -> list[int]:
     return [int(line.split()[0]) for line in old.splitlines() if line.strip()]
 
 
+def _worker_pid(send: Socket) -> str:
+    found = re.search(r"^Pid: (\d+)", send("show info"), re.MULTILINE)
+    return found[1] if found else ""
+
+
 def older_siblings(send: Socket, disk: Disk) -> list[int]:
     """Like `old_workers` without a master socket: the master's children that are older than the current worker."""
-    found = re.search(r"^Pid: (\d+)", send("show info"), re.MULTILINE)
+    current = _worker_pid(send)
     stats = {pid: disk.read(f"/proc/{pid}/stat").split() for pid in disk.names("/proc") if pid.isdigit()}
     # The parent and the start time of each haproxy process; see proc_pid_stat(5).
     processes = {pid: (stat[3], int(stat[21])) for pid, stat in stats.items() if stat[1:2] == ["(haproxy)"]}
-    master, started = processes.get(found[1] if found else "", ("", 0))
+    master, started = processes.get(current, ("", 0))
     older = [int(pid) for pid, (parent, start) in processes.items() if parent == master and start < started]
     return older if master in processes else []
 
@@ -108,6 +122,28 @@ def drained(path: str) -> list[str]:
 def names(send: Socket, backend: str) -> list[str]:
     """The servers of a backend."""
     return [state.name for state in parse(send(f"show servers state {backend}"))]
+
+
+@contextmanager
+def keeping_health(send: Socket, sleep: Callable[[float], None] = time.sleep) -> Iterator[None]:
+    """After a reload in the block, mark new and failed servers down until they pass their health checks.
+
+    A new worker assumes that all servers are up, so it would send clients to an unreachable one for two seconds. If
+    haproxy does not respond, or no healthy server would remain, nothing is marked.
+    """
+    old_pid, healthy = "", set()
+    with suppress(QuorumError):
+        old_pid = _worker_pid(send)
+        healthy = {state.name for state in parse(send(f"show servers state {BACKEND}")) if state.running}
+    yield
+    for _poll in range(RELOAD_POLLS if healthy else 0):  # systemctl may return before the new worker runs
+        with suppress(QuorumError):
+            if _worker_pid(send) not in (old_pid, ""):
+                servers = set(names(send, BACKEND))
+                for name in sorted(servers - healthy) if servers & healthy else ():
+                    send(f"set server {BACKEND}/{name} health down")
+                return
+        sleep(RELOAD_POLL_SECONDS)
 
 
 def close_connections(send: Socket) -> None:

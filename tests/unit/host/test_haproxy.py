@@ -116,3 +116,21 @@ def test_old_workers_are_found_without_a_master_socket(tmp_path, current: int, o
         (tmp_path / f"proc/{pid}").mkdir(parents=True)
         (tmp_path / f"proc/{pid}/stat").write_text(f"{pid} (haproxy) S {parent}{' 0' * 17} {pid}")
     assert haproxy.older_siblings(lambda _command: f"Name: HAProxy\nPid: {current}\n", Disk(str(tmp_path))) == old
+
+
+@pytest.mark.parametrize(
+    ("before", "marked"),
+    [({"cp1": 2, "cp2": 0}, ["cp2", "cp3"]), ({"cp1": 0}, []), ({"removed": 2}, [])],
+)
+def test_new_and_failed_servers_stay_down_after_a_reload_if_another_is_healthy(before, marked):
+    new, pids = FakeHaproxy(), [1, 1, 2]
+
+    def send(command):
+        if command == "show info":
+            return f"Pid: {pids.pop(0)}"
+        old = HEADER + "\n".join(f"3 kube_api 1 {name} 10.0.0.1 {state} 0 1" for name, state in before.items())
+        return old if pids else new(command)
+
+    with haproxy.keeping_health(send, new.clock.sleep):
+        pass
+    assert new.commands == [f"set server kube_api/{name} health down" for name in marked]
