@@ -207,3 +207,16 @@ def test_the_selected_hosts_may_come_from_the_inventory(role, variable, name, tm
     group = {"hosts": {"cp1": {}, "w1": {}}, "vars": {variable: "w1", f"{role}_nodes": ["cp1", "w1"]}}
     done = run_plays(plays, {"quorum_planned": group}, tmp_path)
     assert ("selected w1" in done.stdout, "selected cp1" in done.stdout) == (True, False), done.stdout + done.stderr
+
+
+def test_maintenance_skips_only_the_load_balancers_that_were_unreachable(tmp_path):
+    hosts = {"up": {"quorum_host": {"state": "complete"}}, "down": {"quorum_host": {"state": "unknown"}}, "other": {}}
+    play = {
+        "hosts": "up",
+        "gather_facts": False,
+        "vars": {"quorum_plan": {"load_balancer": {"hosts": list(hosts)}}},
+        "vars_files": [str(ROOT / "roles/maintenance/vars/main.yml")],
+        "tasks": [{"assert": {"that": "__maintenance_load_balancers == ['up', 'other']"}}],
+    }
+    done = run_plays([play], {"all": {"hosts": hosts}}, tmp_path)
+    assert done.returncode == 0, done.stdout + done.stderr
