@@ -8,4 +8,4 @@ bugfixes:
   - A restart of the API server respects its ``shutdown-delay-duration``. It was killed after five seconds.
   - "``kube_maintenance_hosts`` and ``kube_remove_hosts`` take effect if the inventory or ``set_fact`` sets them."
   - "``check.yml`` probes the virtual IP from control planes that are load balancers, so it needs no worker to notice an outage."
-  - After a reload, haproxy no longer sends clients to a new or failed API server until its first health check.
+  - After a reload, haproxy sends clients to a new or failed API server only once that has passed its health checks.
