@@ -67,7 +67,7 @@ class Host:
 
     def prepare(self, *packages: str) -> None:
         """Install these packages and an SSH login on the host, and the collection and an inventory here."""
-        shutil.rmtree(self.directory, ignore_errors=True)
+        shutil.rmtree(self.directory, ignore_errors=True)  # it exists only in a rerun
         self.directory.mkdir(mode=0o700, parents=True)
         key, known_hosts = self.directory / "key", self.directory / "known_hosts"
         subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", key], check=True)

@@ -39,6 +39,7 @@ def test_every_variable_is_validated_wherever_it_is_set(tmp_path: Path) -> None:
         play({"include_role": VALIDATE, "vars": traced("include")}),
         play(roles=[{"role": "mine", **traced("parameter")}]),
     ]
+    # Each play fails its validation, and the later ones must still run.
     plays = [*({**one, "ignore_errors": True} for one in plays), {**CLUSTER, "vars": traced("import")}]
     site.playbook.write_text(json.dumps(plays))
     assert site.run() != 0
