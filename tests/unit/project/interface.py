@@ -47,7 +47,7 @@ def lab_commands(root: Path) -> dict[str, list[str]]:
 def variables(root: Path) -> dict[str, str]:
     """Return the kind of each public variable that the page has. Overrides are in no table and all bool."""
     names = re.findall(r"^\| `(kube_\w+)` \|", text(root / "docs/variables.md"), re.MULTILINE)
-    (table,) = (path for path in root.glob("plugins/module_utils/**/variables.py") if path.parent.name != "checks")
+    (table,) = (path for path in root.glob("plugins/**/variables.py") if not path.parent.name.endswith("checks"))
     kinds = dict(re.findall(r'Variable\(\s*"(kube_\w+)",\s*"(\w+)"', text(table)))
     return {name: kinds.get(name, "bool") for name in names if name in kinds or name.startswith("kube_allow_")}
 

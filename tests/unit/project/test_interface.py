@@ -10,7 +10,9 @@ from ansible_collections.quorum.kubernetes.tests.unit.project.project import loa
 
 from tools.collection_link import ROOT
 
-PROMISED = {commit: load(ROOT / "tests/unit/project" / f"{commit}.yml") for commit in ("70bc996", "922012a")}
+PROMISED = {
+    commit: load(ROOT / "tests/unit/project" / f"{commit}.yml") for commit in ("70bc996", "922012a", "73046c7b")
+}
 NOW = interface.read(ROOT)
 #: Role variables that never had an effect. Ansible accepts unknown variables for a role.
 WITHOUT_EFFECT = {"preflight_node_ip", "remove_node_control_planes"}
