@@ -45,8 +45,8 @@ from ..module_utils.core.errors import QuorumError
 from ..module_utils.core.long_command import RUN_DIRECTORY, masked
 from ..module_utils.core.module import Result, finish
 from ..module_utils.core.runner import Runner, SubprocessRunner
+from ..module_utils.core.temporary import private_file
 from ..module_utils.kubeadm import cluster_facts, disk_facts, documents, tokens
-from ..module_utils.kubeadm.command import private_file
 
 TIMEOUT_SECONDS = 120
 

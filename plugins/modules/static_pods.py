@@ -57,7 +57,7 @@ from ansible.module_utils.basic import AnsibleModule
 from ..module_utils.core.errors import QuorumError
 from ..module_utils.core.module import Result, finish
 from ..module_utils.core.runner import Runner, SubprocessRunner, run_checked
-from ..module_utils.facts.gather import is_kubelet_active
+from ..module_utils.host.services import is_kubelet_active
 from ..module_utils.kubeadm import static_pods
 
 

@@ -36,6 +36,7 @@ from ..host import (
 )
 from ..host.kernel import KernelView
 from ..host.runtime import Runtime
+from ..host.services import is_kubelet_active
 from ..kubeadm import (
     authorities,
     cluster_facts,
@@ -280,10 +281,6 @@ def query_cluster(runner: Runner, disk: Disk, api: tuple[str, str], wait_seconds
     # etcd may be starting together with the API server, so it is queried after the wait, if there is one.
     probe.run(is_ready if wait_seconds else without_api, COMMAND_SECONDS + wait_seconds)
     return probe.run(with_api if is_ready() else without_api, QUERY_SECONDS)
-
-
-def is_kubelet_active(runner: Runner) -> bool:
-    return runner.run(["systemctl", "is-active", "--quiet", "kubelet.service"], timeout=30).ok
 
 
 def observed_with_cluster(on_disk: OnDisk, cluster: ClusterFacts, node: str) -> host_state.Observed:

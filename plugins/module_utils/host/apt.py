@@ -10,7 +10,8 @@ from collections.abc import Iterable, Sequence
 
 from ..core.errors import QuorumError
 from ..core.runner import Result, Runner
-from .package_manager import HEADER, PREINSTALLED, UNTRUSTED_CERTIFICATE, Installed, Package, Repository
+from .package_manager import HEADER, PREINSTALLED, Installed, Package, Repository
+from .tls import UNTRUSTED_CERTIFICATE
 
 _QUERY_FORMAT = "${Package}\\t${db:Status-Abbrev}\\t${Version}\\n"
 

@@ -11,7 +11,8 @@ from ..core.disk import Disk
 from ..core.errors import QuorumError
 from ..core.runner import Result, Runner
 from . import files, openpgp, rpm
-from .package_manager import HEADER, PREINSTALLED, UNTRUSTED_CERTIFICATE, Installed, Repository
+from .package_manager import HEADER, PREINSTALLED, Installed, Repository
+from .tls import UNTRUSTED_CERTIFICATE
 
 DIRECTORY = "/etc/yum.repos.d"
 PREFIX = "quorum-"

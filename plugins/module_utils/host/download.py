@@ -16,7 +16,7 @@ from typing import IO
 from ansible.module_utils.urls import open_url
 
 from ..core.errors import QuorumError
-from .package_manager import UNTRUSTED_CERTIFICATE
+from .tls import UNTRUSTED_CERTIFICATE
 
 TIMEOUT = 30
 """Seconds without data after which an attempt fails."""

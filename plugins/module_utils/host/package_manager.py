@@ -27,7 +27,6 @@ KUBERNETES = "kubernetes"
 """The name of the Kubernetes repository. Its packages are held, so its failure stops only tasks that configure it."""
 
 TRANSACTION_TIMEOUT = 1800.0
-UNTRUSTED_CERTIFICATE = "install ca-certificates on this host, add the CA of your mirror or proxy, and check its clock"
 
 
 class Repository(NamedTuple):

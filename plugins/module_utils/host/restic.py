@@ -15,6 +15,7 @@ from urllib.parse import quote
 from ..core.disk import private_opener
 from ..core.errors import QuorumError
 from ..core.runner import Result, Runner
+from ..core.temporary import private_directory
 from . import files as host_files
 from . import sealed
 
@@ -155,7 +156,7 @@ class Restic:
         raise QuorumError(code, f"restic {command} failed for {self.repository.url}: {reason}", fix)
 
     def _run(self, arguments: Sequence[str], timeout: float) -> Result:
-        with sealed.private_directory() as directory:
+        with private_directory() as directory:
             argv = [BINARY, *arguments, "--no-cache", "--quiet", *self._options(directory)]
             return self.runner.run(argv, None, self._environment(), timeout)
 

@@ -15,15 +15,13 @@ import io
 import json
 import os
 import secrets
-import shutil
 import tarfile
-import tempfile
-import time
 from collections.abc import Mapping, Sequence
 
 from ..core.disk import private_opener
 from ..core.errors import QuorumError
 from ..core.runner import Runner
+from ..core.temporary import private_directory
 from . import files as host_files
 
 # OWASP's recommendation for PBKDF2 with HMAC-SHA256 (Password Storage Cheat Sheet, 2023).
@@ -32,11 +30,6 @@ FORMAT = "quorum.kubernetes sealed 1"
 CIPHER = ("enc", "-aes-256-cbc", "-pbkdf2", "-iter", str(ITERATIONS), "-md", "sha256", "-pass", "stdin")
 MINIMUM_LENGTH = 12
 FILE_SECONDS = 3600.0
-
-# A tmpfs on every host with systemd, so that unencrypted secrets never reach a disk.
-TMPFS_DIRECTORY = "/run/quorum"
-PREFIX = "sealed-"
-STALE_SECONDS = 600.0  # openssl times out after 120 s, so older directories are leftovers of killed runs
 
 
 def validate_passphrase(passphrase: str) -> None:
@@ -175,11 +168,6 @@ def decrypt_file(runner: Runner, source: str, target: str, passphrase: str) -> N
     _convert(runner, source, target, passphrase, "-d", FILE_SECONDS)
 
 
-def private_directory() -> tempfile.TemporaryDirectory[str]:
-    """A temporary directory in memory that only this user can read, for use during one short command."""
-    return tempfile.TemporaryDirectory(prefix=PREFIX, dir=_tmpfs_directory())
-
-
 def _convert(runner: Runner, source: str, target: str, passphrase: str, direction: str, timeout: float) -> None:
     os.close(private_opener(target, os.O_CREAT | os.O_WRONLY))
     argv = ["openssl", *CIPHER, direction, "-in", source, "-out", target]
@@ -206,18 +194,6 @@ def _openssl(runner: Runner, content: bytes, passphrase: str, direction: str) ->
         _convert(runner, source, target, passphrase, direction, 120)
         with open(target, "rb") as file:
             return file.read()
-
-
-def _tmpfs_directory() -> str | None:
-    """Create the tmpfs directory and remove the leftovers of killed runs. None if /run is not writable."""
-    if not os.access(os.path.dirname(TMPFS_DIRECTORY), os.W_OK):
-        return None
-    os.makedirs(TMPFS_DIRECTORY, mode=0o700, exist_ok=True)
-    for entry in os.scandir(TMPFS_DIRECTORY):
-        # Ignore errors: another run may remove the same leftover now.
-        if entry.name.startswith(PREFIX) and time.time() - entry.stat().st_mtime > STALE_SECONDS:
-            shutil.rmtree(entry.path, ignore_errors=True)
-    return TMPFS_DIRECTORY
 
 
 def _b64(data: bytes) -> str:

@@ -61,6 +61,10 @@ def boot_time() -> float:
     return time.time() - time.clock_gettime(time.CLOCK_MONOTONIC)
 
 
+def is_kubelet_active(runner: Runner) -> bool:
+    return runner.run(["systemctl", "is-active", "--quiet", "kubelet.service"], timeout=30).ok
+
+
 def log_tail(runner: Runner, unit: str) -> str:
     """The most relevant recent log line of a service. Avoids `--unit`, which would include systemd's own messages."""
     argv = ["journalctl", f"_SYSTEMD_UNIT={unit}.service", "--lines", LOG_LINES, "--output", "cat", "--quiet"]

@@ -7,6 +7,7 @@ from __future__ import annotations
 import ssl
 
 PARTIAL_CHAIN = 0x80000  # ssl.VERIFY_X509_PARTIAL_CHAIN, which Python 3.9 lacks
+UNTRUSTED_CERTIFICATE = "install ca-certificates on this host, add the CA of your mirror or proxy, and check its clock"
 
 
 def trusting(cafile: str | None = None, cadata: str | None = None) -> ssl.SSLContext:

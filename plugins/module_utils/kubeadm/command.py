@@ -5,10 +5,7 @@
 
 from __future__ import annotations
 
-import contextlib
-import os
-import tempfile
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Sequence
 from typing import TYPE_CHECKING, TypedDict, TypeVar
 
 from ..core.disk import Disk
@@ -45,13 +42,3 @@ def run_module(module: AnsibleModule, action: Callable[[_Params, bool, Runner, D
 def ignore_flag(checks: Sequence[str]) -> list[str]:
     """The kubeadm flag that ignores these preflight checks; no flag if there are none."""
     return [f"--ignore-preflight-errors={','.join(checks)}"] if checks else []
-
-
-@contextlib.contextmanager
-def private_file(directory: str, prefix: str, text: str) -> Iterator[str]:
-    """Yield the path of a temporary file that only its owner can read."""
-    os.makedirs(directory, mode=0o700, exist_ok=True)
-    with tempfile.NamedTemporaryFile("w", dir=directory, prefix=prefix, encoding="utf-8") as file:
-        file.write(text)
-        file.flush()
-        yield file.name

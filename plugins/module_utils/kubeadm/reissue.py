@@ -13,12 +13,12 @@ import time
 
 from ..core.disk import Disk
 from ..core.runner import Runner, run_checked
+from ..core.temporary import private_directory, private_file
 from ..etcd.certificates import extensions
-from ..host import files, sealed, x509
+from ..host import files, x509
 from ..host.authority import Authority
 from . import kubeconfigs
 from .certificates import DAY
-from .command import private_file
 
 NODE_DAYS = 365  # the controller manager's default
 
@@ -41,7 +41,7 @@ def sign(runner: Runner, ca: Authority, certificate: str, node: str = "") -> str
     options = ["-days", str(max(1, days)), "-set_serial", str(secrets.randbits(127))]
     options += ["-subj", f"/O=system:nodes/CN=system:node:{node}"] if node else []
     texts = (f"{ca.certificate}\n{ca.key}", _x509(runner, certificate, "-noout", "-pubkey"), extensions(usages, names))
-    with sealed.private_directory() as directory, contextlib.ExitStack() as stack:
+    with private_directory() as directory, contextlib.ExitStack() as stack:
         pair, public_key, config = (stack.enter_context(private_file(directory, "", text)) for text in texts)
         # The request only carries the subject, so any key can sign it.
         request = _x509(runner, certificate, "-x509toreq", "-key", pair)

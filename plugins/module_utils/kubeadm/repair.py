@@ -17,10 +17,10 @@ from ..core.disk import Disk
 from ..core.errors import QuorumError
 from ..core.long_command import RUN_DIRECTORY, masked
 from ..core.runner import Runner
+from ..core.temporary import private_file
 from ..etcd import data_guard
 from . import cluster_facts, cluster_objects, config_facts, derived_config, disk_facts, documents, drift, kubelet_patch
 from .cluster_objects import ADDONS, ADMIN_BINDING, ADMINS, BOOTSTRAP_TOKEN, CLUSTER_INFO, ClusterObject
-from .command import private_file
 from .documents import Document
 from .drift import Configuration
 

@@ -9,9 +9,9 @@ import re
 from dataclasses import dataclass
 
 from ..core.runner import Runner, run_checked
+from ..core.temporary import private_file
 from ..host import x509
 from ..kubeadm import reissue
-from ..kubeadm.command import private_file
 from ..kubeadm.key_ids import base64url
 from .layout import Pair
 

@@ -16,10 +16,10 @@ from typing import NamedTuple
 from ..core import paths
 from ..core.disk import Disk
 from ..core.errors import QuorumError
+from ..core.temporary import private_file
 from ..etcd.client import split_endpoint
 from ..etcd.options import LOCAL_ENDPOINT
 from ..kubeadm import cluster_facts, disk_facts, kubelet, kubelet_config, secret_encryption
-from ..kubeadm.command import private_file
 from ..kubeadm.secret_store import SecretStore
 from . import layout, stages
 from .layout import Pair

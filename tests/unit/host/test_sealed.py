@@ -12,6 +12,7 @@ import tarfile
 from pathlib import Path
 
 import pytest
+from ansible_collections.quorum.kubernetes.plugins.module_utils.core import temporary
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import SubprocessRunner
 from ansible_collections.quorum.kubernetes.plugins.module_utils.host import sealed
@@ -37,7 +38,7 @@ def make_keys_quickly(monkeypatch: pytest.MonkeyPatch) -> None:
 @pytest.fixture(autouse=True)
 def memory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     """Where openssl reads and writes."""
-    monkeypatch.setattr(sealed, "TMPFS_DIRECTORY", str(tmp_path / "memory"))
+    monkeypatch.setattr(temporary, "TMPFS_DIRECTORY", str(tmp_path / "memory"))
     return tmp_path / "memory"
 
 

@@ -170,7 +170,7 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
         "module_utils/core/long_command.py write_private: remove_files",
         "module_utils/core/run_lock.py LockFile.release: remove_files",
         "module_utils/core/run_lock.py LockFile.take: open",
-        "module_utils/host/sealed.py _tmpfs_directory: shutil.rmtree",
+        "module_utils/core/temporary.py _tmpfs_directory: shutil.rmtree",
         "module_utils/host/sealed.py _openssl: open",
         "modules/cluster_restore.py open_snapshot: os.replace",
         "modules/cluster_restore.py run: os.replace",
