@@ -28,8 +28,8 @@ from bench.builds import (
     pair_lines,
     summary,
 )
-from tests.support.inventory import read_inventory
-from tests.support.nodes import ROOT
+from tests.support.hosts.inventory import read_inventory
+from tests.support.hosts.nodes import ROOT
 
 TOPOLOGY = ("--topology", "ha", "--name", "bench")
 

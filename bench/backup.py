@@ -15,11 +15,11 @@ from pathlib import Path
 
 from bench.memory import ANONYMOUS, Memory
 from lab.nodes import container_name
-from tests.support.inventory import read_inventory
-from tests.support.nodes import Lab
-from tests.support.playbook import descendants
-from tests.support.restoring import CONFIRMED, passphrase
-from tests.support.site import MINUTE, Site
+from tests.support.hosts.inventory import read_inventory
+from tests.support.hosts.nodes import Lab
+from tests.support.runs.playbook import descendants
+from tests.support.sites.restoring import CONFIRMED, passphrase
+from tests.support.sites.site import MINUTE, Site
 
 LAB = Lab("single", "bench-backup")
 LIMIT = 64  # MiB more for a large backup, on each machine

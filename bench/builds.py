@@ -17,9 +17,9 @@ from statistics import median
 from typing import Any
 
 from lab.sources import CONTAINERD
-from tests.support.inventory import Inventory, node_ip, tool
-from tests.support.nodes import ROOT
-from tests.support.pace import empty_plays
+from tests.support.hosts.inventory import Inventory, node_ip, tool
+from tests.support.hosts.nodes import ROOT
+from tests.support.runs.pace import empty_plays
 
 BUILD_TIMEOUT = 900.0  # seconds for one build
 CLUSTER = ROOT / "playbooks" / "cluster.yml"

@@ -8,7 +8,7 @@ import re
 import threading
 from pathlib import Path
 
-from tests.support.playbook import descendants
+from tests.support.runs.playbook import descendants
 
 INTERVAL = 0.5  # seconds
 ALL, ANONYMOUS = "Pss", "Pss_Anon"  # the second excludes file-backed pages

@@ -22,10 +22,10 @@ from tools.plugin_loader import load_plugins
 
 sys.path.insert(0, str(ensure_link()))
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.model import RawInventory
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import kubeconfigs
-from ansible_collections.quorum.kubernetes.plugins.plugin_utils import inventory_reader
-from ansible_collections.quorum.kubernetes.plugins.plugin_utils.ansible_types import TaskVars
+from ansible_collections.quorum.kubernetes.plugins.module_utils._pki import kubeconfigs
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.model import RawInventory
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._sources import inventory_reader
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._sources.ansible_types import TaskVars
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, bare, deployed
 
 PLUGINS = Path(__file__).resolve().parent / "connection"

@@ -22,13 +22,13 @@ from pathlib import Path
 
 from lab.sources import DEFAULT_KUBERNETES, release_of
 from lab.topology import TOPOLOGIES
-from tests.support import remote
-from tests.support.cpu_priority import prioritize_servers
-from tests.support.inventory import Host, node_ip, node_name, read_inventory
-from tests.support.kube_api import KubeConfig
-from tests.support.life import Life
-from tests.support.nodes import Lab
-from tests.support.watch import Watch
+from tests.support.clients.kube_api import KubeConfig
+from tests.support.clients.watch import Watch
+from tests.support.hosts import remote
+from tests.support.hosts.cpu_priority import prioritize_servers
+from tests.support.hosts.inventory import Host, node_ip, node_name, read_inventory
+from tests.support.hosts.nodes import Lab
+from tests.support.sites.life import Life
 
 TARGET = release_of(DEFAULT_KUBERNETES)
 BEFORE = release_of("before")

@@ -19,8 +19,8 @@ from tools.collection_link import ensure_link
 
 sys.path.insert(0, str(ensure_link()))
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host.cri_dockerd import KNOWN_DIGESTS
-from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.variables import default_of
+from ansible_collections.quorum.kubernetes.plugins.module_utils._runtime.cri_dockerd import KNOWN_DIGESTS
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.variables import default_of
 
 VERSION = "28.5.2"
 _CHECKSUMS = {"amd64": "ea90cfd12e1eeb12aa1c971741adb8bd4ed88e2a574eaac13f5029a1dbc6300d"}

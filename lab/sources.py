@@ -18,8 +18,8 @@ from tools.collection_link import ensure_link
 
 sys.path.insert(0, str(ensure_link()))
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core import versions
-from ansible_collections.quorum.kubernetes.plugins.plugin_utils import addons
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core import versions
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._sources import addons
 
 MODULES = Path(__file__).resolve().parent / "modules"
 

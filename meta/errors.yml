@@ -2,7 +2,7 @@
 #
 # A code never changes its meaning, and a retired code is never reused. E stops the run and W warns.
 # Codes below 2000 come from the checks before a run. If a message would reveal a secret, the title replaces it.
-# The variables that override a check are in plugins/module_utils/inventory/codes.py.
+# The variables that override a check are in plugins/plugin_utils/_inventory/codes.py.
 ---
 Groups and hosts:
   E0101:

@@ -9,7 +9,7 @@ from tools.collection_link import ROOT, ensure_link
 
 sys.path.insert(0, str(ensure_link()))
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory import other_tools
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory import other_tools
 
 from tools.variables import table
 

@@ -8,7 +8,7 @@ from tools.collection_link import ROOT, ensure_link
 
 sys.path.insert(0, str(ensure_link()))
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.conditions.diagnosis import CONDITIONS
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._conditions.diagnosis import CONDITIONS
 
 TARGET = ROOT / "docs" / "check.md"
 HEAD = """# Check a cluster's health

@@ -11,8 +11,8 @@ from tools.collection_link import ROOT, ensure_link
 
 sys.path.insert(0, str(ensure_link()))
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.own_variables import ADDED_LATER
-from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.variables import VARIABLES
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.own_variables import ADDED_LATER
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.variables import VARIABLES
 
 TARGET = ROOT / "roles" / "decisions" / "defaults" / "main.yml"
 HEAD = "# Written by `make docs` from the table of public variables; do not edit.\n---\n"

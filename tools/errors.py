@@ -14,7 +14,7 @@ from tools.collection_link import ROOT, ensure_link
 
 sys.path.insert(0, str(ensure_link()))
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory import codes
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory import codes
 from ansible_collections.quorum.kubernetes.tests.unit.checks.cases import CASES
 
 SOURCE = ROOT / "meta" / "errors.yml"

@@ -1,4 +1,4 @@
-"""Generate the return value `plan` of the module cluster_plan from plugins/module_utils/plan/model.py: `make docs`."""
+"""Generate the return value `plan` of the module cluster_plan from plugins/plugin_utils/_plan/model.py: `make docs`."""
 
 from __future__ import annotations
 
@@ -14,10 +14,10 @@ from tools.collection_link import ROOT, ensure_link
 
 sys.path.insert(0, str(ensure_link()))
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.plan.model import Plan
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._plan.model import Plan
 
 TARGET = ROOT / "plugins" / "modules" / "cluster_plan.py"
-MARKER = "  contains:  # written by `make docs` from module_utils/plan/model.py; do not edit\n"
+MARKER = "  contains:  # written by `make docs` from plugin_utils/_plan/model.py; do not edit\n"
 
 
 def main() -> int:

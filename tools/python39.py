@@ -17,12 +17,12 @@ from tools.collection_link import ROOT
 
 WORK = ROOT / "build" / "python39"
 REQUIREMENTS = ("pytest==8.4.2", "hypothesis==6.141.1", "PyYAML==6.0.3", "cryptography==43.0.3")
-PACKAGES = ("core", "host", "etcd", "api", "kubeadm", "rotation", "facts", "modules")
+PACKAGES = (*sorted(path.name[1:] for path in ROOT.glob("plugins/module_utils/_[a-z]*")), "modules")
 #: These tests import Ansible's controller or tomllib, which need a newer Python.
 EXCLUDED = (
-    *("host/test_apparmor", "host/test_balancer_files", "host/test_containerd_edits", "host/test_toml"),
-    *("host/test_registry_access", "host/test_registry_mirrors", "host/test_runtime"),
-    "kubeadm/test_kubelet_certificates",
+    *("host/test_apparmor", "network/test_balancer_files", "runtime/test_containerd_edits", "runtime/test_toml"),
+    *("runtime/test_registry_access", "runtime/test_registry_mirrors", "host/test_runtime"),
+    "pki/test_kubelet_certificates",
     *("modules/test_admin_kubeconfig", "modules/test_cluster_manifests", "modules/test_kube_health"),
 )
 #: These decode facts, which only the controller does.

@@ -25,11 +25,11 @@ from tools.collection_link import ROOT, ensure_link
 
 sys.path.insert(0, str(ensure_link()))
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core import releases
-from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.accepted import Table, accepted
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core import releases
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.accepted import Table, accepted
 
-TAKEN = ROOT / "plugins" / "module_utils" / "inventory" / "kubernetes.py"
-WANTED = ROOT / "plugins" / "module_utils" / "core" / "releases.py"
+TAKEN = ROOT / "plugins" / "plugin_utils" / "_inventory" / "kubernetes.py"
+WANTED = ROOT / "plugins" / "module_utils" / "_core" / "releases.py"
 PROGRAM = Path(__file__).with_suffix(".go")
 
 HEAD = '''\

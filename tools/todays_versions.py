@@ -13,7 +13,7 @@ from tools.collection_link import ROOT, ensure_link
 
 sys.path.insert(0, str(ensure_link()))
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.releases import READ
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.releases import READ
 
 
 def main() -> int:

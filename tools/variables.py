@@ -17,8 +17,8 @@ from tools.collection_link import ROOT, ensure_link
 
 sys.path.insert(0, str(ensure_link()))
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory import codes, variables
-from ansible_collections.quorum.kubernetes.plugins.module_utils.plan import ports
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory import codes, variables
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._plan import ports
 
 PUBLIC, ROLES, HOSTS = (ROOT / "docs" / f"{name}.md" for name in ("variables", "roles", "hosts"))
 MADE = {PUBLIC.name, ROLES.name, "errors.md", "coming-from.md", "modules.md", "filters.md"}

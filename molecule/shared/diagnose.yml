@@ -11,7 +11,7 @@
         argv:
           - "{{ ansible_playbook_python }}"
           - -m
-          - tests.support.diagnosis
+          - tests.support.hosts.diagnosis
           - --inventory={{ lookup('ansible.builtin.env', 'MOLECULE_EPHEMERAL_DIRECTORY') }}/lab/inventory.ini
         chdir: "{{ lookup('ansible.builtin.env', 'MOLECULE_PROJECT_DIRECTORY') }}"
       register: __diagnosis

@@ -12,7 +12,7 @@
         argv:
           - "{{ ansible_playbook_python }}"
           - -m
-          - tests.support.traces
+          - tests.support.inspection.traces
           - --inventory={{ __folder }}/lab/inventory.ini
           - --output={{ __folder }}/bare.json
         chdir: "{{ lookup('ansible.builtin.env', 'MOLECULE_PROJECT_DIRECTORY') }}"

@@ -10,7 +10,7 @@
         argv:
           - "{{ ansible_playbook_python }}"
           - -m
-          - tests.support.argv_sampler
+          - tests.support.inspection.argv_sampler
           - start
           - --folder={{ lookup('ansible.builtin.env', 'MOLECULE_EPHEMERAL_DIRECTORY') }}
         chdir: "{{ lookup('ansible.builtin.env', 'MOLECULE_PROJECT_DIRECTORY') }}"

@@ -9,7 +9,7 @@
   tasks:
     - name: Stop the process argument sampler
       ansible.builtin.command:
-        argv: ["{{ ansible_playbook_python }}", -m, tests.support.argv_sampler, stop, "--folder={{ __folder }}"]
+        argv: ["{{ ansible_playbook_python }}", -m, tests.support.inspection.argv_sampler, stop, "--folder={{ __folder }}"]
         chdir: "{{ lookup('ansible.builtin.env', 'MOLECULE_PROJECT_DIRECTORY') }}"
       changed_when: true
 
@@ -18,7 +18,7 @@
         argv:
           - "{{ ansible_playbook_python }}"
           - -m
-          - tests.support.snapshot
+          - tests.support.inspection.snapshot
           - --inventory={{ __folder }}/lab/inventory.ini
           - --output={{ __folder }}/before.json
         chdir: "{{ lookup('ansible.builtin.env', 'MOLECULE_PROJECT_DIRECTORY') }}"

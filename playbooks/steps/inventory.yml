@@ -1,6 +1,6 @@
 ---
 # Runs before any host is contacted. The importing playbook can set:
-#   __operation      its operation, which decides which errors stop it (module_utils/checks/scope.py)
+#   __operation      its operation, which decides which errors stop it (plugin_utils/_checks/scope.py)
 #   __confirmations  the kube_confirm_* variables that must come from the command line
 #   __warnings       whether warnings are printed
 

@@ -10,11 +10,11 @@ from pathlib import Path
 
 from ansible.plugins.action import ActionBase
 
-from ..module_utils.core import paths
-from ..module_utils.core.module import Result
-from ..module_utils.kubeadm import kubeconfigs
-from ..plugin_utils import kubeconfig_files
-from ..plugin_utils.ansible_types import TaskVars
+from ..module_utils._core import paths
+from ..module_utils._core.module import Result
+from ..module_utils._pki import kubeconfigs
+from ..plugin_utils._actions import kubeconfig_files
+from ..plugin_utils._sources.ansible_types import TaskVars
 
 
 class ActionModule(ActionBase):

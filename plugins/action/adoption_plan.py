@@ -12,25 +12,26 @@ from typing import ClassVar
 import tomllib
 import yaml
 
-from ..module_utils.adoption import layout, obstacles
-from ..module_utils.adoption import report as adoption_report
-from ..module_utils.adoption.cluster import Cluster
-from ..module_utils.adoption.description import Description, describe
-from ..module_utils.adoption.survey import Survey
-from ..module_utils.checks import report
-from ..module_utils.checks.context import BUILD
-from ..module_utils.checks.findings import Finding, in_order
-from ..module_utils.core.addresses import etcd_client_url
-from ..module_utils.core.errors import QuorumError
-from ..module_utils.core.module import Result
-from ..module_utils.facts import records
-from ..module_utils.inventory.model import Inventory
-from ..module_utils.inventory.reading import inventory_of
-from ..module_utils.kubeadm.sans import api_server_sans
-from ..module_utils.plan import documents
-from ..plugin_utils import adopted_inventory, output
-from ..plugin_utils.ansible_types import TaskVars
-from ..plugin_utils.controller_action import ControllerAction, read_inventory, registered
+from ..module_utils._adoption import layout
+from ..module_utils._adoption.survey import Survey
+from ..module_utils._core.addresses import etcd_client_url
+from ..module_utils._core.errors import QuorumError
+from ..module_utils._core.module import Result
+from ..module_utils._facts import records
+from ..plugin_utils._actions.controller_action import ControllerAction, read_inventory, registered
+from ..plugin_utils._checks import report
+from ..plugin_utils._checks.context import BUILD
+from ..plugin_utils._checks.findings import Finding, in_order
+from ..plugin_utils._inventory.model import Inventory
+from ..plugin_utils._inventory.reading import inventory_of
+from ..plugin_utils._kubespray import adopted_inventory, obstacles
+from ..plugin_utils._kubespray import report as adoption_report
+from ..plugin_utils._kubespray.cluster import Cluster
+from ..plugin_utils._kubespray.description import Description, describe
+from ..plugin_utils._output import output
+from ..plugin_utils._plan import documents
+from ..plugin_utils._plan.sans import api_server_sans
+from ..plugin_utils._sources.ansible_types import TaskVars
 
 _REGISTERED = "__adopt_survey"
 _GROUPS = ("kube_control_plane", "kube_node", "etcd")

@@ -16,12 +16,12 @@ from ansible.errors import AnsibleError
 from ansible.module_utils.common.validation import check_type_int, check_type_path
 from ansible.plugins.action import ActionBase
 
-from ..module_utils.core import log_lines
-from ..module_utils.core.errors import QuorumError
-from ..module_utils.core.module import Json, Result
-from ..module_utils.facts.health_model import TIMEOUT_SECONDS
-from ..plugin_utils import support_bundle
-from ..plugin_utils.ansible_types import TaskVars
+from ..module_utils._core import log_lines
+from ..module_utils._core.errors import QuorumError
+from ..module_utils._core.module import Json, Result
+from ..module_utils._facts.health_model import TIMEOUT_SECONDS
+from ..plugin_utils._output import support_bundle
+from ..plugin_utils._sources.ansible_types import TaskVars
 
 #: The prefix that ssh and Ansible put before the actual error.
 _ERROR_PREFIX = re.compile(r"^.*(?:port \d+: |via ssh: )", re.DOTALL)

@@ -17,15 +17,16 @@ from ansible import constants
 from ansible.module_utils.common.text.converters import to_text
 from ansible.utils.display import Display
 
-from ..module_utils.checks.report import postponed
-from ..module_utils.conditions import diagnosis, kubespray, model, prometheus, report, settings
-from ..module_utils.core.errors import QuorumError
-from ..module_utils.core.module import Result
-from ..module_utils.inventory.model import Inventory
-from ..module_utils.kubeadm.drift import CONFIG_MAP_KEYS, Configuration
-from ..plugin_utils import check_page, inventory_secrets, output, support_bundle
-from ..plugin_utils.ansible_types import TaskVars
-from ..plugin_utils.controller_action import ControllerAction, read_inventory
+from ..module_utils._core.errors import QuorumError
+from ..module_utils._core.module import Result
+from ..module_utils._kubeadm.drift import CONFIG_MAP_KEYS, Configuration
+from ..plugin_utils._actions.controller_action import ControllerAction, read_inventory
+from ..plugin_utils._checks.report import postponed
+from ..plugin_utils._conditions import diagnosis, kubespray, model, prometheus, report, settings
+from ..plugin_utils._inventory.model import Inventory
+from ..plugin_utils._output import check_page, output, support_bundle
+from ..plugin_utils._sources import inventory_secrets
+from ..plugin_utils._sources.ansible_types import TaskVars
 
 INFO_VARIABLE = "__check_info"
 COLORS = {model.ERROR: constants.COLOR_ERROR, model.WARNING: constants.COLOR_WARN, "ok": constants.COLOR_OK}

@@ -10,15 +10,17 @@ from typing import ClassVar
 
 from ansible.utils.display import Display
 
-from ..module_utils.core.errors import QuorumError
-from ..module_utils.core.module import Result
-from ..module_utils.host import registry_access, registry_mirrors
-from ..module_utils.host.images import Image
-from ..module_utils.inventory.model import Inventory
-from ..module_utils.plan import bootstrap, downloads, images
-from ..plugin_utils import download_lists, output, packages, play_variables, registries
-from ..plugin_utils.ansible_types import TaskVars
-from ..plugin_utils.controller_action import ControllerAction, read_inventory
+from ..module_utils._core.errors import QuorumError
+from ..module_utils._core.module import Result
+from ..module_utils._runtime import registry_access, registry_mirrors
+from ..module_utils._runtime.images import Image
+from ..plugin_utils._actions import registries
+from ..plugin_utils._actions.controller_action import ControllerAction, read_inventory
+from ..plugin_utils._inventory.model import Inventory
+from ..plugin_utils._output import download_lists, output
+from ..plugin_utils._plan import bootstrap, downloads, images
+from ..plugin_utils._sources import packages, play_variables
+from ..plugin_utils._sources.ansible_types import TaskVars
 
 _display = Display()
 

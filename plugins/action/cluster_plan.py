@@ -7,14 +7,14 @@ from __future__ import annotations
 import time
 from typing import ClassVar, cast
 
-from ..module_utils.checks import report, scope
-from ..module_utils.checks.context import BUILD, MAINTAIN, RESTORE, UPGRADE, Context
-from ..module_utils.core.module import Json, Result
-from ..module_utils.facts.model import HostFacts
-from ..module_utils.plan import cluster
-from ..plugin_utils import output
-from ..plugin_utils.ansible_types import HostVars, TaskVars
-from ..plugin_utils.controller_action import ControllerAction, read_inventory
+from ..module_utils._core.module import Json, Result
+from ..module_utils._facts.model import HostFacts
+from ..plugin_utils._actions.controller_action import ControllerAction, read_inventory
+from ..plugin_utils._checks import report, scope
+from ..plugin_utils._checks.context import BUILD, MAINTAIN, RESTORE, UPGRADE, Context
+from ..plugin_utils._output import output
+from ..plugin_utils._plan import cluster
+from ..plugin_utils._sources.ansible_types import HostVars, TaskVars
 
 INFO_VARIABLE = "__preflight_info"
 """The registered result of `kubeadm_info` on each host."""

@@ -9,10 +9,10 @@ import time
 
 from ansible.plugins.action import ActionBase
 
-from ..module_utils.conditions import diagnosis, model, report
-from ..module_utils.core.module import Result
-from ..plugin_utils.ansible_types import TaskVars
-from ..plugin_utils.controller_action import read_inventory
+from ..module_utils._core.module import Result
+from ..plugin_utils._actions.controller_action import read_inventory
+from ..plugin_utils._conditions import diagnosis, model, report
+from ..plugin_utils._sources.ansible_types import TaskVars
 
 
 class ActionModule(ActionBase):

@@ -9,9 +9,9 @@ import os
 
 from ansible.plugins.action import ActionBase
 
-from ..module_utils.core.module import Result
-from ..plugin_utils import run_identity
-from ..plugin_utils.ansible_types import TaskVars
+from ..module_utils._core.module import Result
+from ..plugin_utils._actions import run_identity
+from ..plugin_utils._sources.ansible_types import TaskVars
 
 MODULE = "quorum.kubernetes.kube_lock"
 

@@ -7,15 +7,15 @@ from __future__ import annotations
 import secrets
 from datetime import UTC, datetime
 
-from ..module_utils.core.errors import QuorumError
-from ..module_utils.core.module import Result
-from ..module_utils.facts import records
-from ..module_utils.host import authority
-from ..module_utils.rotation.host import Request
-from ..module_utils.rotation.layout import Pair
-from ..plugin_utils import new_keys
-from ..plugin_utils.ansible_types import TaskVars
-from ..plugin_utils.controller_action import ControllerAction, read_inventory, registered
+from ..module_utils._core.errors import QuorumError
+from ..module_utils._core.module import Result
+from ..module_utils._facts import records
+from ..module_utils._pki import authority
+from ..module_utils._rotation.host import Request
+from ..module_utils._rotation.layout import Pair
+from ..plugin_utils._actions import new_keys
+from ..plugin_utils._actions.controller_action import ControllerAction, read_inventory, registered
+from ..plugin_utils._sources.ansible_types import TaskVars
 
 
 class ActionModule(ControllerAction):

@@ -7,17 +7,18 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import ClassVar
 
-from ..module_utils.core.errors import QuorumError
-from ..module_utils.core.module import Result
-from ..module_utils.facts import predicates, records
-from ..module_utils.facts.model import HostFacts
-from ..module_utils.host import authority
-from ..module_utils.inventory.model import Inventory, split_list
-from ..module_utils.kubeadm.host_state import NONE, PARTIAL
-from ..module_utils.rotation import planner
-from ..module_utils.rotation.host import Inspection, fingerprint
-from ..plugin_utils.ansible_types import TaskVars
-from ..plugin_utils.controller_action import ControllerAction, read_inventory, registered
+from ..module_utils._core.errors import QuorumError
+from ..module_utils._core.module import Result
+from ..module_utils._facts import records
+from ..module_utils._facts.model import HostFacts
+from ..module_utils._kubeadm.host_state import NONE, PARTIAL
+from ..module_utils._pki import authority
+from ..module_utils._rotation import planner
+from ..module_utils._rotation.host import Inspection, fingerprint
+from ..plugin_utils._actions.controller_action import ControllerAction, read_inventory, registered
+from ..plugin_utils._inventory.model import Inventory, split_list
+from ..plugin_utils._plan import predicates
+from ..plugin_utils._sources.ansible_types import TaskVars
 
 
 class ActionModule(ControllerAction):

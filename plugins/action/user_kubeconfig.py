@@ -13,13 +13,12 @@ from typing import cast
 
 from ansible.plugins.action import ActionBase
 
-from ..module_utils.api import users
-from ..module_utils.core.errors import QuorumError
-from ..module_utils.core.module import Result, require
-from ..module_utils.host import x509
-from ..module_utils.kubeadm import kubeconfigs
-from ..plugin_utils import kubeconfig_files, output_paths
-from ..plugin_utils.ansible_types import TaskVars
+from ..module_utils._api import users
+from ..module_utils._core.errors import QuorumError
+from ..module_utils._core.module import Result, require
+from ..module_utils._pki import kubeconfigs, x509
+from ..plugin_utils._actions import kubeconfig_files, output_paths
+from ..plugin_utils._sources.ansible_types import TaskVars
 
 MODULE = "quorum.kubernetes.user_kubeconfig"
 FILE_FIX = "make its directory writable, or choose another path"

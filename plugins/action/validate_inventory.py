@@ -6,21 +6,15 @@ from __future__ import annotations
 from datetime import date
 from typing import ClassVar
 
-from ..module_utils.checks import report, scope
-from ..module_utils.core.module import Result
-from ..module_utils.inventory.model import RawInventory
-from ..module_utils.inventory.variables import CONFIRMATIONS
-from ..plugin_utils import (
-    broken_variables,
-    inventory_reader,
-    inventory_sources,
-    orphans,
-    output,
-    output_paths,
-    play_variables,
-)
-from ..plugin_utils.ansible_types import TaskVars
-from ..plugin_utils.controller_action import ControllerAction
+from ..module_utils._core.module import Result
+from ..plugin_utils._actions import output_paths
+from ..plugin_utils._actions.controller_action import ControllerAction
+from ..plugin_utils._checks import report, scope
+from ..plugin_utils._inventory.model import RawInventory
+from ..plugin_utils._inventory.variables import CONFIRMATIONS
+from ..plugin_utils._output import output
+from ..plugin_utils._sources import broken_variables, inventory_reader, inventory_sources, orphans, play_variables
+from ..plugin_utils._sources.ansible_types import TaskVars
 
 
 class ActionModule(ControllerAction):

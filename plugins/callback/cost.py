@@ -39,7 +39,7 @@ from ansible.executor.stats import AggregateStats
 from ansible.plugins.callback import CallbackBase
 from ansible.plugins.loader import action_loader
 
-from ..plugin_utils.cost import Cost
+from ..plugin_utils._output.cost import Cost
 
 if TYPE_CHECKING:  # an older ansible-core lacks it, and must get as far as the version check
     from ansible.executor.task_result import CallbackTaskResult

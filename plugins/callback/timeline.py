@@ -36,9 +36,9 @@ from ansible.playbook.play import Play
 from ansible.playbook.task import Task
 from ansible.plugins.callback import CallbackBase
 
-from ..plugin_utils import timeline_text as text
-from ..plugin_utils.status_line import StatusLine
-from ..plugin_utils.timeline import CHANGED, FAILED, OK, SKIPPED, UNREACHABLE, Timeline
+from ..plugin_utils._output import timeline_text as text
+from ..plugin_utils._output.status_line import StatusLine
+from ..plugin_utils._output.timeline import CHANGED, FAILED, OK, SKIPPED, UNREACHABLE, Timeline
 
 if TYPE_CHECKING:  # an older ansible-core lacks it, and must get as far as the version check
     from ansible.executor.task_result import CallbackTaskResult

@@ -60,7 +60,7 @@ from typing import Callable
 
 from ansible.errors import AnsibleFilterError
 
-from ..module_utils.kubeadm import sans
+from ..plugin_utils._plan import sans
 
 
 def api_server_sans(

@@ -35,8 +35,8 @@ from collections.abc import Callable
 
 from ansible.errors import AnsibleFilterError
 
-from ..module_utils.core.errors import QuorumError
-from ..module_utils.host import x509
+from ..module_utils._core.errors import QuorumError
+from ..module_utils._pki import x509
 
 
 def ca_cert_hash(pem: object) -> str:

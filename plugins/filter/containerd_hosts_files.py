@@ -43,8 +43,8 @@ from collections.abc import Callable, Mapping, Sequence
 
 from ansible.errors import AnsibleFilterError
 
-from ..module_utils.host import registry_mirrors
-from ..module_utils.host.registry_access import Access
+from ..module_utils._runtime import registry_mirrors
+from ..module_utils._runtime.registry_access import Access
 
 
 def containerd_hosts_files(

@@ -35,8 +35,8 @@ from typing import Callable
 
 from ansible.errors import AnsibleFilterError
 
-from ..module_utils.core.errors import QuorumError
-from ..module_utils.etcd.bootstrap import initial_cluster
+from ..module_utils._core.errors import QuorumError
+from ..module_utils._etcd.bootstrap import initial_cluster
 
 
 def etcd_initial_cluster(members: object) -> str:

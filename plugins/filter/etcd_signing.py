@@ -42,7 +42,7 @@ from typing import Callable
 
 from ansible.errors import AnsibleFilterError
 
-from ..module_utils.etcd.certificates import SigningPlan, signing_plan
+from ..module_utils._pki.external_etcd import SigningPlan, signing_plan
 
 
 def etcd_signing(reports: object, candidates: object) -> SigningPlan:

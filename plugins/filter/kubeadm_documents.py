@@ -54,8 +54,8 @@ from typing import Callable
 
 from ansible.errors import AnsibleFilterError
 
-from ..module_utils.core.errors import QuorumError
-from ..module_utils.kubeadm import documents
+from ..module_utils._core.errors import QuorumError
+from ..module_utils._kubeadm import documents
 
 
 def kubeadm_documents(settings: object, kind: str) -> list[documents.Document]:

@@ -36,7 +36,7 @@ from dataclasses import asdict
 
 from ansible.errors import AnsibleFilterError
 
-from ..module_utils.host import registry_access
+from ..module_utils._runtime import registry_access
 
 
 def registry_logins(registries: object) -> list[dict[str, str]]:

@@ -33,7 +33,7 @@ from collections.abc import Callable, Mapping
 
 from ansible.errors import AnsibleFilterError
 
-from ..module_utils.host import toml
+from ..module_utils._runtime import toml
 
 
 def to_toml(document: object) -> str:

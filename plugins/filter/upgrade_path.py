@@ -39,7 +39,7 @@ from collections.abc import Callable
 
 from ansible.errors import AnsibleFilterError
 
-from ..module_utils.core import versions
+from ..module_utils._core import versions
 
 
 def upgrade_path(current: object, target: object) -> list[str]:

@@ -38,10 +38,12 @@ from datetime import date
 
 from ansible.plugins.lookup import LookupBase
 
-from ..module_utils.checks import report
-from ..module_utils.inventory.model import RawInventory
-from ..plugin_utils import ansible_version, broken_variables, output, workers
-from ..plugin_utils.ansible_types import TaskVars
+from ..plugin_utils._actions import ansible_version, workers
+from ..plugin_utils._checks import report
+from ..plugin_utils._inventory.model import RawInventory
+from ..plugin_utils._output import output
+from ..plugin_utils._sources import broken_variables
+from ..plugin_utils._sources.ansible_types import TaskVars
 
 
 class LookupModule(LookupBase):

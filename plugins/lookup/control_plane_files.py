@@ -36,9 +36,9 @@ _raw:
 from ansible.errors import AnsibleLookupError
 from ansible.plugins.lookup import LookupBase
 
-from ..module_utils.kubeadm.control_plane_files import File
-from ..module_utils.plan import control_plane
-from ..plugin_utils import file_sources
+from ..module_utils._kubeadm.control_plane_files import File
+from ..plugin_utils._plan import control_plane
+from ..plugin_utils._sources import file_sources
 
 
 class LookupModule(LookupBase):

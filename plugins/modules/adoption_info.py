@@ -38,13 +38,13 @@ survey:
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.adoption import survey
-from ..module_utils.core.disk import Disk
-from ..module_utils.core.errors import QuorumError
-from ..module_utils.core.long_command import LongCommand
-from ..module_utils.core.module import Result, finish
-from ..module_utils.core.runner import SubprocessRunner
-from ..module_utils.facts import records
+from ..module_utils._adoption import survey
+from ..module_utils._core.disk import Disk
+from ..module_utils._core.errors import QuorumError
+from ..module_utils._core.long_command import LongCommand
+from ..module_utils._core.module import Result, finish
+from ..module_utils._core.runner import SubprocessRunner
+from ..module_utils._facts import records
 
 PREVIOUS_RUN_TIMEOUT = 900
 

@@ -95,17 +95,18 @@ from typing import TypedDict
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.adoption import control_plane, layout, leftovers, member, node, proxy
-from ..module_utils.adoption.machine import Machine
-from ..module_utils.adoption.transaction import write
-from ..module_utils.core import paths
-from ..module_utils.core.disk import Disk
-from ..module_utils.core.errors import QuorumError
-from ..module_utils.core.long_command import LongCommand
-from ..module_utils.core.module import Result, finish
-from ..module_utils.core.runner import SubprocessRunner
-from ..module_utils.kubeadm import drift, kubeconfigs
-from ..module_utils.kubeadm.documents import Document
+from ..module_utils._adoption import control_plane, layout, leftovers, member, node, proxy
+from ..module_utils._adoption.machine import Machine
+from ..module_utils._adoption.transaction import write
+from ..module_utils._core import paths
+from ..module_utils._core.disk import Disk
+from ..module_utils._core.errors import QuorumError
+from ..module_utils._core.long_command import LongCommand
+from ..module_utils._core.module import Result, finish
+from ..module_utils._core.runner import SubprocessRunner
+from ..module_utils._kubeadm import drift
+from ..module_utils._kubeadm.documents import Document
+from ..module_utils._pki import kubeconfigs
 
 PREVIOUS_RUN_TIMEOUT = 900
 _RECOVERY = {layout.NODE: node.roll_back, layout.ETCD: member.resume, layout.PROXY: proxy.roll_back}

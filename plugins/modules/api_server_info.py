@@ -57,14 +57,14 @@ from functools import partial
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.core import paths
-from ..module_utils.core.addresses import etcd_client_url
-from ..module_utils.core.disk import Disk
-from ..module_utils.core.errors import QuorumError
-from ..module_utils.core.module import Result, finish
-from ..module_utils.core.threads import parallel
-from ..module_utils.core.waiter import wait_until
-from ..module_utils.kubeadm import cluster_facts, pod_manifest
+from ..module_utils._core import paths
+from ..module_utils._core.addresses import etcd_client_url
+from ..module_utils._core.disk import Disk
+from ..module_utils._core.errors import QuorumError
+from ..module_utils._core.module import Result, finish
+from ..module_utils._core.threads import parallel
+from ..module_utils._core.waiter import wait_until
+from ..module_utils._kubeadm import cluster_facts, pod_manifest
 
 PROBE_TIMEOUT_SECONDS = 15.0
 REPAIR_PEER_FIX = "repair the API server on another control plane first (check.yml shows the cause)"

@@ -38,8 +38,8 @@ versions:
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.core.module import finish
-from ..module_utils.host import package_task
+from ..module_utils._core.module import finish
+from ..module_utils._distro import package_task
 
 
 def main() -> None:

@@ -78,11 +78,11 @@ import time
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.core.errors import QuorumError
-from ..module_utils.core.module import Result, finish, require
-from ..module_utils.core.runner import Runner, SubprocessRunner
-from ..module_utils.etcd import backup_file, remote_backups, snapshots
-from ..module_utils.host import restic
+from ..module_utils._backup import backup_file, remote_backups, restic
+from ..module_utils._core.errors import QuorumError
+from ..module_utils._core.module import Result, finish, require
+from ..module_utils._core.runner import Runner, SubprocessRunner
+from ..module_utils._etcd import snapshots
 
 
 def upload(client: restic.Restic, path: str, cluster: str, passphrase: str) -> list[str]:

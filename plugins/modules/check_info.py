@@ -96,11 +96,11 @@ logs:
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.core.disk import Disk
-from ..module_utils.core.module import finish
-from ..module_utils.core.runner import SubprocessRunner
-from ..module_utils.facts import health, health_model
-from ..module_utils.host import restic
+from ..module_utils._backup import restic
+from ..module_utils._core.disk import Disk
+from ..module_utils._core.module import finish
+from ..module_utils._core.runner import SubprocessRunner
+from ..module_utils._facts import health, health_model
 
 DEFAULT_PATHS = ["/", "/run", "/tmp", "/var/lib/etcd", "/var/lib/containerd", "/var/lib/kubelet", "/var/log"]  # noqa: S108 - only measured
 

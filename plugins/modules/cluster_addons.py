@@ -98,16 +98,17 @@ from itertools import chain
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.api import addons, apply, charts
-from ..module_utils.api.addons import Addon
-from ..module_utils.api.direct import DirectKubectl
-from ..module_utils.api.kubectl import Kubectl
-from ..module_utils.api.objects import Reference, delete, obsolete, reference
-from ..module_utils.api.transaction import Transaction, exclusive
-from ..module_utils.core.module import Json, Result, finish
-from ..module_utils.core.runner import SubprocessRunner
-from ..module_utils.core.waiter import wait_until
-from ..module_utils.host import proxy
+from ..module_utils._addons import addons, charts
+from ..module_utils._addons.addons import Addon
+from ..module_utils._addons.transaction import Transaction, exclusive
+from ..module_utils._api import apply
+from ..module_utils._api.direct import DirectKubectl
+from ..module_utils._api.kubectl import Kubectl
+from ..module_utils._api.objects import Reference, delete, obsolete, reference
+from ..module_utils._core.module import Json, Result, finish
+from ..module_utils._core.runner import SubprocessRunner
+from ..module_utils._core.waiter import wait_until
+from ..module_utils._host import proxy
 
 REQUEST_SECONDS = 30
 INTERVAL_SECONDS = 2.0

@@ -90,15 +90,16 @@ import tempfile
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.api.kubectl import Kubectl
-from ..module_utils.core.disk import Disk
-from ..module_utils.core.module import Result, finish
-from ..module_utils.core.paths import API_SERVER_MANIFEST
-from ..module_utils.core.runner import Runner, SubprocessRunner
-from ..module_utils.etcd import backup_file, backups, snapshots
-from ..module_utils.etcd import options as etcd_options
-from ..module_utils.host import kubespray, sealed
-from ..module_utils.kubeadm import backup_secrets, cluster_facts
+from ..module_utils._api.kubectl import Kubectl
+from ..module_utils._backup import backup_file, backup_secrets, backups, sealed
+from ..module_utils._core.disk import Disk
+from ..module_utils._core.module import Result, finish
+from ..module_utils._core.paths import API_SERVER_MANIFEST
+from ..module_utils._core.runner import Runner, SubprocessRunner
+from ..module_utils._distro import kubespray
+from ..module_utils._etcd import options as etcd_options
+from ..module_utils._etcd import snapshots
+from ..module_utils._kubeadm import cluster_facts
 
 REQUEST_SECONDS = 30
 LEGACY_SCRATCH_PREFIX = ".backup-"

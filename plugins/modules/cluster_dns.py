@@ -79,16 +79,18 @@ from typing import cast
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.api import apply, coredns, dns_budget, dns_canary, pods, rollout
-from ..module_utils.api.coredns import Options, Settings, Snapshot
-from ..module_utils.api.direct import DirectKubectl
-from ..module_utils.api.dns_budget import NAMESPACE
-from ..module_utils.api.health import COREDNS
-from ..module_utils.api.kubectl import Kubectl
-from ..module_utils.api.transaction import exclusive
-from ..module_utils.core.errors import QuorumError
-from ..module_utils.core.module import Result, finish
-from ..module_utils.core.runner import SubprocessRunner
+from ..module_utils._addons.transaction import exclusive
+from ..module_utils._api import apply, pods, rollout
+from ..module_utils._api.direct import DirectKubectl
+from ..module_utils._api.health import COREDNS
+from ..module_utils._api.kubectl import Kubectl
+from ..module_utils._core.errors import QuorumError
+from ..module_utils._core.module import Result, finish
+from ..module_utils._core.runner import SubprocessRunner
+from ..module_utils._dns import coredns, dns_canary
+from ..module_utils._dns.coredns import Options, Settings, Snapshot
+from ..module_utils._drain import dns_budget
+from ..module_utils._drain.dns_budget import NAMESPACE
 
 
 class Params(Options):

@@ -51,7 +51,7 @@ plan:
   description: The cluster-wide settings and the plan for each host. Roles read it as C(quorum_plan).
   returned: success
   type: dict
-  contains:  # written by `make docs` from module_utils/plan/model.py; do not edit
+  contains:  # written by `make docs` from plugin_utils/_plan/model.py; do not edit
     first_control_plane: {type: str, description: "The control plane from which the playbooks query and change the
       cluster."}
     initialized: {type: bool, description: "Whether a cluster exists."}

@@ -153,16 +153,17 @@ from collections.abc import Sequence
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.core.disk import Disk
-from ..module_utils.core.errors import QuorumError
-from ..module_utils.core.module import Result, finish
-from ..module_utils.core.paths import RETIRED_AUTHORITIES
-from ..module_utils.core.runner import Runner, SubprocessRunner
-from ..module_utils.etcd import backup_file, backups, encryption, snapshots
-from ..module_utils.etcd import release as etcd_release
-from ..module_utils.host import files as host_files
-from ..module_utils.host import kubespray, sealed, x509
-from ..module_utils.kubeadm import backup_keys, backup_secrets
+from ..module_utils._backup import backup_file, backup_keys, backup_secrets, backups, encryption, sealed
+from ..module_utils._core.disk import Disk
+from ..module_utils._core.errors import QuorumError
+from ..module_utils._core.module import Result, finish
+from ..module_utils._core.paths import RETIRED_AUTHORITIES
+from ..module_utils._core.runner import Runner, SubprocessRunner
+from ..module_utils._distro import kubespray
+from ..module_utils._etcd import release as etcd_release
+from ..module_utils._etcd import snapshots
+from ..module_utils._host import files as host_files
+from ..module_utils._pki import x509
 
 # The file from the option `snapshot` is unpacked under this name, next to the backup's own snapshot.
 NEWER_SNAPSHOT = "later.db"

@@ -63,10 +63,10 @@ pulled:
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.core.errors import QuorumError
-from ..module_utils.core.runner import SubprocessRunner
-from ..module_utils.host import options
-from ..module_utils.host.pulls import pull_missing
+from ..module_utils._core.errors import QuorumError
+from ..module_utils._core.runner import SubprocessRunner
+from ..module_utils._host import options
+from ..module_utils._runtime.pulls import pull_missing
 
 
 def main() -> None:

@@ -131,13 +131,13 @@ import pwd
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.core.errors import QuorumError
-from ..module_utils.core.module import Result, changed, finish
-from ..module_utils.core.paths import EXTERNAL_ETCD_PKI
-from ..module_utils.core.runner import SubprocessRunner
-from ..module_utils.etcd.certificates import CertificateSpec, Pki, Request, SigningPlan
-from ..module_utils.host import authority
-from ..module_utils.host import files as host_files
+from ..module_utils._core.errors import QuorumError
+from ..module_utils._core.module import Result, changed, finish
+from ..module_utils._core.paths import EXTERNAL_ETCD_PKI
+from ..module_utils._core.runner import SubprocessRunner
+from ..module_utils._host import files as host_files
+from ..module_utils._pki import authority
+from ..module_utils._pki.external_etcd import CertificateSpec, Pki, Request, SigningPlan
 
 KEY_MODE = 0o600
 

@@ -95,12 +95,12 @@ sizes:
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.core import paths
-from ..module_utils.core.module import Result, changed, finish, require
-from ..module_utils.etcd import options as etcd_options
-from ..module_utils.etcd.defragmentation import Defragmenter, below_quota, is_fragmented, leader_last
-from ..module_utils.etcd.membership import Membership
-from ..module_utils.etcd.quota import MIB
+from ..module_utils._core import paths
+from ..module_utils._core.module import Result, changed, finish, require
+from ..module_utils._etcd import options as etcd_options
+from ..module_utils._etcd.defragmentation import Defragmenter, below_quota, is_fragmented, leader_last
+from ..module_utils._etcd.membership import Membership
+from ..module_utils._etcd.quota import MIB
 
 
 class Params(etcd_options.Params):

@@ -134,13 +134,13 @@ decision:
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.core.errors import QuorumError
-from ..module_utils.core.module import Result, finish
-from ..module_utils.core.waiter import wait_until
-from ..module_utils.etcd import client as etcd_client
-from ..module_utils.etcd import options as etcd_options
-from ..module_utils.etcd.members import ClusterView, disagreements, missing_members
-from ..module_utils.etcd.quorum import ACTIONS, Decision, Step, decide
+from ..module_utils._core.errors import QuorumError
+from ..module_utils._core.module import Result, finish
+from ..module_utils._core.waiter import wait_until
+from ..module_utils._etcd import client as etcd_client
+from ..module_utils._etcd import options as etcd_options
+from ..module_utils._etcd.members import ClusterView, disagreements, missing_members
+from ..module_utils._etcd.quorum import ACTIONS, Decision, Step, decide
 
 
 def step_decision(module: AnsibleModule, view: ClusterView) -> Decision | None:

@@ -83,9 +83,9 @@ members:
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.core.module import Result, changed, finish, require
-from ..module_utils.etcd import options as etcd_options
-from ..module_utils.etcd.membership import Membership
+from ..module_utils._core.module import Result, changed, finish, require
+from ..module_utils._etcd import options as etcd_options
+from ..module_utils._etcd.membership import Membership
 
 
 def run(module: AnsibleModule, membership: Membership) -> Result:

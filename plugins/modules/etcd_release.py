@@ -80,16 +80,16 @@ import tempfile
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.core.disk import Disk
-from ..module_utils.core.errors import QuorumError
-from ..module_utils.core.module import Result, changed, finish
-from ..module_utils.core.runner import Runner, SubprocessRunner, run_checked
-from ..module_utils.etcd import data_directory, data_guard
-from ..module_utils.etcd import release as etcd_release
-from ..module_utils.host import files as host_files
-from ..module_utils.host import proxy
-from ..module_utils.host.download import fetch_digest
-from ..module_utils.kubeadm import disk_facts
+from ..module_utils._core.disk import Disk
+from ..module_utils._core.errors import QuorumError
+from ..module_utils._core.module import Result, changed, finish
+from ..module_utils._core.runner import Runner, SubprocessRunner, run_checked
+from ..module_utils._etcd import data_directory, data_guard
+from ..module_utils._etcd import release as etcd_release
+from ..module_utils._host import files as host_files
+from ..module_utils._host import proxy
+from ..module_utils._host.download import fetch_digest
+from ..module_utils._kubeadm import disk_facts
 
 USER = "etcd"
 # Lines that occur in other etcd units, but never in the unit that the etcd role writes.

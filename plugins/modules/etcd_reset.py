@@ -68,16 +68,16 @@ from collections.abc import Sequence
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.core.disk import Disk
-from ..module_utils.core.errors import QuorumError
-from ..module_utils.core.module import Result, finish
-from ..module_utils.core.paths import ETCD_DATA, EXTERNAL_ETCD, KUBERNETES, PKI, RETIRED_AUTHORITIES, ROTATION
-from ..module_utils.core.runner import Runner, SubprocessRunner, run_checked
-from ..module_utils.etcd import client as etcd_client
-from ..module_utils.etcd import data_directory
-from ..module_utils.etcd import release as etcd_release
-from ..module_utils.etcd.client import Credentials, Gateway, HttpGateway
-from ..module_utils.etcd.options import LOCAL_ENDPOINT
+from ..module_utils._core.disk import Disk
+from ..module_utils._core.errors import QuorumError
+from ..module_utils._core.module import Result, finish
+from ..module_utils._core.paths import ETCD_DATA, EXTERNAL_ETCD, KUBERNETES, PKI, RETIRED_AUTHORITIES, ROTATION
+from ..module_utils._core.runner import Runner, SubprocessRunner, run_checked
+from ..module_utils._etcd import client as etcd_client
+from ..module_utils._etcd import data_directory
+from ..module_utils._etcd import release as etcd_release
+from ..module_utils._etcd.client import Credentials, Gateway, HttpGateway
+from ..module_utils._etcd.options import LOCAL_ENDPOINT
 
 UNIT_DIRECTORY = "/etc/systemd/system"
 SETTINGS_FILE = "etcd.env"

@@ -102,14 +102,14 @@ from typing import TypedDict
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.core.errors import QuorumError
-from ..module_utils.core.module import Result, finish
-from ..module_utils.core.paths import ETCD_DATA
-from ..module_utils.core.runner import Runner, SubprocessRunner
-from ..module_utils.etcd import bootstrap as etcd_bootstrap
-from ..module_utils.etcd import data_directory, snapshots
-from ..module_utils.etcd import release as etcd_release
-from ..module_utils.etcd.snapshots import EtcdUtl
+from ..module_utils._core.errors import QuorumError
+from ..module_utils._core.module import Result, finish
+from ..module_utils._core.paths import ETCD_DATA
+from ..module_utils._core.runner import Runner, SubprocessRunner
+from ..module_utils._etcd import bootstrap as etcd_bootstrap
+from ..module_utils._etcd import data_directory, snapshots
+from ..module_utils._etcd import release as etcd_release
+from ..module_utils._etcd.snapshots import EtcdUtl
 
 
 class Params(TypedDict):

@@ -108,21 +108,21 @@ import os
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.core.disk import Disk
-from ..module_utils.core.errors import QuorumError
-from ..module_utils.core.module import Result, changed, finish
-from ..module_utils.core.paths import ETCD_DATA, EXTERNAL_ETCD
-from ..module_utils.core.runner import Runner, SubprocessRunner, run_checked
-from ..module_utils.core.waiter import wait_until
-from ..module_utils.etcd import bootstrap as etcd_bootstrap
-from ..module_utils.etcd import data_directory, data_guard
-from ..module_utils.etcd import options as etcd_options
-from ..module_utils.etcd import release as etcd_release
-from ..module_utils.etcd.members import ClusterView, disagreements
-from ..module_utils.etcd.membership import Membership
-from ..module_utils.host import files as host_files
-from ..module_utils.host import services
-from ..module_utils.host.services import DesiredService
+from ..module_utils._core.disk import Disk
+from ..module_utils._core.errors import QuorumError
+from ..module_utils._core.module import Result, changed, finish
+from ..module_utils._core.paths import ETCD_DATA, EXTERNAL_ETCD
+from ..module_utils._core.runner import Runner, SubprocessRunner, run_checked
+from ..module_utils._core.waiter import wait_until
+from ..module_utils._etcd import bootstrap as etcd_bootstrap
+from ..module_utils._etcd import data_directory, data_guard
+from ..module_utils._etcd import options as etcd_options
+from ..module_utils._etcd import release as etcd_release
+from ..module_utils._etcd.members import ClusterView, disagreements
+from ..module_utils._etcd.membership import Membership
+from ..module_utils._host import files as host_files
+from ..module_utils._host import services
+from ..module_utils._host.services import DesiredService
 
 
 class Service:

@@ -95,12 +95,13 @@ import os
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.core.disk import Disk
-from ..module_utils.core.module import Result, finish
-from ..module_utils.core.runner import Runner, SubprocessRunner
-from ..module_utils.etcd import options as etcd_options
-from ..module_utils.etcd import snapshot_job, snapshots
-from ..module_utils.host import writeback
+from ..module_utils._backup import snapshot_job
+from ..module_utils._core.disk import Disk
+from ..module_utils._core.module import Result, finish
+from ..module_utils._core.runner import Runner, SubprocessRunner
+from ..module_utils._etcd import options as etcd_options
+from ..module_utils._etcd import snapshots
+from ..module_utils._host import writeback
 
 
 def run(module: AnsibleModule, runner: Runner) -> Result:

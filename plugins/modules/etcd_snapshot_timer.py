@@ -105,15 +105,16 @@ from dataclasses import replace
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.core.disk import Disk
-from ..module_utils.core.errors import QuorumError
-from ..module_utils.core.module import Result, finish, require
-from ..module_utils.core.runner import Runner, SubprocessRunner
-from ..module_utils.host import restic, sealed, timers
-from ..module_utils.host.configuration import HostConfig
-from ..module_utils.host.kernel import KernelView
-from ..module_utils.kubeadm import authorities, snapshot_timer
-from ..module_utils.kubeadm.snapshot_timer import ETCD_CA, PATHS
+from ..module_utils._backup import restic, sealed, snapshot_timer
+from ..module_utils._backup.snapshot_timer import ETCD_CA, PATHS
+from ..module_utils._core.disk import Disk
+from ..module_utils._core.errors import QuorumError
+from ..module_utils._core.module import Result, finish, require
+from ..module_utils._core.runner import Runner, SubprocessRunner
+from ..module_utils._host import timers
+from ..module_utils._host.configuration import HostConfig
+from ..module_utils._host.kernel import KernelView
+from ..module_utils._pki import authorities
 
 
 def install(module: AnsibleModule, host: HostConfig, runner: Runner, disk: Disk) -> None:

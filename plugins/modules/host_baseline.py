@@ -55,14 +55,15 @@ from collections.abc import Collection
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.core.errors import QuorumError
-from ..module_utils.core.module import Result, finish
-from ..module_utils.core.runner import Runner, SubprocessRunner
-from ..module_utils.host import baseline, inotify, os_family, package_backends, proxy
-from ..module_utils.host.configuration import HostConfig
-from ..module_utils.host.kernel import KernelView
-from ..module_utils.host.package_manager import Package, PackageManager
-from ..module_utils.host.services import DesiredService
+from ..module_utils._core.errors import QuorumError
+from ..module_utils._core.module import Result, finish
+from ..module_utils._core.runner import Runner, SubprocessRunner
+from ..module_utils._distro import os_family, package_backends
+from ..module_utils._distro.package_manager import Package, PackageManager
+from ..module_utils._host import baseline, inotify, proxy
+from ..module_utils._host.configuration import HostConfig
+from ..module_utils._host.kernel import KernelView
+from ..module_utils._host.services import DesiredService
 
 LOCK_SECONDS = 300
 PROBLEMS = {

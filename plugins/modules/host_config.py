@@ -185,11 +185,12 @@ services:
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.core.errors import QuorumError
-from ..module_utils.core.runner import SubprocessRunner
-from ..module_utils.host import options
-from ..module_utils.host.configuration import HostConfig, configure
-from ..module_utils.host.kernel import KernelView
+from ..module_utils._core.errors import QuorumError
+from ..module_utils._core.runner import SubprocessRunner
+from ..module_utils._host import options
+from ..module_utils._host.configuration import HostConfig, configure
+from ..module_utils._host.kernel import KernelView
+from ..module_utils._network import haproxy
 
 
 def main() -> None:
@@ -197,7 +198,7 @@ def main() -> None:
         argument_spec={**options.CONFIGURATION, "hidden": {**options.STRING_LIST, "no_log": True}},
         supports_check_mode=True,
     )
-    host = HostConfig(SubprocessRunner(), KernelView(), module.check_mode)
+    host = HostConfig(SubprocessRunner(), KernelView(), module.check_mode, around_reload=haproxy.around_reload)
     try:
         configure(host, module.params)
     except QuorumError as error:

@@ -86,11 +86,11 @@ changes:
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.core.disk import Disk
-from ..module_utils.core.module import Result, changed, finish
-from ..module_utils.core.runner import Runner, SubprocessRunner
-from ..module_utils.host import firewall
-from ..module_utils.host.firewall_rules import Request
+from ..module_utils._core.disk import Disk
+from ..module_utils._core.module import Result, changed, finish
+from ..module_utils._core.runner import Runner, SubprocessRunner
+from ..module_utils._network import firewall
+from ..module_utils._network.firewall_rules import Request
 
 
 def converge(module: AnsibleModule, runner: Runner, disk: Disk) -> Result:

@@ -101,22 +101,25 @@ from typing import TypedDict
 from ansible.module_utils.basic import AnsibleModule
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 
-from ..module_utils.api.kubectl import Kubectl
-from ..module_utils.core import paths
-from ..module_utils.core.disk import Disk
-from ..module_utils.core.errors import QuorumError
-from ..module_utils.core.long_command import LongCommand
-from ..module_utils.core.module import Result, changed, finish
-from ..module_utils.core.runner import Runner, SubprocessRunner
-from ..module_utils.host import failover, options, package_backends, patch_progress, probes, proxy
-from ..module_utils.host.kernel import KernelView
-from ..module_utils.host.package_manager import TRANSACTION_TIMEOUT, Repository
-from ..module_utils.host.patching import REBOOT_POLICIES, Patch
-from ..module_utils.host.rollout import Rollout
-from ..module_utils.host.runtime import CONTAINERD
-from ..module_utils.host.setup import Setup
-from ..module_utils.kubeadm import disk_facts
-from ..module_utils.kubeadm.static_pods import Containers
+from ..module_utils._api.kubectl import Kubectl
+from ..module_utils._components.static_pods import Containers
+from ..module_utils._core import paths
+from ..module_utils._core.disk import Disk
+from ..module_utils._core.errors import QuorumError
+from ..module_utils._core.long_command import LongCommand
+from ..module_utils._core.module import Result, changed, finish
+from ..module_utils._core.runner import Runner, SubprocessRunner
+from ..module_utils._distro import package_backends
+from ..module_utils._distro.package_manager import TRANSACTION_TIMEOUT, Repository
+from ..module_utils._host import options, proxy
+from ..module_utils._host.kernel import KernelView
+from ..module_utils._host.runtime import CONTAINERD
+from ..module_utils._host_setup import patch_progress, probes
+from ..module_utils._host_setup.patching import REBOOT_POLICIES, Patch
+from ..module_utils._host_setup.rollout import Rollout
+from ..module_utils._host_setup.setup import Setup
+from ..module_utils._kubeadm import disk_facts
+from ..module_utils._network import failover
 
 
 class Params(TypedDict):

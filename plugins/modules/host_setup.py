@@ -152,14 +152,14 @@ import contextlib
 from ansible.module_utils.basic import AnsibleModule
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 
-from ..module_utils.core.errors import QuorumError
-from ..module_utils.core.long_command import LongCommand
-from ..module_utils.core.module import Json, Result, finish
-from ..module_utils.core.runner import Runner, SubprocessRunner
-from ..module_utils.host import files, options
-from ..module_utils.host.kernel import KernelView
-from ..module_utils.host.registry_access import Access
-from ..module_utils.host.setup import Setup, Steps
+from ..module_utils._core.errors import QuorumError
+from ..module_utils._core.long_command import LongCommand
+from ..module_utils._core.module import Json, Result, finish
+from ..module_utils._core.runner import Runner, SubprocessRunner
+from ..module_utils._host import files, options
+from ..module_utils._host.kernel import KernelView
+from ..module_utils._host_setup.setup import Setup, Steps
+from ..module_utils._runtime.registry_access import Access
 
 PREVIOUS_RUN_TIMEOUT = 900
 

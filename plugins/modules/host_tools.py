@@ -95,11 +95,11 @@ from collections.abc import Mapping
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.api import charts, tools
-from ..module_utils.core.disk import Disk
-from ..module_utils.core.module import Result, changed, finish, require
-from ..module_utils.etcd import release
-from ..module_utils.host import proxy
+from ..module_utils._addons import charts, tools
+from ..module_utils._core.disk import Disk
+from ..module_utils._core.module import Result, changed, finish, require
+from ..module_utils._etcd import release
+from ..module_utils._host import proxy
 
 
 def download_of(name: str, params: Mapping[str, str]) -> charts.Archive | None:

@@ -99,17 +99,18 @@ import os
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.api import apply, charts
-from ..module_utils.api.direct import DirectKubectl
-from ..module_utils.api.kubectl import Kubectl
-from ..module_utils.api.transaction import Transaction, exclusive
-from ..module_utils.core import paths
-from ..module_utils.core.addresses import server_url
-from ..module_utils.core.disk import Disk
-from ..module_utils.core.module import Json, Result, finish
-from ..module_utils.core.runner import SubprocessRunner
-from ..module_utils.host import proxy
-from ..module_utils.kubeadm import pod_manifest
+from ..module_utils._addons import charts
+from ..module_utils._addons.transaction import Transaction, exclusive
+from ..module_utils._api import apply
+from ..module_utils._api.direct import DirectKubectl
+from ..module_utils._api.kubectl import Kubectl
+from ..module_utils._core import paths
+from ..module_utils._core.addresses import server_url
+from ..module_utils._core.disk import Disk
+from ..module_utils._core.module import Json, Result, finish
+from ..module_utils._core.runner import SubprocessRunner
+from ..module_utils._host import proxy
+from ..module_utils._kubeadm import pod_manifest
 
 REQUEST_SECONDS = 30
 

@@ -97,13 +97,14 @@ import tempfile
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.api import addons, apply, charts, objects
-from ..module_utils.api.direct import DirectKubectl
-from ..module_utils.api.kubectl import Kubectl
-from ..module_utils.api.transaction import Transaction, exclusive
-from ..module_utils.core.module import Json, Result, finish
-from ..module_utils.core.runner import Runner, SubprocessRunner
-from ..module_utils.host import proxy
+from ..module_utils._addons import addons, charts
+from ..module_utils._addons.transaction import Transaction, exclusive
+from ..module_utils._api import apply, objects
+from ..module_utils._api.direct import DirectKubectl
+from ..module_utils._api.kubectl import Kubectl
+from ..module_utils._core.module import Json, Result, finish
+from ..module_utils._core.runner import Runner, SubprocessRunner
+from ..module_utils._host import proxy
 
 REQUEST_SECONDS = 30
 

@@ -96,11 +96,11 @@ blockers:
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.api.drainer import Drainer
-from ..module_utils.api.eviction import Policy
-from ..module_utils.api.kubectl import Kubectl
-from ..module_utils.core.module import Result, changed, finish
-from ..module_utils.core.runner import SubprocessRunner
+from ..module_utils._api.kubectl import Kubectl
+from ..module_utils._core.module import Result, changed, finish
+from ..module_utils._core.runner import SubprocessRunner
+from ..module_utils._drain.drainer import Drainer
+from ..module_utils._drain.eviction import Policy
 
 
 def run(drainer: Drainer, state: str, own_only: bool) -> Result:

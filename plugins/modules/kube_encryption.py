@@ -89,16 +89,17 @@ from typing import TypedDict
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.api import config_reload
-from ..module_utils.api.kubectl import Kubectl
-from ..module_utils.core import log_lines
-from ..module_utils.core.disk import Disk
-from ..module_utils.core.errors import QuorumError
-from ..module_utils.core.module import Result, changed, finish
-from ..module_utils.core.runner import Runner, SubprocessRunner
-from ..module_utils.kubeadm import cluster_facts, control_plane_files, secret_encryption
-from ..module_utils.kubeadm.secret_encryption import PATH, Config
-from ..module_utils.kubeadm.secret_store import SecretStore
+from ..module_utils._api import config_reload
+from ..module_utils._api.kubectl import Kubectl
+from ..module_utils._core import log_lines
+from ..module_utils._core.disk import Disk
+from ..module_utils._core.errors import QuorumError
+from ..module_utils._core.module import Result, changed, finish
+from ..module_utils._core.runner import Runner, SubprocessRunner
+from ..module_utils._encryption import secret_encryption
+from ..module_utils._encryption.secret_encryption import PATH, Config
+from ..module_utils._encryption.secret_store import SecretStore
+from ..module_utils._kubeadm import cluster_facts, control_plane_files
 
 STEPS = ("generate", "export", "install", "verify", "switch", "rewrite", "record")
 REQUEST_SECONDS = 30

@@ -138,22 +138,23 @@ from functools import partial
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.api import health, heartbeats, nodes, pods
-from ..module_utils.api.direct import DirectKubectl
-from ..module_utils.api.health import Observation, Requirements
-from ..module_utils.api.kubectl import Kubectl
-from ..module_utils.api.schema import Pod, Workload
-from ..module_utils.core import paths
-from ..module_utils.core.addresses import join_host_port
-from ..module_utils.core.disk import Disk
-from ..module_utils.core.errors import QuorumError
-from ..module_utils.core.module import Result, finish
-from ..module_utils.core.runner import SubprocessRunner
-from ..module_utils.core.threads import parallel
-from ..module_utils.core.waiter import wait_until
-from ..module_utils.etcd import client as etcd_client
-from ..module_utils.etcd import members as etcd_members
-from ..module_utils.kubeadm import cluster_facts, disk_facts, host_state, kubelet, static_pods
+from ..module_utils._api import health, heartbeats, nodes, pods
+from ..module_utils._api.direct import DirectKubectl
+from ..module_utils._api.health import Observation, Requirements
+from ..module_utils._api.kubectl import Kubectl
+from ..module_utils._api.schema import Pod, Workload
+from ..module_utils._components import kubelet, static_pods
+from ..module_utils._core import paths
+from ..module_utils._core.addresses import join_host_port
+from ..module_utils._core.disk import Disk
+from ..module_utils._core.errors import QuorumError
+from ..module_utils._core.module import Result, finish
+from ..module_utils._core.runner import SubprocessRunner
+from ..module_utils._core.threads import parallel
+from ..module_utils._core.waiter import wait_until
+from ..module_utils._etcd import client as etcd_client
+from ..module_utils._etcd import members as etcd_members
+from ..module_utils._kubeadm import cluster_facts, disk_facts, host_state
 
 DNS_TIMEOUT = 1.0  # seconds; short because the pod may be unreachable from this host
 INTERVAL_SECONDS = 1.0

@@ -72,13 +72,13 @@ from dataclasses import asdict
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.api import cluster_lock
-from ..module_utils.core import paths, run_lock
-from ..module_utils.core.disk import Disk
-from ..module_utils.core.errors import QuorumError
-from ..module_utils.core.module import Result, finish
-from ..module_utils.core.runner import SubprocessRunner
-from ..module_utils.core.waiter import wait_until
+from ..module_utils._api import cluster_lock
+from ..module_utils._core import paths, run_lock
+from ..module_utils._core.disk import Disk
+from ..module_utils._core.errors import QuorumError
+from ..module_utils._core.module import Result, finish
+from ..module_utils._core.runner import SubprocessRunner
+from ..module_utils._core.waiter import wait_until
 
 TIMER_IS_BUSY = "E2544"
 

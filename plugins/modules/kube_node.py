@@ -75,12 +75,12 @@ import os
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.api import node_changes
-from ..module_utils.api.kubectl import Kubectl
-from ..module_utils.api.node_changes import NodePatch, NodeSettings
-from ..module_utils.core.errors import QuorumError
-from ..module_utils.core.module import Result, finish
-from ..module_utils.core.runner import SubprocessRunner
+from ..module_utils._api import node_changes
+from ..module_utils._api.kubectl import Kubectl
+from ..module_utils._api.node_changes import NodePatch, NodeSettings
+from ..module_utils._core.errors import QuorumError
+from ..module_utils._core.module import Result, finish
+from ..module_utils._core.runner import SubprocessRunner
 
 # The node controller also writes taints, so a patch may conflict and must then be recomputed.
 ATTEMPTS = 5

@@ -62,12 +62,12 @@ from collections.abc import Sequence
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.api.drain_preview import preview_drains
-from ..module_utils.api.eviction import Policy
-from ..module_utils.api.kubectl import Kubectl
-from ..module_utils.core.module import Result, finish
-from ..module_utils.core.runner import SubprocessRunner
-from ..module_utils.kubeadm import patch_plan
+from ..module_utils._api.kubectl import Kubectl
+from ..module_utils._core.module import Result, finish
+from ..module_utils._core.runner import SubprocessRunner
+from ..module_utils._drain.drain_preview import preview_drains
+from ..module_utils._drain.eviction import Policy
+from ..module_utils._lifecycle import patch_plan
 
 
 def plan(hosts: Sequence[patch_plan.Host], policy: Policy, kubectl: Kubectl) -> Result:

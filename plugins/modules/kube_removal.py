@@ -70,16 +70,17 @@ from typing import TypedDict
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.api import heartbeats, nodes
-from ..module_utils.api.kubectl import Kubectl
-from ..module_utils.core import paths
-from ..module_utils.core.disk import Disk
-from ..module_utils.core.errors import QuorumError
-from ..module_utils.core.module import Result, finish
-from ..module_utils.core.runner import SubprocessRunner
-from ..module_utils.etcd import client as etcd_client
-from ..module_utils.etcd.quorum import ControlPlane, MemberView
-from ..module_utils.kubeadm import cluster_facts, disk_facts, host_state, removal_plan
+from ..module_utils._api import heartbeats, nodes
+from ..module_utils._api.kubectl import Kubectl
+from ..module_utils._core import paths
+from ..module_utils._core.disk import Disk
+from ..module_utils._core.errors import QuorumError
+from ..module_utils._core.module import Result, finish
+from ..module_utils._core.runner import SubprocessRunner
+from ..module_utils._etcd import client as etcd_client
+from ..module_utils._etcd.quorum import ControlPlane, MemberView
+from ..module_utils._kubeadm import cluster_facts, disk_facts, host_state
+from ..module_utils._lifecycle import removal_plan
 
 UNREACHABLE_STATE = "unknown"
 

@@ -85,16 +85,16 @@ from typing import TypedDict
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.core import paths
-from ..module_utils.core.disk import Disk
-from ..module_utils.core.module import Result, changed, finish
-from ..module_utils.core.runner import SubprocessRunner
-from ..module_utils.rotation import stages
-from ..module_utils.rotation.components import Components
-from ..module_utils.rotation.host import Host, inspect
-from ..module_utils.rotation.layout import Pair
-from ..module_utils.rotation.openssl import OpenSsl
-from ..module_utils.rotation.store import Store
+from ..module_utils._core import paths
+from ..module_utils._core.disk import Disk
+from ..module_utils._core.module import Result, changed, finish
+from ..module_utils._core.runner import SubprocessRunner
+from ..module_utils._rotation import stages
+from ..module_utils._rotation.components import Components
+from ..module_utils._rotation.host import Host, inspect
+from ..module_utils._rotation.layout import Pair
+from ..module_utils._rotation.openssl import OpenSsl
+from ..module_utils._rotation.store import Store
 
 
 class Params(TypedDict):

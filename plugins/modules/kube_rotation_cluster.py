@@ -65,15 +65,15 @@ from typing import TypedDict
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.api.eviction import Policy
-from ..module_utils.api.kubectl import Kubectl
-from ..module_utils.core.disk import Disk
-from ..module_utils.core.module import Result, changed, finish
-from ..module_utils.core.runner import SubprocessRunner
-from ..module_utils.kubeadm import secret_encryption
-from ..module_utils.rotation import dependents, layout, published, stages
-from ..module_utils.rotation.planner import PAUSE
-from ..module_utils.rotation.store import Store
+from ..module_utils._api.kubectl import Kubectl
+from ..module_utils._core.disk import Disk
+from ..module_utils._core.module import Result, changed, finish
+from ..module_utils._core.runner import SubprocessRunner
+from ..module_utils._drain.eviction import Policy
+from ..module_utils._encryption import secret_encryption
+from ..module_utils._rotation import dependents, layout, published, stages
+from ..module_utils._rotation.planner import PAUSE
+from ..module_utils._rotation.store import Store
 
 REQUEST_SECONDS = 30
 

@@ -54,10 +54,11 @@ from collections.abc import Sequence
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.api import apply, runtime_classes
-from ..module_utils.api.kubectl import Kubectl
-from ..module_utils.core.module import Result, finish
-from ..module_utils.core.runner import SubprocessRunner
+from ..module_utils._addons import runtime_classes
+from ..module_utils._api import apply
+from ..module_utils._api.kubectl import Kubectl
+from ..module_utils._core.module import Result, finish
+from ..module_utils._core.runner import SubprocessRunner
 
 
 def converge(names: Sequence[str], check_mode: bool, kubectl: Kubectl, has_cluster: bool) -> Result:

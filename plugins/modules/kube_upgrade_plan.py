@@ -70,14 +70,15 @@ from typing import TypedDict
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.api.drain_preview import preview_drains
-from ..module_utils.api.eviction import Policy
-from ..module_utils.api.kubectl import Kubectl
-from ..module_utils.api.schema import Pod, Workload, of_kind
-from ..module_utils.core.errors import QuorumError
-from ..module_utils.core.module import Result, finish
-from ..module_utils.core.runner import SubprocessRunner
-from ..module_utils.kubeadm import cluster_facts, upgrade_plan
+from ..module_utils._api.kubectl import Kubectl
+from ..module_utils._api.schema import Pod, Workload, of_kind
+from ..module_utils._core.errors import QuorumError
+from ..module_utils._core.module import Result, finish
+from ..module_utils._core.runner import SubprocessRunner
+from ..module_utils._drain.drain_preview import preview_drains
+from ..module_utils._drain.eviction import Policy
+from ..module_utils._kubeadm import cluster_facts
+from ..module_utils._lifecycle import upgrade_plan
 
 NAMESPACE = "kube-system"
 

@@ -39,14 +39,15 @@ certificate_key:
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.api.kubectl import Kubectl
-from ..module_utils.core.disk import Disk
-from ..module_utils.core.errors import QuorumError
-from ..module_utils.core.long_command import RUN_DIRECTORY, masked
-from ..module_utils.core.module import Result, finish
-from ..module_utils.core.runner import Runner, SubprocessRunner
-from ..module_utils.core.temporary import private_file
-from ..module_utils.kubeadm import cluster_facts, disk_facts, documents, tokens
+from ..module_utils._api.kubectl import Kubectl
+from ..module_utils._core.disk import Disk
+from ..module_utils._core.errors import QuorumError
+from ..module_utils._core.long_command import RUN_DIRECTORY, masked
+from ..module_utils._core.module import Result, finish
+from ..module_utils._core.runner import Runner, SubprocessRunner
+from ..module_utils._core.temporary import private_file
+from ..module_utils._kubeadm import cluster_facts, disk_facts, documents
+from ..module_utils._lifecycle import tokens
 
 TIMEOUT_SECONDS = 120
 

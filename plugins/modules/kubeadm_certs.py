@@ -89,12 +89,13 @@ from typing import TypedDict
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.core.disk import Disk
-from ..module_utils.core.long_command import LongCommand
-from ..module_utils.core.module import Result, changed, finish
-from ..module_utils.core.runner import SubprocessRunner
-from ..module_utils.kubeadm import certificates, documents
-from ..module_utils.kubeadm.renewal import Certs, verify_renewed
+from ..module_utils._core.disk import Disk
+from ..module_utils._core.long_command import LongCommand
+from ..module_utils._core.module import Result, changed, finish
+from ..module_utils._core.runner import SubprocessRunner
+from ..module_utils._kubeadm import documents
+from ..module_utils._lifecycle.renewal import Certs, verify_renewed
+from ..module_utils._pki import certificates
 
 
 class Params(TypedDict):

@@ -57,14 +57,14 @@ from typing import TypedDict
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.core import paths
-from ..module_utils.core.disk import Disk
-from ..module_utils.core.module import Result, finish
-from ..module_utils.core.runner import Runner, SubprocessRunner
-from ..module_utils.host import timers
-from ..module_utils.host.configuration import HostConfig
-from ..module_utils.host.kernel import KernelView
-from ..module_utils.kubeadm import renewal_timer
+from ..module_utils._core import paths
+from ..module_utils._core.disk import Disk
+from ..module_utils._core.module import Result, finish
+from ..module_utils._core.runner import Runner, SubprocessRunner
+from ..module_utils._host import timers
+from ..module_utils._host.configuration import HostConfig
+from ..module_utils._host.kernel import KernelView
+from ..module_utils._lifecycle import renewal_timer
 
 
 class Params(TypedDict):

@@ -116,23 +116,19 @@ from dataclasses import replace
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.api import oidc_discovery
-from ..module_utils.api.kubectl import Kubectl
-from ..module_utils.core import paths
-from ..module_utils.core.disk import Disk
-from ..module_utils.core.errors import QuorumError
-from ..module_utils.core.long_command import LongCommand
-from ..module_utils.core.module import Json, Result, finish
-from ..module_utils.core.runner import SubprocessRunner
-from ..module_utils.kubeadm import (
-    config_facts,
-    drift,
-    kubeconfigs,
-    manual_changes,
-)
-from ..module_utils.kubeadm.control_plane_files import RELOAD, RESTART, File
-from ..module_utils.kubeadm.drift import Configuration
-from ..module_utils.kubeadm.reconfiguration import Host
+from ..module_utils._api import oidc_discovery
+from ..module_utils._api.kubectl import Kubectl
+from ..module_utils._core import paths
+from ..module_utils._core.disk import Disk
+from ..module_utils._core.errors import QuorumError
+from ..module_utils._core.long_command import LongCommand
+from ..module_utils._core.module import Json, Result, finish
+from ..module_utils._core.runner import SubprocessRunner
+from ..module_utils._kubeadm import config_facts, drift, manual_changes
+from ..module_utils._kubeadm.control_plane_files import RELOAD, RESTART, File
+from ..module_utils._kubeadm.drift import Configuration
+from ..module_utils._lifecycle.reconfiguration import Host
+from ..module_utils._pki import kubeconfigs
 
 PREVIOUS_RUN_TIMEOUT = 900  # seconds to wait for commands that an interrupted run has left running
 HOST = "host"

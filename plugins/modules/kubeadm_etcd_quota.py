@@ -54,19 +54,19 @@ from dataclasses import replace
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.api.kubectl import Kubectl
-from ..module_utils.core import paths
-from ..module_utils.core.disk import Disk
-from ..module_utils.core.errors import QuorumError
-from ..module_utils.core.long_command import LongCommand
-from ..module_utils.core.module import Result, changed, finish
-from ..module_utils.core.runner import SubprocessRunner
-from ..module_utils.etcd import quota
-from ..module_utils.etcd.client import Credentials, HttpGateway
-from ..module_utils.etcd.defragmentation import Defragmenter
-from ..module_utils.etcd.membership import Membership
-from ..module_utils.kubeadm import cluster_facts, config_facts, documents, drift, pod_manifest
-from ..module_utils.kubeadm.reconfiguration import Host
+from ..module_utils._api.kubectl import Kubectl
+from ..module_utils._core import paths
+from ..module_utils._core.disk import Disk
+from ..module_utils._core.errors import QuorumError
+from ..module_utils._core.long_command import LongCommand
+from ..module_utils._core.module import Result, changed, finish
+from ..module_utils._core.runner import SubprocessRunner
+from ..module_utils._etcd import quota
+from ..module_utils._etcd.client import Credentials, HttpGateway
+from ..module_utils._etcd.defragmentation import Defragmenter
+from ..module_utils._etcd.membership import Membership
+from ..module_utils._kubeadm import cluster_facts, config_facts, documents, drift, pod_manifest
+from ..module_utils._lifecycle.reconfiguration import Host
 
 MANIFEST = paths.manifest(drift.ETCD)
 API_SERVER_SECONDS = 60

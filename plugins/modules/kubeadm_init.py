@@ -77,17 +77,18 @@ reasons:
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.core.disk import Disk
-from ..module_utils.core.errors import QuorumError
-from ..module_utils.core.long_command import LongCommand, failure
-from ..module_utils.core.module import Result
-from ..module_utils.core.runner import Runner
-from ..module_utils.etcd import data_guard
-from ..module_utils.facts import gather
-from ..module_utils.host import authority, network
-from ..module_utils.kubeadm import authorities, disk_facts, documents, host_state
-from ..module_utils.kubeadm import init as kubeadm_init
-from ..module_utils.kubeadm.command import CommonParams, common_options, run_module
+from ..module_utils._core.disk import Disk
+from ..module_utils._core.errors import QuorumError
+from ..module_utils._core.long_command import LongCommand, failure
+from ..module_utils._core.module import Result
+from ..module_utils._core.runner import Runner
+from ..module_utils._etcd import data_guard
+from ..module_utils._facts import gather
+from ..module_utils._host import network
+from ..module_utils._kubeadm import disk_facts, documents, host_state
+from ..module_utils._kubeadm.command import CommonParams, common_options, run_module
+from ..module_utils._lifecycle import init as kubeadm_init
+from ..module_utils._pki import authorities, authority
 
 TITLE = "kubeadm init"
 

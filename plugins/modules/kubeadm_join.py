@@ -120,18 +120,20 @@ from dataclasses import replace
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.core import paths
-from ..module_utils.core.disk import Disk
-from ..module_utils.core.errors import QuorumError
-from ..module_utils.core.long_command import LongCommand, Outcome, failure
-from ..module_utils.core.module import Result
-from ..module_utils.core.runner import Runner
-from ..module_utils.etcd import client as etcd_client
-from ..module_utils.etcd import data_directory, data_guard
-from ..module_utils.facts import gather
-from ..module_utils.kubeadm import cleanup, disk_facts, documents, host_state, join_order, kubelet
-from ..module_utils.kubeadm.command import CommonParams, common_options, ignore_flag, run_module
-from ..module_utils.kubeadm.discovery import with_endpoint_advice
+from ..module_utils._components import kubelet
+from ..module_utils._core import paths
+from ..module_utils._core.disk import Disk
+from ..module_utils._core.errors import QuorumError
+from ..module_utils._core.long_command import LongCommand, Outcome, failure
+from ..module_utils._core.module import Result
+from ..module_utils._core.runner import Runner
+from ..module_utils._etcd import client as etcd_client
+from ..module_utils._etcd import data_directory, data_guard
+from ..module_utils._facts import gather
+from ..module_utils._kubeadm import disk_facts, documents, host_state
+from ..module_utils._kubeadm.command import CommonParams, common_options, ignore_flag, run_module
+from ..module_utils._lifecycle import cleanup, join_order
+from ..module_utils._lifecycle.discovery import with_endpoint_advice
 
 TITLE = "kubeadm join"
 

@@ -67,13 +67,13 @@ from typing import TypedDict
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.core.disk import Disk
-from ..module_utils.core.module import Result, changed, finish
-from ..module_utils.core.runner import Runner, SubprocessRunner
-from ..module_utils.kubeadm import cluster_objects, drift
-from ..module_utils.kubeadm.cluster_objects import ADMIN_BINDING
-from ..module_utils.kubeadm.documents import Document
-from ..module_utils.kubeadm.repair import Repair
+from ..module_utils._core.disk import Disk
+from ..module_utils._core.module import Result, changed, finish
+from ..module_utils._core.runner import Runner, SubprocessRunner
+from ..module_utils._kubeadm import cluster_objects, drift
+from ..module_utils._kubeadm.cluster_objects import ADMIN_BINDING
+from ..module_utils._kubeadm.documents import Document
+from ..module_utils._lifecycle.repair import Repair
 
 
 class Params(TypedDict):

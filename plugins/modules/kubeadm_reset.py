@@ -59,17 +59,20 @@ from typing import TypedDict
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.api import tools
-from ..module_utils.core import paths
-from ..module_utils.core.disk import Disk
-from ..module_utils.core.long_command import LongCommand
-from ..module_utils.core.module import Result
-from ..module_utils.core.runner import Runner
-from ..module_utils.host import inotify, runtime_backends
-from ..module_utils.host.configuration import HostConfig
-from ..module_utils.host.kernel import KernelView
-from ..module_utils.kubeadm import cleanup, control_plane_files, kubelet_certificates, kubelet_patch, kubelet_shutdown
-from ..module_utils.kubeadm.command import run_module
+from ..module_utils._addons import tools
+from ..module_utils._core import paths
+from ..module_utils._core.disk import Disk
+from ..module_utils._core.long_command import LongCommand
+from ..module_utils._core.module import Result
+from ..module_utils._core.runner import Runner
+from ..module_utils._host import inotify
+from ..module_utils._host.configuration import HostConfig
+from ..module_utils._host.kernel import KernelView
+from ..module_utils._kubeadm import control_plane_files, kubelet_patch, kubelet_shutdown
+from ..module_utils._kubeadm.command import run_module
+from ..module_utils._lifecycle import cleanup
+from ..module_utils._pki import kubelet_certificates
+from ..module_utils._runtime import runtime_backends
 
 
 class Params(TypedDict):

@@ -88,13 +88,14 @@ from typing import TypedDict
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.api.kubectl import Kubectl
-from ..module_utils.core import paths
-from ..module_utils.core.disk import Disk
-from ..module_utils.core.errors import QuorumError
-from ..module_utils.core.module import Result, finish
-from ..module_utils.core.runner import SubprocessRunner
-from ..module_utils.kubeadm import disk_facts, tokens
+from ..module_utils._api.kubectl import Kubectl
+from ..module_utils._core import paths
+from ..module_utils._core.disk import Disk
+from ..module_utils._core.errors import QuorumError
+from ..module_utils._core.module import Result, finish
+from ..module_utils._core.runner import SubprocessRunner
+from ..module_utils._kubeadm import disk_facts
+from ..module_utils._lifecycle import tokens
 
 MAX_TTL_SECONDS = 30 * 60
 SECONDS_PER_UNIT = {"s": 1, "m": 60}

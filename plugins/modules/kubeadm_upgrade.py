@@ -69,34 +69,34 @@ from typing import cast
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.api import nodes
-from ..module_utils.api.kubectl import Kubectl
-from ..module_utils.api.schema import Node
-from ..module_utils.core import long_command, paths
-from ..module_utils.core.disk import Disk
-from ..module_utils.core.errors import QuorumError
-from ..module_utils.core.long_command import LongCommand
-from ..module_utils.core.module import Result
-from ..module_utils.core.runner import Runner
-from ..module_utils.etcd import client as etcd_client
-from ..module_utils.etcd import data_guard, kubeadm_copies
-from ..module_utils.host import writeback
-from ..module_utils.kubeadm import (
+from ..module_utils._api import nodes
+from ..module_utils._api.kubectl import Kubectl
+from ..module_utils._api.schema import Node
+from ..module_utils._components.static_pods import Containers
+from ..module_utils._core import long_command, paths
+from ..module_utils._core.disk import Disk
+from ..module_utils._core.errors import QuorumError
+from ..module_utils._core.long_command import LongCommand
+from ..module_utils._core.module import Result
+from ..module_utils._core.runner import Runner
+from ..module_utils._dns import dns_patch
+from ..module_utils._etcd import client as etcd_client
+from ..module_utils._etcd import data_guard, kubeadm_copies
+from ..module_utils._host import writeback
+from ..module_utils._kubeadm import (
     cluster_facts,
     config_facts,
     disk_facts,
-    dns_patch,
     documents,
     drift,
     host_state,
     manual_changes,
-    upgrade_plan,
 )
-from ..module_utils.kubeadm import upgrade as kubeadm_upgrade
-from ..module_utils.kubeadm.command import CommonParams, common_options, run_module
-from ..module_utils.kubeadm.journal import Journal
-from ..module_utils.kubeadm.static_pods import Containers
-from ..module_utils.kubeadm.upgrade_watcher import UpgradeWatcher
+from ..module_utils._kubeadm.command import CommonParams, common_options, run_module
+from ..module_utils._kubeadm.journal import Journal
+from ..module_utils._lifecycle import upgrade as kubeadm_upgrade
+from ..module_utils._lifecycle import upgrade_plan
+from ..module_utils._lifecycle.upgrade_watcher import UpgradeWatcher
 
 Connect = Callable[[etcd_client.Credentials], etcd_client.Gateway]
 

@@ -60,15 +60,14 @@ import time
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.core import paths
-from ..module_utils.core.disk import Disk
-from ..module_utils.core.errors import QuorumError
-from ..module_utils.core.module import Result, changed, finish
-from ..module_utils.core.runner import Runner, SubprocessRunner, run_checked
-from ..module_utils.host import x509
-from ..module_utils.host.authority import Authority
-from ..module_utils.kubeadm import authorities, reissue
-from ..module_utils.kubeadm.backup_keys import CA
+from ..module_utils._backup.backup_keys import CA
+from ..module_utils._core import paths
+from ..module_utils._core.disk import Disk
+from ..module_utils._core.errors import QuorumError
+from ..module_utils._core.module import Result, changed, finish
+from ..module_utils._core.runner import Runner, SubprocessRunner, run_checked
+from ..module_utils._pki import authorities, reissue, x509
+from ..module_utils._pki.authority import Authority
 
 
 def sign(certificate: str, check_mode: bool, runner: Runner, disk: Disk) -> Result:

@@ -49,10 +49,11 @@ moved:
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.core.disk import Disk
-from ..module_utils.core.module import Result, changed, finish
-from ..module_utils.core.runner import SubprocessRunner
-from ..module_utils.host import failover, probes
+from ..module_utils._core.disk import Disk
+from ..module_utils._core.module import Result, changed, finish
+from ..module_utils._core.runner import SubprocessRunner
+from ..module_utils._host_setup import probes
+from ..module_utils._network import failover
 
 
 def run(peers: list[str], check_mode: bool) -> Result:

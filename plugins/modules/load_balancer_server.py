@@ -90,10 +90,11 @@ from typing import TypedDict
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.core.disk import Disk
-from ..module_utils.core.errors import QuorumError
-from ..module_utils.core.module import Result, finish, require
-from ..module_utils.host import haproxy, os_family
+from ..module_utils._core.disk import Disk
+from ..module_utils._core.errors import QuorumError
+from ..module_utils._core.module import Result, finish, require
+from ..module_utils._distro import os_family
+from ..module_utils._network import haproxy
 
 DEFAULT_SOCKET = "/run/haproxy/admin.sock"
 

@@ -53,11 +53,11 @@ from typing import TypedDict
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.api.kubectl import ADMIN_KUBECONFIG, Kubectl
-from ..module_utils.core import log_lines
-from ..module_utils.core.errors import QuorumError
-from ..module_utils.core.module import Result, finish
-from ..module_utils.core.runner import SubprocessRunner
+from ..module_utils._api.kubectl import ADMIN_KUBECONFIG, Kubectl
+from ..module_utils._core import log_lines
+from ..module_utils._core.errors import QuorumError
+from ..module_utils._core.module import Result, finish
+from ..module_utils._core.runner import SubprocessRunner
 
 LABEL = "pod-security.kubernetes.io/enforce"
 

@@ -85,12 +85,12 @@ from typing import TypedDict
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.core.disk import Disk
-from ..module_utils.core.errors import QuorumError
-from ..module_utils.core.module import Result, changed, finish
-from ..module_utils.core.runner import Runner, SubprocessRunner
-from ..module_utils.etcd import backup_file, backups
-from ..module_utils.kubeadm.backup_keys import CA, BackupKeys
+from ..module_utils._backup import backup_file, backups
+from ..module_utils._backup.backup_keys import CA, BackupKeys
+from ..module_utils._core.disk import Disk
+from ..module_utils._core.errors import QuorumError
+from ..module_utils._core.module import Result, changed, finish
+from ..module_utils._core.runner import Runner, SubprocessRunner
 
 
 class Params(TypedDict):

@@ -77,15 +77,15 @@ from typing import TypedDict
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.core import paths
-from ..module_utils.core.disk import Disk
-from ..module_utils.core.errors import QuorumError
-from ..module_utils.core.module import Result, changed, finish, require
-from ..module_utils.core.runner import Runner, SubprocessRunner, run_checked
-from ..module_utils.host import x509
-from ..module_utils.host.authority import Authority
-from ..module_utils.kubeadm import authorities, disk_facts, key_ids, reissue
-from ..module_utils.kubeadm.backup_keys import CA, KUBELET_SERVING, end_rotation
+from ..module_utils._backup.backup_keys import CA, KUBELET_SERVING, end_rotation
+from ..module_utils._core import paths
+from ..module_utils._core.disk import Disk
+from ..module_utils._core.errors import QuorumError
+from ..module_utils._core.module import Result, changed, finish, require
+from ..module_utils._core.runner import Runner, SubprocessRunner, run_checked
+from ..module_utils._kubeadm import disk_facts
+from ..module_utils._pki import authorities, key_ids, reissue, x509
+from ..module_utils._pki.authority import Authority
 
 #: Exists from the first change until the kubelet has restarted, so that the next run finishes an interrupted one.
 UNFINISHED = f"{paths.KUBELET}/pki/restore-unfinished"

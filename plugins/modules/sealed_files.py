@@ -62,11 +62,12 @@ import os
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.core.disk import Disk
-from ..module_utils.core.module import Result, finish
-from ..module_utils.core.paths import EXTERNAL_ETCD_PKI
-from ..module_utils.core.runner import Runner, SubprocessRunner
-from ..module_utils.host import kubespray, sealed
+from ..module_utils._backup import sealed
+from ..module_utils._core.disk import Disk
+from ..module_utils._core.module import Result, finish
+from ..module_utils._core.paths import EXTERNAL_ETCD_PKI
+from ..module_utils._core.runner import Runner, SubprocessRunner
+from ..module_utils._distro import kubespray
 
 
 def run(paths: list[str], passphrase: str, runner: Runner) -> Result:

@@ -54,11 +54,11 @@ from typing import TypedDict
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.core.errors import QuorumError
-from ..module_utils.core.module import Result, finish
-from ..module_utils.core.runner import Runner, SubprocessRunner, run_checked
-from ..module_utils.host.services import is_kubelet_active
-from ..module_utils.kubeadm import static_pods
+from ..module_utils._components import static_pods
+from ..module_utils._core.errors import QuorumError
+from ..module_utils._core.module import Result, finish
+from ..module_utils._core.runner import Runner, SubprocessRunner, run_checked
+from ..module_utils._host.services import is_kubelet_active
 
 
 class Params(TypedDict):

@@ -46,10 +46,10 @@ files:
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.core.disk import Disk
-from ..module_utils.core.module import finish
-from ..module_utils.core.runner import SubprocessRunner
-from ..module_utils.facts import support
+from ..module_utils._core.disk import Disk
+from ..module_utils._core.module import finish
+from ..module_utils._core.runner import SubprocessRunner
+from ..module_utils._facts import support
 
 
 def main() -> None:

@@ -111,17 +111,17 @@ from urllib.parse import urlsplit
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.api import users
-from ..module_utils.api.kubectl import Kubectl
-from ..module_utils.core import paths
-from ..module_utils.core.addresses import server_url
-from ..module_utils.core.disk import Disk
-from ..module_utils.core.errors import QuorumError
-from ..module_utils.core.module import Result, changed, finish, require
-from ..module_utils.core.run_lock import format_time
-from ..module_utils.core.runner import Runner, SubprocessRunner
-from ..module_utils.host import x509
-from ..module_utils.kubeadm import authorities, kubeconfigs, pod_manifest
+from ..module_utils._api import users
+from ..module_utils._api.kubectl import Kubectl
+from ..module_utils._core import paths
+from ..module_utils._core.addresses import server_url
+from ..module_utils._core.disk import Disk
+from ..module_utils._core.errors import QuorumError
+from ..module_utils._core.module import Result, changed, finish, require
+from ..module_utils._core.run_lock import format_time
+from ..module_utils._core.runner import Runner, SubprocessRunner
+from ..module_utils._kubeadm import pod_manifest
+from ..module_utils._pki import authorities, kubeconfigs, x509
 
 RETRY_SECONDS = 5  # short, because the playbook tries the next control plane
 

@@ -20,12 +20,12 @@ import pytest
 import testinfra.host
 from testinfra.backend.base import BaseBackend, CommandResult
 
-from tests.support import remote
+from tests.support.clients.kube_api import KubeApi, KubeConfig, read_kubeconfig
 from tests.support.figures import Figure
-from tests.support.inventory import Host, Inventory, InventoryError, kubeconfig_path, read_inventory
-from tests.support.kube_api import KubeApi, KubeConfig, read_kubeconfig
-from tests.support.nodes import Lab
-from tests.support.restoring import RestoreSite, passphrase
+from tests.support.hosts import remote
+from tests.support.hosts.inventory import Host, Inventory, InventoryError, kubeconfig_path, read_inventory
+from tests.support.hosts.nodes import Lab
+from tests.support.sites.restoring import RestoreSite, passphrase
 
 MACHINES: dict[str, Callable[[Inventory], list[Host]]] = {
     "machine": lambda inventory: list(inventory.hosts.values()),
@@ -36,7 +36,7 @@ MACHINES: dict[str, Callable[[Inventory], list[Host]]] = {
 
 
 class SudoBackend(BaseBackend):  # type: ignore[misc]  # testinfra has no types
-    """testinfra over the ssh of tests.support.remote, which also knows sudo passwords."""
+    """testinfra over the ssh of tests.support.hosts.remote, which also knows sudo passwords."""
 
     NAME = "sudo"
 

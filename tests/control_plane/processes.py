@@ -11,13 +11,14 @@ import time
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.disk import Disk
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result, SubprocessRunner
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host.runtime import CONTAINERD
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import documents, kubeconfigs
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.disk import Disk
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result, SubprocessRunner
+from ansible_collections.quorum.kubernetes.plugins.module_utils._host.runtime import CONTAINERD
+from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm import documents
+from ansible_collections.quorum.kubernetes.plugins.module_utils._pki import kubeconfigs
 
 from tests.etcd.cluster import free_port
-from tests.support.kube_api import KubeApi, read_kubeconfig
+from tests.support.clients.kube_api import KubeApi, read_kubeconfig
 from tests.support.waiting import wait_until
 
 # kubeadm rejects a loopback address. This one appears only in certificates.

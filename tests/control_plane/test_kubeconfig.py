@@ -16,10 +16,10 @@ from cryptography import x509
 
 from tests.control_plane.processes import ControlPlane
 from tests.etcd.cluster import free_port
-from tests.support import users
-from tests.support.inventory import read_inventory
-from tests.support.kube_api import ApiError, read_kubeconfig
-from tests.support.site import Site
+from tests.support.clients.kube_api import ApiError, read_kubeconfig
+from tests.support.hosts.inventory import read_inventory
+from tests.support.sites import users
+from tests.support.sites.site import Site
 
 
 def site_of(plane: ControlPlane, directory: Path, down: tuple[str, ...] = ()) -> Site:

@@ -10,9 +10,9 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from types import SimpleNamespace
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.api import cluster_lock
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.run_lock import Lock, LockFile
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import renewal, renewal_job
+from ansible_collections.quorum.kubernetes.plugins.module_utils._api import cluster_lock
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.run_lock import Lock, LockFile
+from ansible_collections.quorum.kubernetes.plugins.module_utils._lifecycle import renewal, renewal_job
 from ansible_collections.quorum.kubernetes.plugins.modules import kube_lock
 
 from tests.control_plane.processes import ControlPlane

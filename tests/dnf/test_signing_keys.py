@@ -8,8 +8,8 @@ import shutil
 from email.utils import formatdate
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.versions import SUPPORTED
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host import openpgp
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.versions import SUPPORTED
+from ansible_collections.quorum.kubernetes.plugins.module_utils._distro import openpgp
 
 from lab import rpms
 from lab.cache import KEYS, write_file

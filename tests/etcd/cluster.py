@@ -12,14 +12,14 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from types import TracebackType
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.waiter import wait_until
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd.client import (
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.waiter import wait_until
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd.client import (
     Credentials,
     HttpGateway,
     query_cluster,
 )
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd.members import ClusterView, disagreements
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd.members import ClusterView, disagreements
 
 # The certificates' SANs. A restarted member keeps its port.
 SAN = "subjectAltName=IP:127.0.0.1,DNS:localhost\nextendedKeyUsage=serverAuth,clientAuth\n"

@@ -5,10 +5,10 @@
 import base64
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import client, defragmentation
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd.members import decimal_id
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd.membership import Membership
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd import client, defragmentation
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd.members import decimal_id
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd.membership import Membership
 from ansible_collections.quorum.kubernetes.plugins.modules import etcd_defrag
 
 from tests.etcd.cluster import RealEtcd

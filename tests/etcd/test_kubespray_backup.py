@@ -10,13 +10,17 @@ import tarfile
 from pathlib import Path
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core import paths
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import backup_file, backups
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host import kubespray, sealed
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import backup_secrets
+from ansible_collections.quorum.kubernetes.plugins.module_utils._backup import (
+    backup_file,
+    backup_secrets,
+    backups,
+    sealed,
+)
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core import paths
+from ansible_collections.quorum.kubernetes.plugins.module_utils._distro import kubespray
 from ansible_collections.quorum.kubernetes.plugins.modules import cluster_backup, sealed_files
-from ansible_collections.quorum.kubernetes.tests.unit.host.test_kubespray import MEMBER, NODE, disk_with
-from ansible_collections.quorum.kubernetes.tests.unit.host.test_sealed import make_keys_quickly
+from ansible_collections.quorum.kubernetes.tests.unit.backup.test_sealed import make_keys_quickly
+from ansible_collections.quorum.kubernetes.tests.unit.distro.test_kubespray import MEMBER, NODE, disk_with
 
 from tests.etcd.cluster import RealEtcd
 from tests.etcd.test_repository import PASSPHRASE, ControlPlane

@@ -9,12 +9,12 @@ import threading
 from types import TracebackType
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.waiter import wait_until
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import client as etcd_client
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd.members import decimal_id, disagreements
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd.membership import Membership
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd.quorum import Step, decide
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.waiter import wait_until
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd import client as etcd_client
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd.members import decimal_id, disagreements
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd.membership import Membership
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd.quorum import Step, decide
 
 from tests.etcd.cluster import RealEtcd
 

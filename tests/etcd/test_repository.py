@@ -14,20 +14,24 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core import paths
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.disk import Disk
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result, SubprocessRunner
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import backups, monitoring
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host import restic, sealed
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import scheduled_snapshot
+from ansible_collections.quorum.kubernetes.plugins.module_utils._backup import (
+    backups,
+    monitoring,
+    restic,
+    scheduled_snapshot,
+    sealed,
+)
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core import paths
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.disk import Disk
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result, SubprocessRunner
 from ansible_collections.quorum.kubernetes.plugins.modules import backup_repository, cluster_backup, cluster_restore
+from ansible_collections.quorum.kubernetes.tests.unit.backup.test_sealed import make_keys_quickly
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeModule, FakeRunner
-from ansible_collections.quorum.kubernetes.tests.unit.host.test_sealed import make_keys_quickly
 
 from tests.etcd.cluster import RealEtcd, make_pki
 from tests.etcd.test_snapshots import fill, keys, restore
-from tests.support import restic as servers
+from tests.support.servers import restic as servers
 
 PASSPHRASE = "correct horse battery"
 

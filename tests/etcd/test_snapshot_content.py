@@ -6,7 +6,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd.snapshot_content import values
+from ansible_collections.quorum.kubernetes.plugins.module_utils._backup.snapshot_content import values
 
 from tests.etcd.cluster import RealEtcd
 from tests.etcd.test_members import PUT, coded

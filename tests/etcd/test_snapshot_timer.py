@@ -8,8 +8,7 @@ import subprocess
 from pathlib import Path
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import backups
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import snapshot_timer
+from ansible_collections.quorum.kubernetes.plugins.module_utils._backup import backups, snapshot_timer
 
 from tests.etcd.cluster import RealEtcd
 from tests.etcd.test_members import put

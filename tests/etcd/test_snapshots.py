@@ -12,11 +12,11 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import SubprocessRunner
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import client as etcd_client
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import snapshots
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd.snapshots import (
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import SubprocessRunner
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd import client as etcd_client
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd import snapshots
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd.snapshots import (
     BUMP_REVISION,
     EtcdUtl,
     Expected,

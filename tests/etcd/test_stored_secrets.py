@@ -5,9 +5,9 @@
 import base64
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import stored_secrets
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd.membership import Membership
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils._encryption import stored_secrets
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd.membership import Membership
 
 PLAIN, ENCRYPTED = b"k8s\x00canary", b"k8s:enc:secretbox:v1:"
 

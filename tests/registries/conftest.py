@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from tests.registries.node import RELEASE
-from tests.support import registries
+from tests.support.servers import registries
 
 
 @pytest.fixture(scope="session")

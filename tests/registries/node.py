@@ -9,10 +9,10 @@ from typing import Any
 
 from ansible_collections.quorum.kubernetes.plugins.filter.containerd_hosts_files import containerd_hosts_files
 from ansible_collections.quorum.kubernetes.plugins.filter.registry_logins import registry_logins
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.long_command import LongCommand
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import SubprocessRunner
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host.kernel import KernelView
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host.registry_mirrors import PRIVATE_HEADER
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.long_command import LongCommand
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import SubprocessRunner
+from ansible_collections.quorum.kubernetes.plugins.module_utils._host.kernel import KernelView
+from ansible_collections.quorum.kubernetes.plugins.module_utils._runtime.registry_mirrors import PRIVATE_HEADER
 from ansible_collections.quorum.kubernetes.plugins.modules import host_setup
 
 from lab import sources

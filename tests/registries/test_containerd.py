@@ -13,12 +13,20 @@ from http.server import BaseHTTPRequestHandler
 from pathlib import Path
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host import images, toml
+from ansible_collections.quorum.kubernetes.plugins.module_utils._runtime import images, toml
 
 from lab import build, sources
 from tests.registries.node import RELEASE, configure
-from tests.support import token_service
-from tests.support.registries import IMAGE, KINDS, PASSWORD, USERNAME, Registries, kubeadm_config, kubeadm_images
+from tests.support.servers import token_service
+from tests.support.servers.registries import (
+    IMAGE,
+    KINDS,
+    PASSWORD,
+    USERNAME,
+    Registries,
+    kubeadm_config,
+    kubeadm_images,
+)
 from tests.support.waiting import wait_until
 
 

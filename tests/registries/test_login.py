@@ -9,8 +9,8 @@ from pathlib import Path
 import pytest
 
 from tests.registries.node import configure, files
-from tests.support.registries import Registries
-from tests.support.registry_pki import issue
+from tests.support.servers.registries import Registries
+from tests.support.servers.registry_pki import issue
 
 OTHER = issue("other")
 

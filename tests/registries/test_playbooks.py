@@ -13,13 +13,13 @@ from pathlib import Path
 import pytest
 import yaml
 from ansible.parsing.vault import VaultLib, VaultSecret
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host.registry_access import parse
-from ansible_collections.quorum.kubernetes.plugins.plugin_utils.registries import digests
+from ansible_collections.quorum.kubernetes.plugins.module_utils._runtime.registry_access import parse
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._actions.registries import digests
 
 from tests.registries.node import RELEASE, files
-from tests.support.inventory import tool
-from tests.support.registries import AUTH, KINDS, Registries, secrets
-from tests.support.registry_pki import issue
+from tests.support.hosts.inventory import tool
+from tests.support.servers.registries import AUTH, KINDS, Registries, secrets
+from tests.support.servers.registry_pki import issue
 from tools.collection_link import ROOT
 
 # Modules prefer the journal to syslog if they can import it. This one writes to a file.

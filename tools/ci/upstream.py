@@ -20,12 +20,12 @@ from tools.collection_link import ensure_link
 
 sys.path.insert(0, str(ensure_link()))
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core import versions
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host import openpgp
-from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory import model, reading, variables
-from ansible_collections.quorum.kubernetes.plugins.module_utils.plan import downloads, images
-from ansible_collections.quorum.kubernetes.plugins.plugin_utils import addons
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core import versions
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils._distro import openpgp
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory import model, reading, variables
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._plan import downloads, images
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._sources import addons
 
 CURL = ("curl", "--fail", "--silent", "--show-error", "--location", "--retry", "3", "--max-time", "300")
 #: Together, these settings need every default download.
@@ -66,7 +66,7 @@ def check_kubeadm_images(host: Host, version: str) -> None:
     actual = set(host.run("kubeadm", "config", "images", "list", f"--kubernetes-version={version}").split())
     expected = set(images.all_images(inventory_of(version, {"kube_network_plugin": "none"})))
     if actual != expected:
-        raise JobError(f"kubeadm uses {sorted(actual - expected)}, and core/releases.py {sorted(expected - actual)}")
+        raise JobError(f"kubeadm uses {sorted(actual - expected)}, and _core/releases.py {sorted(expected - actual)}")
 
 
 def check_image(host: Host, image: str, architecture: str) -> None:

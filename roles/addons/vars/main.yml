@@ -20,7 +20,7 @@ __addons_approver:
   nodes: /usr/local/lib/quorum-kubelet-certificates.json
   enable_link: /etc/systemd/system/multi-user.target.wants/quorum-kubelet-certificates.service
   service: /etc/systemd/system/quorum-kubelet-certificates.service
-__addons_approver_source: "{{ role_path }}/../../plugins/module_utils/kubeadm/kubelet_certificates.py"
+__addons_approver_source: "{{ role_path }}/../../plugins/module_utils/_pki/kubelet_certificates.py"
 __addons_approver_files:
   - path: "{{ __addons_approver.program }}"
     content: "{{ lookup('ansible.builtin.file', __addons_approver_source) }}\n"

@@ -32,7 +32,7 @@
           Fix: start the host that has the key, or restore the key from an earlier backup
         quiet: true
 
-# plan/snapshots.py derives the same options, and skips this host if its timer is up to date.
+# _plan/snapshots.py derives the same options, and skips this host if its timer is up to date.
 - name: Schedule | Install or remove the etcd snapshot timer
   quorum.kubernetes.etcd_snapshot_timer:
     state: "{{ 'present' if __backup_has_timer else 'absent' }}"

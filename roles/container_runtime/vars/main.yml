@@ -21,7 +21,7 @@ __container_runtime_imports: "{{ (['/etc/containerd/conf.d/*.toml'] + container_
 __container_runtime_config: >-
   {{ __container_runtime_base_config | combine(container_runtime_config, {'imports': __container_runtime_imports}, recursive=true) }}
 __container_runtime_toml: "{{ __container_runtime_config | quorum.kubernetes.to_toml }}"
-# host/containerd_edits.py detects manual changes by this checksum. The checksum is shown in diffs, so it omits credentials.
+# _runtime/containerd_edits.py detects manual changes by this checksum. The checksum is shown in diffs, so it omits credentials.
 __container_runtime_checksum: >-
   {{ (__container_runtime_toml | regex_replace('(?m)^(password|auth|identitytoken) = .*', '') | trim | hash('sha256'))[:16] }}
 # Registry passwords and tokens.

@@ -12,7 +12,7 @@ __quorum_proxy:
   https_proxy: "{{ quorum_settings.kube_https_proxy or quorum_settings.kube_http_proxy }}"
   no_proxy: "{{ quorum_host.no_proxy | default(quorum_settings.kube_no_proxy) }}"
 
-# What roles need to know about this host's container runtime. The counterpart in Python is host/runtime.py.
+# What roles need to know about this host's container runtime. The counterpart in Python is _host/runtime.py.
 quorum_runtime: "{{ __quorum_runtimes[quorum_settings.kube_container_runtime | string] | default(__quorum_runtimes.containerd) }}"
 __quorum_runtimes:
   containerd:

@@ -8,9 +8,9 @@ from collections.abc import Iterator
 
 import pytest
 
-from tests.support.addons import FOLDER, NAMESPACE
-from tests.support.kube_api import KubeApi
-from tests.support.pods import baseline_namespace
+from tests.support.clients.kube_api import KubeApi
+from tests.support.clients.pods import baseline_namespace
+from tests.support.sites.addons import FOLDER, NAMESPACE
 
 
 @pytest.fixture(scope="package")

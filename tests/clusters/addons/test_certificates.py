@@ -10,9 +10,9 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.addons import certificates_object
+from tests.support.clients.kube_api import ApiError, KubeApi
 from tests.support.figures import Figure
-from tests.support.kube_api import ApiError, KubeApi
+from tests.support.sites.addons import certificates_object
 from tests.support.waiting import wait_until
 
 NAME = "shop.example.com"

@@ -8,9 +8,9 @@ import re
 from datetime import datetime
 from typing import Any
 
-from tests.support.addons import workloads
+from tests.support.clients.kube_api import KubeApi
 from tests.support.figures import Figure
-from tests.support.kube_api import KubeApi
+from tests.support.sites.addons import workloads
 from tests.support.waiting import wait_until
 
 MEASURED = 60.0  # seconds; metrics-server scrapes every 15

@@ -13,10 +13,10 @@ from typing import Any
 
 import pytest
 
-from tests.support.addons import NAMESPACE, PAGE, READY, serve
+from tests.support.clients.kube_api import KubeApi
 from tests.support.figures import Figure
-from tests.support.inventory import Inventory, node_ip
-from tests.support.kube_api import KubeApi
+from tests.support.hosts.inventory import Inventory, node_ip
+from tests.support.sites.addons import NAMESPACE, PAGE, READY, serve
 from tests.support.waiting import wait_until
 
 NAME = "pages"  # cert-manager manages the Secret `shop` for another test

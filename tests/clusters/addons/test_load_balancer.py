@@ -10,11 +10,11 @@ from urllib.request import urlopen
 
 import pytest
 
-from tests.support.addons import PAGE, READY, serve
+from tests.support.clients.kube_api import KubeApi, nodes_missing
 from tests.support.figures import Figure
-from tests.support.inventory import Inventory, node_name
-from tests.support.kube_api import KubeApi, nodes_missing
-from tests.support.nodes import Lab
+from tests.support.hosts.inventory import Inventory, node_name
+from tests.support.hosts.nodes import Lab
+from tests.support.sites.addons import PAGE, READY, serve
 from tests.support.waiting import wait_until
 
 NAME = "balanced"

@@ -4,9 +4,9 @@
 
 from __future__ import annotations
 
-from tests.support.addons import run_pod
+from tests.support.clients.kube_api import KubeApi
 from tests.support.figures import Figure
-from tests.support.kube_api import KubeApi
+from tests.support.sites.addons import run_pod
 
 VOLUMES = [{"name": "data", "persistentVolumeClaim": {"claimName": "data"}}]
 

@@ -4,11 +4,11 @@
 
 from __future__ import annotations
 
-from tests.support import remote
-from tests.support.addons import certificate_of
+from tests.support.clients.kube_api import KubeApi, KubeConfig
 from tests.support.figures import Figure
-from tests.support.inventory import Inventory, node_name
-from tests.support.kube_api import KubeApi, KubeConfig
+from tests.support.hosts import remote
+from tests.support.hosts.inventory import Inventory, node_name
+from tests.support.sites.addons import certificate_of
 from tests.support.waiting import wait_until
 
 KEY = "/var/lib/kubelet/pki/kubelet-server-current.pem"

@@ -8,12 +8,12 @@ from pathlib import Path
 
 import pytest
 
-from tests.support import remote
-from tests.support.addons import FOLDER, certificate_of, certificates_object
+from tests.support.clients.kube_api import KubeApi, KubeConfig
 from tests.support.figures import Figure
-from tests.support.inventory import Inventory
-from tests.support.kube_api import KubeApi, KubeConfig
-from tests.support.playbook import PlaybookRun
+from tests.support.hosts import remote
+from tests.support.hosts.inventory import Inventory
+from tests.support.runs.playbook import PlaybookRun
+from tests.support.sites.addons import FOLDER, certificate_of, certificates_object
 
 CLAIM = f"{FOLDER}/persistentvolumeclaims/data"  # of test_local_storage.py
 

@@ -7,9 +7,9 @@ from __future__ import annotations
 import pytest
 
 from lab.sources import HELM
-from tests.support import remote
-from tests.support.addons import NAMESPACE
-from tests.support.inventory import Inventory
+from tests.support.hosts import remote
+from tests.support.hosts.inventory import Inventory
+from tests.support.sites.addons import NAMESPACE
 
 INSTALL = f"""
 export KUBECONFIG=/etc/kubernetes/admin.conf

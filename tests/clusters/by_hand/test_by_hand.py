@@ -9,12 +9,13 @@ from pathlib import Path
 
 import pytest
 
-from tests.support import leaks, remote
-from tests.support.by_hand import documented, play_for
 from tests.support.figures import Figure
-from tests.support.inventory import Host, Inventory, endpoint, node_ip, node_name
-from tests.support.playbook import changed_tasks, parse_changes
-from tests.support.site import Site
+from tests.support.hosts import remote
+from tests.support.hosts.inventory import Host, Inventory, endpoint, node_ip, node_name
+from tests.support.inspection import leaks
+from tests.support.runs.by_hand import documented, play_for
+from tests.support.runs.playbook import changed_tasks, parse_changes
+from tests.support.sites.site import Site
 
 JOIN = 180.0  # seconds
 DELETE = "quorum.kubernetes.handover : Delete leftover bootstrap tokens"

@@ -15,11 +15,11 @@ from tests.clusters.cluster.test_network import (  # noqa: F401 - they run again
     test_every_pod_resolves_a_service_and_reaches_it,
     test_network_policies_deny_and_allow_traffic_from_every_node,
 )
-from tests.support.inventory import Inventory
-from tests.support.kube_api import KubeApi
-from tests.support.pods import NetworkPods
-from tests.support.remote import on_all
-from tests.support.site import Site
+from tests.support.clients.kube_api import KubeApi
+from tests.support.clients.pods import NetworkPods
+from tests.support.hosts.inventory import Inventory
+from tests.support.hosts.remote import on_all
+from tests.support.sites.site import Site
 from tests.support.waiting import wait_until
 
 DATA_PLANES = """

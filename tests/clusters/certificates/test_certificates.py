@@ -18,11 +18,11 @@ from cryptography.hazmat.primitives.asymmetric.rsa import RSAPrivateKey
 from cryptography.hazmat.primitives.hashes import SHA256
 from cryptography.hazmat.primitives.serialization import Encoding, load_pem_private_key
 
-from tests.support import remote
+from tests.support.clients.kube_api import ApiError, KubeApi, nodes_missing, read_kubeconfig
 from tests.support.figures import Figure
-from tests.support.inventory import Host, Inventory, kubeconfig_path, node_name
-from tests.support.kube_api import ApiError, KubeApi, nodes_missing, read_kubeconfig
-from tests.support.playbook import Outcome, PlaybookRun
+from tests.support.hosts import remote
+from tests.support.hosts.inventory import Host, Inventory, kubeconfig_path, node_name
+from tests.support.runs.playbook import Outcome, PlaybookRun
 from tests.support.waiting import wait_until
 
 KUBELET_CERTIFICATE = "/var/lib/kubelet/pki/kubelet-client-current.pem"

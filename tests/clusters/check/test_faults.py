@@ -12,11 +12,11 @@ from pathlib import Path
 
 import pytest
 
-from tests.support import remote
-from tests.support.faults import FAULTS, Fault
+from tests.support.failures.faults import FAULTS, Fault
 from tests.support.figures import Figure
-from tests.support.inventory import Inventory, tool
-from tests.support.nodes import ROOT, Lab
+from tests.support.hosts import remote
+from tests.support.hosts.inventory import Inventory, tool
+from tests.support.hosts.nodes import ROOT, Lab
 from tests.support.waiting import wait_until
 
 LONGEST = 30.0  # seconds that a check may take, also when hosts are dead

@@ -14,12 +14,13 @@ from typing import Any
 
 import pytest
 
-from tests.support import leaks, remote
+from tests.support.clients.kube_api import KubeApi, read_kubeconfig
 from tests.support.figures import Figure
-from tests.support.inventory import Host, Inventory, kubeconfig_path, node_name
-from tests.support.kube_api import KubeApi, read_kubeconfig
-from tests.support.nodes import Lab
-from tests.support.rehearsal import Ran, Rehearsal
+from tests.support.hosts import remote
+from tests.support.hosts.inventory import Host, Inventory, kubeconfig_path, node_name
+from tests.support.hosts.nodes import Lab
+from tests.support.inspection import leaks
+from tests.support.runs.rehearsal import Ran, Rehearsal
 
 REFUSED = 2  # exit status of ansible-playbook when a task failed
 

@@ -7,7 +7,7 @@ from __future__ import annotations
 import pytest
 import testinfra.host
 
-from tests.support.inventory import Host, Inventory, kubeconfig_path
+from tests.support.hosts.inventory import Host, Inventory, kubeconfig_path
 
 FOLDERS = (
     "/etc/kubernetes/manifests",

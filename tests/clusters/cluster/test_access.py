@@ -6,8 +6,8 @@ from __future__ import annotations
 
 import stat
 
-from tests.support.inventory import Inventory, endpoint, kubeconfig_path
-from tests.support.kube_api import KubeApi, KubeConfig
+from tests.support.clients.kube_api import KubeApi, KubeConfig
+from tests.support.hosts.inventory import Inventory, endpoint, kubeconfig_path
 
 
 def test_kubeconfig_is_readable_only_by_its_owner(inventory: Inventory) -> None:

@@ -4,10 +4,10 @@
 
 from __future__ import annotations
 
-from tests.support import remote
-from tests.support.etcd import views
+from tests.support.clients.etcd import views
 from tests.support.figures import Figure
-from tests.support.inventory import Inventory
+from tests.support.hosts import remote
+from tests.support.hosts.inventory import Inventory
 
 
 def test_every_member_knows_the_same_voters_and_no_learner(inventory: Inventory, figure: Figure) -> None:

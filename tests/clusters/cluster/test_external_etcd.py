@@ -7,7 +7,7 @@ from __future__ import annotations
 import pytest
 import testinfra.host
 
-from tests.support.inventory import Host, Inventory
+from tests.support.hosts.inventory import Host, Inventory
 
 
 def test_only_the_etcd_user_can_read_data_and_keys(

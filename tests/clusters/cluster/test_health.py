@@ -10,8 +10,8 @@ import os
 from pathlib import Path
 
 from tests.support.figures import Figure
-from tests.support.inventory import Inventory
-from tests.support.playbook import PlaybookRun
+from tests.support.hosts.inventory import Inventory
+from tests.support.runs.playbook import PlaybookRun
 from tests.support.waiting import PATIENCE
 
 DEFAULT_TIMEOUT = 25  # seconds; the default of kube_check_timeout

@@ -7,7 +7,7 @@ from __future__ import annotations
 import pytest
 import testinfra.host
 
-from tests.support.inventory import Host, Inventory
+from tests.support.hosts.inventory import Host, Inventory
 
 PACKAGES = ("kubeadm", "kubelet", "kubectl")
 SYSCTLS = {"net.ipv4.ip_forward": 1, "net.bridge.bridge-nf-call-iptables": 1}

@@ -16,8 +16,8 @@ import pytest
 
 from lab import networks
 from lab.process import attempt, run
-from tests.support import remote
-from tests.support.inventory import Inventory
+from tests.support.hosts import remote
+from tests.support.hosts.inventory import Inventory
 
 PORT = 8080
 LISTEN = f"import socket, sys; s = socket.create_server(('', {PORT})); print(flush=True); sys.stdin.read()"

@@ -7,8 +7,8 @@ from __future__ import annotations
 import pytest
 import testinfra.host
 
-from tests.support.inventory import Host, Inventory
-from tests.support.shared_address import holders
+from tests.support.clients.shared_address import holders
+from tests.support.hosts.inventory import Host, Inventory
 
 CONFIGURATION = "/etc/haproxy/haproxy.cfg"
 ASK = (

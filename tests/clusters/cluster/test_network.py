@@ -8,10 +8,10 @@ from collections.abc import Iterator
 
 import pytest
 
+from tests.support.clients.kube_api import KubeApi
+from tests.support.clients.pods import SERVICE_NAME, NetworkPods
 from tests.support.figures import Figure
-from tests.support.inventory import Inventory
-from tests.support.kube_api import KubeApi
-from tests.support.pods import SERVICE_NAME, NetworkPods
+from tests.support.hosts.inventory import Inventory
 from tests.support.waiting import wait_until
 
 SETTLED = 60.0  # seconds; kube-proxy needs some after the pods are ready, many on an overloaded machine

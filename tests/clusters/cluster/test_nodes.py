@@ -4,9 +4,9 @@
 
 from __future__ import annotations
 
+from tests.support.clients.kube_api import KubeApi, nodes_missing
 from tests.support.figures import Figure
-from tests.support.inventory import Inventory, node_ip, node_name
-from tests.support.kube_api import KubeApi, nodes_missing
+from tests.support.hosts.inventory import Inventory, node_ip, node_name
 from tests.support.waiting import wait_until
 
 CONTROL_PLANE_TAINT = {"key": "node-role.kubernetes.io/control-plane", "effect": "NoSchedule"}

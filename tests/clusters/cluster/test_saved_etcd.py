@@ -8,7 +8,7 @@ import pytest
 import testinfra.host
 
 from tests.support.figures import Figure
-from tests.support.inventory import Host, Inventory
+from tests.support.hosts.inventory import Host, Inventory
 
 UNIT = "quorum-etcd-snapshot"
 SAVED = "find /var/backups/kubernetes -name '*.snapshot.tar' -printf '%f %m %s\\n'"

@@ -8,8 +8,8 @@ import json
 from pathlib import Path
 
 from tests.support.figures import Figure
-from tests.support.inventory import Inventory
-from tests.support.snapshot import differences, take
+from tests.support.hosts.inventory import Inventory
+from tests.support.inspection.snapshot import differences, take
 
 
 def test_second_run_wrote_no_file_and_restarted_no_process(

@@ -8,11 +8,11 @@ from pathlib import Path
 
 import pytest
 
-from tests.support import leaks
-from tests.support.argv_sampler import SAMPLES, read_samples
 from tests.support.figures import Figure
-from tests.support.inventory import Inventory
-from tests.support.remote import on_all
+from tests.support.hosts.inventory import Inventory
+from tests.support.hosts.remote import on_all
+from tests.support.inspection import leaks
+from tests.support.inspection.argv_sampler import SAMPLES, read_samples
 
 # Text files that a run could leave behind, and the journal. Kubernetes stores its keys elsewhere.
 LEFT = (

@@ -16,18 +16,18 @@ from pathlib import Path
 
 import pytest
 
-from tests.support import remote
-from tests.support.etcd import disagreement, views
+from tests.support.clients.etcd import disagreement, views
+from tests.support.clients.kube_api import KubeApi, KubeConfig, nodes_missing
+from tests.support.clients.probe import ApiProbe, Report
+from tests.support.clients.probe import __file__ as probe_file
+from tests.support.clients.shared_address import holders
+from tests.support.clients.watch import STEADY
+from tests.support.clients.writer import Writer
 from tests.support.figures import Figure
-from tests.support.inventory import Host, Inventory, node_name
-from tests.support.kube_api import KubeApi, KubeConfig, nodes_missing
-from tests.support.nodes import Lab
-from tests.support.probe import ApiProbe, Report
-from tests.support.probe import __file__ as probe_file
-from tests.support.shared_address import holders
+from tests.support.hosts import remote
+from tests.support.hosts.inventory import Host, Inventory, node_name
+from tests.support.hosts.nodes import Lab
 from tests.support.waiting import wait_until
-from tests.support.watch import STEADY
-from tests.support.writer import Writer
 
 FAILOVER = 5.0  # seconds; the limit for a load balancer failover
 CONTROL_PLANE_FAILOVER = 20.0  # seconds; a loose limit for the loss of the leader on a busy machine

@@ -12,15 +12,16 @@ from pathlib import Path
 import pytest
 
 from lab import reboots
-from tests.support import balancers, etcd, remote
+from tests.support.clients import balancers, etcd
+from tests.support.clients.probe import ApiProbe
+from tests.support.clients.shared_address import holders
+from tests.support.clients.watch import STEADY, Watch
 from tests.support.figures import Figure
-from tests.support.inventory import Host, Inventory, node_ip
-from tests.support.nodes import Lab
-from tests.support.patching import BOOT_ID, PatchSite
-from tests.support.probe import ApiProbe
-from tests.support.shared_address import holders
+from tests.support.hosts import remote
+from tests.support.hosts.inventory import Host, Inventory, node_ip
+from tests.support.hosts.nodes import Lab
+from tests.support.sites.patching import BOOT_ID, PatchSite
 from tests.support.waiting import wait_until
-from tests.support.watch import STEADY, Watch
 
 FAILOVER_SECONDS = 5.0
 

@@ -13,12 +13,12 @@ import pytest
 
 from lab import cluster, e2e
 from lab.sources import release_of
-from tests.support import air_gap, remote
-from tests.support.conformance import PARTS, Part, Suites
+from tests.support.clients.conformance import PARTS, Part, Suites
+from tests.support.clients.kube_api import KubeApi
 from tests.support.figures import Figure
-from tests.support.inventory import Inventory, kubeconfig_path
-from tests.support.kube_api import KubeApi
-from tests.support.nodes import ROOT
+from tests.support.hosts import air_gap, remote
+from tests.support.hosts.inventory import Inventory, kubeconfig_path
+from tests.support.hosts.nodes import ROOT
 
 FOCUS = os.environ.get("QUORUM_CONFORMANCE_FOCUS", "")
 # A focus may match tests of any part, and must match at least one.

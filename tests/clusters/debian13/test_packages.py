@@ -7,9 +7,9 @@ from __future__ import annotations
 from pathlib import Path
 
 from tests.support.figures import Figure
-from tests.support.inventory import Inventory
-from tests.support.remote import on_all
-from tests.support.site import Site
+from tests.support.hosts.inventory import Inventory
+from tests.support.hosts.remote import on_all
+from tests.support.sites.site import Site
 
 # As Docker does: a package that depends on containerd.io.
 INSTALL = r"""

@@ -6,9 +6,9 @@ from __future__ import annotations
 
 import testinfra.host
 
+from tests.support.clients.kube_api import KubeApi
 from tests.support.figures import Figure
-from tests.support.inventory import Host, Inventory, node_name
-from tests.support.kube_api import KubeApi
+from tests.support.hosts.inventory import Host, Inventory, node_name
 
 
 def test_the_control_plane_runs_debian_13_and_the_worker_debian_12(

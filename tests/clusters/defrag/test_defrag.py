@@ -11,13 +11,15 @@ from pathlib import Path
 
 import pytest
 
-from tests.support import etcd, remote, renewal
+from tests.support.clients import etcd
+from tests.support.clients.kube_api import ApiError
 from tests.support.figures import Figure
-from tests.support.inventory import Host, Inventory, node_ip
-from tests.support.kube_api import ApiError
-from tests.support.playbook import parse_changes, parse_codes
-from tests.support.prometheus import Prometheus
-from tests.support.site import Site
+from tests.support.hosts import remote
+from tests.support.hosts.inventory import Host, Inventory, node_ip
+from tests.support.runs.playbook import parse_changes, parse_codes
+from tests.support.servers.prometheus import Prometheus
+from tests.support.sites import renewal
+from tests.support.sites.site import Site
 from tests.support.waiting import wait_until
 
 MIB = 1 << 20

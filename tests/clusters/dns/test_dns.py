@@ -14,12 +14,13 @@ from pathlib import Path
 import pytest
 
 from lab.sources import DEFAULT_KUBERNETES, release_of
-from tests.support import name_server, remote
-from tests.support.inventory import Inventory, node_ip
-from tests.support.kube_api import ApiError
-from tests.support.nodes import Lab
-from tests.support.playbook import changed_tasks, parse_codes
-from tests.support.site import Site
+from tests.support.clients.kube_api import ApiError
+from tests.support.hosts import remote
+from tests.support.hosts.inventory import Inventory, node_ip
+from tests.support.hosts.nodes import Lab
+from tests.support.runs.playbook import changed_tasks, parse_codes
+from tests.support.servers import name_server
+from tests.support.sites.site import Site
 from tests.support.waiting import wait_until
 
 SYSTEM = "namespaces/kube-system"

@@ -9,11 +9,14 @@ from pathlib import Path
 import pytest
 
 from lab.docker import SETTINGS
-from tests.support import docker, foreign, pods, registries, remote
+from tests.support.clients import pods
 from tests.support.figures import Figure
-from tests.support.playbook import changed_tasks
-from tests.support.restoring import RestoreSite
-from tests.support.site import Site
+from tests.support.hosts import remote
+from tests.support.runs.playbook import changed_tasks
+from tests.support.servers import registries
+from tests.support.sites import docker, foreign
+from tests.support.sites.restoring import RestoreSite
+from tests.support.sites.site import Site
 
 
 @pytest.fixture

@@ -10,12 +10,13 @@ import pytest
 
 from lab.docker import NEW
 from lab.sources import DEFAULT_KUBERNETES
-from tests.support import docker, foreign, remote
 from tests.support.figures import Figure
-from tests.support.nodes import Lab
-from tests.support.playbook import changed_tasks
-from tests.support.restoring import RestoreSite
-from tests.support.site import Site
+from tests.support.hosts import remote
+from tests.support.hosts.nodes import Lab
+from tests.support.runs.playbook import changed_tasks
+from tests.support.sites import docker, foreign
+from tests.support.sites.restoring import RestoreSite
+from tests.support.sites.site import Site
 
 WITH_SOCKET = """
 kubeadm() {

@@ -12,10 +12,11 @@ from urllib.parse import urlsplit
 import pytest
 
 from lab.servers import FILE_SERVER
-from tests.support import fetched, remote
 from tests.support.figures import Figure
-from tests.support.inventory import Inventory
-from tests.support.playbook import PlaybookRun
+from tests.support.hosts import remote
+from tests.support.hosts.inventory import Inventory
+from tests.support.inspection import fetched
+from tests.support.runs.playbook import PlaybookRun
 
 HISTORY = "cat /var/log/apt/history.log || true"  # absent if apt installed nothing
 

@@ -9,10 +9,11 @@ from pathlib import Path
 
 import pytest
 
-from tests.support import remote, snapshot
 from tests.support.figures import Figure
-from tests.support.inventory import Inventory, node_ip
-from tests.support.site import Site, wait_acknowledged
+from tests.support.hosts import remote
+from tests.support.hosts.inventory import Inventory, node_ip
+from tests.support.inspection import snapshot
+from tests.support.sites.site import Site, wait_acknowledged
 
 WRITES = 10
 TIMEOUT = 30.0  # seconds for a handshake

@@ -15,17 +15,17 @@ from pathlib import Path
 
 import pytest
 
-from tests.support import remote
-from tests.support.etcd import views
+from tests.support.clients.etcd import views
+from tests.support.clients.probe import ApiProbe
+from tests.support.clients.watch import STEADY
+from tests.support.clients.writer import Writer
 from tests.support.figures import Figure
-from tests.support.inventory import Host, Inventory, node_ip, node_name, tool
-from tests.support.nodes import ROOT, Lab
-from tests.support.playbook import Outcome
-from tests.support.probe import ApiProbe
-from tests.support.site import Site, lose, wait_acknowledged
+from tests.support.hosts import remote
+from tests.support.hosts.inventory import Host, Inventory, node_ip, node_name, tool
+from tests.support.hosts.nodes import ROOT, Lab
+from tests.support.runs.playbook import Outcome
+from tests.support.sites.site import Site, lose, wait_acknowledged
 from tests.support.waiting import wait_until
-from tests.support.watch import STEADY
-from tests.support.writer import Writer
 
 WRITES = 10
 ELECTION = 90.0  # seconds

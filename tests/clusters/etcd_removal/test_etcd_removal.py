@@ -14,12 +14,12 @@ from pathlib import Path
 
 import pytest
 
-from tests.support import remote
 from tests.support.figures import Figure
-from tests.support.inventory import node_ip, part
-from tests.support.nodes import ROOT
-from tests.support.restoring import PASSPHRASE, RestoreSite
-from tests.support.site import MINUTE, Site, wait_acknowledged
+from tests.support.hosts import remote
+from tests.support.hosts.inventory import node_ip, part
+from tests.support.hosts.nodes import ROOT
+from tests.support.sites.restoring import PASSPHRASE, RestoreSite
+from tests.support.sites.site import MINUTE, Site, wait_acknowledged
 
 REMOVED = ("etcd1", "etcd5")
 SIGNER = "etcd3"

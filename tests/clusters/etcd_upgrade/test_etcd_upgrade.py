@@ -15,11 +15,11 @@ import pytest
 from lab import archives
 from lab.debian import architecture
 from lab.sources import DEFAULT_KUBERNETES, ETCD_BEFORE, release_of
-from tests.support import snapshot
-from tests.support.etcd import views
+from tests.support.clients.etcd import views
 from tests.support.figures import Figure
-from tests.support.inventory import Inventory
-from tests.support.site import Site, wait_acknowledged
+from tests.support.hosts.inventory import Inventory
+from tests.support.inspection import snapshot
+from tests.support.sites.site import Site, wait_acknowledged
 
 WRITES = 10
 AFTER = release_of(DEFAULT_KUBERNETES).etcd

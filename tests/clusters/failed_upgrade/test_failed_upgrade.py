@@ -16,12 +16,12 @@ from pathlib import Path
 import pytest
 
 from lab.sources import release_of
-from tests.support import remote
-from tests.support.etcd import views
+from tests.support.clients.etcd import views
 from tests.support.figures import Figure
-from tests.support.inventory import Host, node_ip
-from tests.support.nodes import Lab
-from tests.support.restoring import CONFIRMED, RestoreSite
+from tests.support.hosts import remote
+from tests.support.hosts.inventory import Host, node_ip
+from tests.support.hosts.nodes import Lab
+from tests.support.sites.restoring import CONFIRMED, RestoreSite
 from tests.support.waiting import wait_until
 
 # A release whose kubeadm cannot roll back etcd's data (W0516). That bug is fixed in 1.37.3.

@@ -11,13 +11,13 @@ from pathlib import Path
 
 import pytest
 
-from tests.support import remote
+from tests.support.clients.pods import NAMESPACE, SERVICE_NAME, NetworkPods
 from tests.support.figures import Figure
-from tests.support.inventory import Inventory, part
-from tests.support.nodes import ROOT, Lab
-from tests.support.playbook import changed_tasks
-from tests.support.pods import NAMESPACE, SERVICE_NAME, NetworkPods
-from tests.support.site import Site
+from tests.support.hosts import remote
+from tests.support.hosts.inventory import Inventory, part
+from tests.support.hosts.nodes import ROOT, Lab
+from tests.support.runs.playbook import changed_tasks
+from tests.support.sites.site import Site
 from tests.support.waiting import wait_until
 
 FIREWALLS = {"cp1": "firewalld", "w1": "ufw", "w2": "firewalld"}

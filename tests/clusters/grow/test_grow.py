@@ -14,16 +14,16 @@ from pathlib import Path
 import pytest
 import yaml
 
-from tests.support import snapshot
+from tests.support.clients.kube_api import KubeConfig
+from tests.support.clients.shared_address import holders
+from tests.support.clients.watch import MAY_FAIL, Watch
 from tests.support.figures import Figure
-from tests.support.inventory import Inventory, endpoint, part, read_inventory
-from tests.support.killing import kill_before
-from tests.support.kube_api import KubeConfig
-from tests.support.life import Life
-from tests.support.nodes import Lab
-from tests.support.restoring import RestoreSite, passphrase
-from tests.support.shared_address import holders
-from tests.support.watch import MAY_FAIL, Watch
+from tests.support.hosts.inventory import Inventory, endpoint, part, read_inventory
+from tests.support.hosts.nodes import Lab
+from tests.support.inspection import snapshot
+from tests.support.runs.killing import kill_before
+from tests.support.sites.life import Life
+from tests.support.sites.restoring import RestoreSite, passphrase
 
 CONFIRM = "--extra-vars=kube_confirm_endpoint="
 ALONE = ("cp1", "w1")

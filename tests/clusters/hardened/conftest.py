@@ -11,11 +11,12 @@ from urllib.parse import urlsplit
 
 import pytest
 
-from tests.support import oidc, registries, renewal, restic
-from tests.support.hardened import USER_FILE, HardenedSite
-from tests.support.inventory import Inventory
-from tests.support.nodes import Lab
-from tests.support.restoring import PASSPHRASE
+from tests.support.hosts.inventory import Inventory
+from tests.support.hosts.nodes import Lab
+from tests.support.servers import oidc, registries, restic
+from tests.support.sites import renewal
+from tests.support.sites.hardened import USER_FILE, HardenedSite
+from tests.support.sites.restoring import PASSPHRASE
 
 
 @pytest.fixture(scope="session")

@@ -11,12 +11,12 @@ from pathlib import Path
 import pytest
 
 from lab.cache import write_file
-from tests.support import remote, virtual_worker
+from tests.support.clients.pods import SERVICE_NAME, NetworkPods
 from tests.support.figures import Figure
-from tests.support.inventory import Host, Inventory, kubeconfig_path, part
-from tests.support.nodes import Lab
-from tests.support.pods import SERVICE_NAME, NetworkPods
-from tests.support.site import Site
+from tests.support.hosts import remote, virtual_worker
+from tests.support.hosts.inventory import Host, Inventory, kubeconfig_path, part
+from tests.support.hosts.nodes import Lab
+from tests.support.sites.site import Site
 from tests.support.waiting import PATIENCE, wait_until
 
 SETTLED = 20.0  # seconds on a lab node

@@ -9,11 +9,11 @@ from pathlib import Path
 import pytest
 
 from lab.vm.box import KERNEL
-from tests.support import remote, virtual_worker
 from tests.support.figures import Figure
-from tests.support.inventory import Inventory, node_name
-from tests.support.nodes import Lab
-from tests.support.site import Site
+from tests.support.hosts import remote, virtual_worker
+from tests.support.hosts.inventory import Inventory, node_name
+from tests.support.hosts.nodes import Lab
+from tests.support.sites.site import Site
 
 
 @pytest.fixture(scope="module")

@@ -9,9 +9,9 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.inventory import Inventory
+from tests.support.hosts.inventory import Inventory
+from tests.support.hosts.nodes import Lab
 from tests.support.kubespray.site import KubespraySite
-from tests.support.nodes import Lab
 
 
 @pytest.fixture(scope="session")

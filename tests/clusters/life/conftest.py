@@ -8,10 +8,10 @@ from pathlib import Path
 
 import pytest
 
-from tests.support import traces
-from tests.support.inventory import Inventory
-from tests.support.life import Life
-from tests.support.nodes import Lab
+from tests.support.hosts.inventory import Inventory
+from tests.support.hosts.nodes import Lab
+from tests.support.inspection import traces
+from tests.support.sites.life import Life
 
 FIRST = 3  # control planes in the initial inventory
 

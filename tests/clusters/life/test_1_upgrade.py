@@ -10,15 +10,16 @@ from collections.abc import Iterator
 import pytest
 
 from lab.sources import DEFAULT_KUBERNETES, release_of
-from tests.support import balancers, remote
-from tests.support.etcd import views
+from tests.support.clients import balancers
+from tests.support.clients.etcd import views
+from tests.support.clients.watch import MAY_FAIL
+from tests.support.clients.workload import Workload
 from tests.support.figures import Figure
-from tests.support.inventory import Host, node_name
-from tests.support.killing import kill_at
-from tests.support.life import Life
-from tests.support.resume import Moment
-from tests.support.watch import MAY_FAIL
-from tests.support.workload import Workload
+from tests.support.hosts import remote
+from tests.support.hosts.inventory import Host, node_name
+from tests.support.runs.killing import kill_at
+from tests.support.runs.resume import Moment
+from tests.support.sites.life import Life
 
 TARGET = release_of(DEFAULT_KUBERNETES)
 # True from the point at which kubeadm has upgraded etcd and written the API server's manifest.

@@ -4,10 +4,10 @@
 
 from __future__ import annotations
 
-from tests.support import snapshot
+from tests.support.clients.watch import MAY_FAIL
 from tests.support.figures import Figure
-from tests.support.life import Life
-from tests.support.watch import MAY_FAIL
+from tests.support.inspection import snapshot
+from tests.support.sites.life import Life
 
 
 def test_new_control_planes_join_and_nothing_changes_on_the_other_nodes(life: Life, figure: Figure) -> None:

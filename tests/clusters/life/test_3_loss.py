@@ -6,11 +6,12 @@ from __future__ import annotations
 
 import pytest
 
-from tests.support import remote, snapshot
+from tests.support.clients.watch import MAY_FAIL, Seen
 from tests.support.figures import Figure
-from tests.support.inventory import Host
-from tests.support.life import Life
-from tests.support.watch import MAY_FAIL, Seen
+from tests.support.hosts import remote
+from tests.support.hosts.inventory import Host
+from tests.support.inspection import snapshot
+from tests.support.sites.life import Life
 
 FAILOVER = 20.0  # seconds; a loose limit for the loss of etcd's leader on a busy machine
 REPLACED = 300.0  # seconds

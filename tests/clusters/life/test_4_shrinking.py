@@ -11,14 +11,16 @@ import re
 
 import pytest
 
-from tests.support import balancers, etcd, remote, snapshot, traces
+from tests.support.clients import balancers, etcd
+from tests.support.clients.kube_api import node_ready
+from tests.support.clients.watch import MAY_FAIL
 from tests.support.figures import Figure
-from tests.support.inventory import Host, node_name
-from tests.support.killing import kill_before
-from tests.support.kube_api import node_ready
-from tests.support.life import Life
+from tests.support.hosts import remote
+from tests.support.hosts.inventory import Host, node_name
+from tests.support.inspection import snapshot, traces
+from tests.support.runs.killing import kill_before
+from tests.support.sites.life import Life
 from tests.support.waiting import wait_until
-from tests.support.watch import MAY_FAIL
 
 MISSED = 120.0  # seconds until a node must be NotReady; the grace period is 50
 

@@ -4,11 +4,11 @@
 
 from __future__ import annotations
 
+from tests.support.clients.watch import MAY_FAIL
 from tests.support.figures import Figure
-from tests.support.inventory import kubeconfig_path
-from tests.support.life import Life
-from tests.support.remote import on_all
-from tests.support.watch import MAY_FAIL
+from tests.support.hosts.inventory import kubeconfig_path
+from tests.support.hosts.remote import on_all
+from tests.support.sites.life import Life
 
 RENEW = "--extra-vars=kube_renew_days=400"
 # The API server's and etcd's certificates, but not the CAs, which stay.

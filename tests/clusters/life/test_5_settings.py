@@ -6,10 +6,10 @@ from __future__ import annotations
 
 import json
 
+from tests.support.clients.watch import MAY_FAIL
 from tests.support.figures import Figure
-from tests.support.life import Life
-from tests.support.remote import on_all
-from tests.support.watch import MAY_FAIL
+from tests.support.hosts.remote import on_all
+from tests.support.sites.life import Life
 
 ETCD = {"etcd": {"local": {"extraArgs": [{"name": "log-level", "value": "warn"}]}}}
 OTHER_MANIFESTS = "sha256sum /etc/kubernetes/manifests/kube-*.yaml"

@@ -5,8 +5,8 @@
 from __future__ import annotations
 
 from tests.support.figures import Figure
-from tests.support.inventory import Host
-from tests.support.life import Life
+from tests.support.hosts.inventory import Host
+from tests.support.sites.life import Life
 
 
 def test_a_worker_stays_drained_until_its_maintenance_ends(life: Life, figure: Figure) -> None:

@@ -4,10 +4,10 @@
 
 from __future__ import annotations
 
-from tests.support import leaks, traces
 from tests.support.figures import Figure
-from tests.support.inventory import kubeconfig_path
-from tests.support.life import Life
+from tests.support.hosts.inventory import kubeconfig_path
+from tests.support.inspection import leaks, traces
+from tests.support.sites.life import Life
 
 
 def test_a_reset_with_the_wrong_cluster_name_is_refused(life: Life) -> None:

@@ -9,12 +9,12 @@ from pathlib import Path
 
 import pytest
 
-from tests.support import remote
+from tests.support.failures.losing import STACKED as DATA
+from tests.support.failures.losing import assert_clients_unaffected, notice
 from tests.support.figures import Figure
-from tests.support.inventory import Inventory
-from tests.support.losing import STACKED as DATA
-from tests.support.losing import assert_clients_unaffected, notice
-from tests.support.site import Site, wait_acknowledged
+from tests.support.hosts import remote
+from tests.support.hosts.inventory import Inventory
+from tests.support.sites.site import Site, wait_acknowledged
 
 KILL = "systemctl kill --signal=KILL etcd; systemctl stop etcd\n"
 START = "systemctl start --no-block etcd\n"

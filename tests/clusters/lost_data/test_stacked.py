@@ -8,11 +8,11 @@ from pathlib import Path
 
 import pytest
 
-from tests.support import remote
+from tests.support.failures.losing import END_CONTAINER, POWER_OFF, POWER_ON, STACKED, assert_clients_unaffected, notice
 from tests.support.figures import Figure
-from tests.support.inventory import Inventory
-from tests.support.losing import END_CONTAINER, POWER_OFF, POWER_ON, STACKED, assert_clients_unaffected, notice
-from tests.support.site import Site
+from tests.support.hosts import remote
+from tests.support.hosts.inventory import Inventory
+from tests.support.sites.site import Site
 from tests.support.waiting import wait_until
 
 # The manifest after a manual kubeadm upgrade, without this collection's patches.

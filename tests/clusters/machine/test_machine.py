@@ -26,10 +26,10 @@ from tests.clusters.cluster.test_hosts import (  # noqa: F401 - the same
 from tests.clusters.cluster.test_load_balancer import (  # noqa: F401 - the same
     test_haproxy_runs_with_a_valid_configuration,
 )
+from tests.support.clients.kube_api import KubeApi, nodes_missing
 from tests.support.figures import Figure
-from tests.support.inventory import Host, Inventory, node_name
-from tests.support.kube_api import KubeApi, nodes_missing
-from tests.support.remote import on_all
+from tests.support.hosts.inventory import Host, Inventory, node_name
+from tests.support.hosts.remote import on_all
 from tests.support.waiting import wait_until
 
 READY = 60.0  # seconds on a lab node for the kubelet to restart all pods

@@ -9,10 +9,10 @@ import time
 import pytest
 
 from lab.cache import BINARIES, MIRROR
-from tests.support import remote
 from tests.support.figures import Figure
-from tests.support.inventory import Host, Inventory
-from tests.support.nested_lab import TOPOLOGY, in_clone, prepare
+from tests.support.hosts import remote
+from tests.support.hosts.inventory import Host, Inventory
+from tests.support.hosts.nested_lab import TOPOLOGY, in_clone, prepare
 
 LAB = ".venv/bin/python -m lab"
 LOG = "/root/make-lab.log"

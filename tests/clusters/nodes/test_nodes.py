@@ -10,10 +10,11 @@ from pathlib import Path
 import pytest
 
 from lab.sources import DEFAULT_KUBERNETES
-from tests.support import pods, remote
-from tests.support.nodes import Lab
-from tests.support.restoring import RestoreSite
-from tests.support.site import Site, lose_control_planes
+from tests.support.clients import pods
+from tests.support.hosts import remote
+from tests.support.hosts.nodes import Lab
+from tests.support.sites.restoring import RestoreSite
+from tests.support.sites.site import Site, lose_control_planes
 from tests.support.waiting import wait_until
 
 CLASSES = "/apis/node.k8s.io/v1/runtimeclasses"

@@ -11,11 +11,11 @@ from pathlib import Path
 import pytest
 import yaml
 
-from tests.support import remote
 from tests.support.figures import Figure
-from tests.support.inventory import Inventory, node_ip, part
-from tests.support.life import Life
-from tests.support.nodes import ROOT, Lab
+from tests.support.hosts import remote
+from tests.support.hosts.inventory import Inventory, node_ip, part
+from tests.support.hosts.nodes import ROOT, Lab
+from tests.support.sites.life import Life
 
 # Like a cloud's load balancer, it retries no connection and has no admin socket.
 INSTALL = """

@@ -10,9 +10,9 @@ from pathlib import Path
 import pytest
 
 from lab import reboots
-from tests.support.inventory import Inventory
-from tests.support.nodes import Lab
-from tests.support.patching import PatchSite
+from tests.support.hosts.inventory import Inventory
+from tests.support.hosts.nodes import Lab
+from tests.support.sites.patching import PatchSite
 
 
 @pytest.fixture(scope="session", autouse=True)

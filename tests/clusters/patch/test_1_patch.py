@@ -9,13 +9,14 @@ import time
 
 from lab import mirror, updates
 from lab.sources import CONTAINERD, CONTAINERD_BEFORE, DEFAULT_KUBERNETES, release_of
-from tests.support import balancers, remote
+from tests.support.clients import balancers
+from tests.support.clients.shared_address import holders
+from tests.support.clients.watch import STEADY
+from tests.support.clients.workload import Workload
 from tests.support.figures import Figure
-from tests.support.patching import AROUND_A_DRAIN, BOOT_ID, PatchSite, ServiceClient
-from tests.support.shared_address import holders
+from tests.support.hosts import remote
+from tests.support.sites.patching import AROUND_A_DRAIN, BOOT_ID, PatchSite, ServiceClient
 from tests.support.waiting import wait_until
-from tests.support.watch import STEADY
-from tests.support.workload import Workload
 
 NODES = ["cp1", "cp2", "cp3", "w1", "w2"]
 LOCK = "/run/quorum/lock.json"

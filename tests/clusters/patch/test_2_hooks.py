@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from tests.support.patching import AROUND_A_DRAIN, BOOT_ID, PatchSite
+from tests.support.sites.patching import AROUND_A_DRAIN, BOOT_ID, PatchSite
 
 
 def test_a_failed_hook_stops_patching_before_any_reboot(site: PatchSite) -> None:

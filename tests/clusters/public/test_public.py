@@ -21,11 +21,11 @@ import pytest
 from lab import networks, yaml
 from lab.cache import SSH_KEY, write_file
 from lab.process import attempt, run
-from tests.support import stand_in
 from tests.support.figures import Figure
-from tests.support.inventory import Inventory
-from tests.support.nodes import ROOT
-from tests.support.playbook import parse_recap
+from tests.support.hosts.inventory import Inventory
+from tests.support.hosts.nodes import ROOT
+from tests.support.runs.playbook import parse_recap
+from tests.support.servers import stand_in
 
 INHERITED = ("kube_package_key_fingerprint", "kube_containerd_key_fingerprint", "ansible_control_path_dir")
 

@@ -22,10 +22,11 @@ import pytest
 from lab import build, sources, yaml
 from lab.cache import write_file
 from lab.inventory import container_overrides
-from tests.support import remote, stand_in
-from tests.support.inventory import Inventory
-from tests.support.nodes import ROOT, Lab
-from tests.support.tutorial import Workstation
+from tests.support.hosts import remote
+from tests.support.hosts.inventory import Inventory
+from tests.support.hosts.nodes import ROOT, Lab
+from tests.support.runs.tutorial import Workstation
+from tests.support.servers import stand_in
 
 RELEASE = sources.release_of(sources.DEFAULT_KUBERNETES)
 PLAYBOOK, WRAPPER = "quorum.kubernetes.cluster", "site.yml"

@@ -7,11 +7,11 @@ from __future__ import annotations
 import json
 from pathlib import Path
 
-from tests.support import traces
 from tests.support.figures import Figure
-from tests.support.inventory import Inventory
-from tests.support.playbook import changed_tasks
-from tests.support.site import Site
+from tests.support.hosts.inventory import Inventory
+from tests.support.inspection import traces
+from tests.support.runs.playbook import changed_tasks
+from tests.support.sites.site import Site
 
 
 def test_hosts_have_their_original_packages_and_files(

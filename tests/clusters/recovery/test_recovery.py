@@ -11,11 +11,12 @@ from pathlib import Path
 
 import pytest
 
-from tests.support import bad_backups, snapshot
+from tests.support.failures import bad_backups
 from tests.support.figures import Figure
-from tests.support.playbook import Outcome
-from tests.support.restoring import CONFIRMED, PASSPHRASE, RestoreSite, passphrase
-from tests.support.site import lose, lose_control_planes
+from tests.support.inspection import snapshot
+from tests.support.runs.playbook import Outcome
+from tests.support.sites.restoring import CONFIRMED, PASSPHRASE, RestoreSite, passphrase
+from tests.support.sites.site import lose, lose_control_planes
 
 # The damage to the file or the wrong input, and the expected error.
 REFUSED = {

@@ -16,15 +16,15 @@ import pytest
 
 from bench.upgrade import is_ready
 from lab.sources import CONTAINERD, CONTAINERD_BEFORE
-from tests.support import remote
-from tests.support.cpu_priority import prioritize_servers
+from tests.support.clients.watch import Watch
+from tests.support.failures.losing import POWER_OFF, POWER_ON, STACKED, assert_clients_unaffected, notice
 from tests.support.figures import Figure
-from tests.support.inventory import Inventory
-from tests.support.losing import POWER_OFF, POWER_ON, STACKED, assert_clients_unaffected, notice
-from tests.support.nodes import Lab
-from tests.support.released import ReleasedSite
-from tests.support.restoring import RestoreSite, passphrase
-from tests.support.watch import Watch
+from tests.support.hosts import remote
+from tests.support.hosts.cpu_priority import prioritize_servers
+from tests.support.hosts.inventory import Inventory
+from tests.support.hosts.nodes import Lab
+from tests.support.sites.released import ReleasedSite
+from tests.support.sites.restoring import RestoreSite, passphrase
 
 MAY_FAIL = 1  # request of each kind while cluster.yml protects three control planes
 ETCD_STARTED = """

@@ -10,9 +10,9 @@ from __future__ import annotations
 import tarfile
 from pathlib import Path
 
-from tests.support import remote
 from tests.support.figures import Figure
-from tests.support.restoring import RestoreSite
+from tests.support.hosts import remote
+from tests.support.sites.restoring import RestoreSite
 
 
 def test_a_fetched_backup_is_private_and_complete(backup: Path) -> None:

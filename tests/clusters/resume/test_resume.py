@@ -12,13 +12,13 @@ from pathlib import Path
 
 import pytest
 
-from tests.support import argv_sampler, leaks
-from tests.support.etcd import disagreement
+from tests.support.clients.etcd import disagreement
+from tests.support.clients.kube_api import KubeApi, nodes_missing, read_kubeconfig
 from tests.support.figures import Figure
-from tests.support.inventory import Inventory, kubeconfig_path, node_name, part
-from tests.support.kube_api import KubeApi, nodes_missing, read_kubeconfig
-from tests.support.nodes import Lab
-from tests.support.resume import Harness, Point, points_from_environment
+from tests.support.hosts.inventory import Inventory, kubeconfig_path, node_name, part
+from tests.support.hosts.nodes import Lab
+from tests.support.inspection import argv_sampler, leaks
+from tests.support.runs.resume import Harness, Point, points_from_environment
 from tests.support.waiting import wait_until
 
 READY = 120.0  # seconds; short, because the playbook has already waited for Ready nodes

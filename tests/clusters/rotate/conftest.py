@@ -9,10 +9,10 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.inventory import Inventory
-from tests.support.nodes import Lab
-from tests.support.restoring import passphrase
-from tests.support.rotation import RotationSite
+from tests.support.hosts.inventory import Inventory
+from tests.support.hosts.nodes import Lab
+from tests.support.sites.restoring import passphrase
+from tests.support.sites.rotation import RotationSite
 
 
 @pytest.fixture(scope="module")

@@ -13,15 +13,15 @@ import pytest
 
 from lab.redhat import KUBERNETES_RELEASE, os_release
 from lab.sources import DEFAULT_KUBERNETES
-from tests.support import snapshot
+from tests.support.clients.pods import SERVICE_NAME, NetworkPods
+from tests.support.clients.shared_address import holders
 from tests.support.figures import Figure
-from tests.support.inventory import Inventory
-from tests.support.nodes import Lab
-from tests.support.playbook import changed_tasks
-from tests.support.pods import SERVICE_NAME, NetworkPods
-from tests.support.remote import on_all
-from tests.support.shared_address import holders
-from tests.support.site import Site
+from tests.support.hosts.inventory import Inventory
+from tests.support.hosts.nodes import Lab
+from tests.support.hosts.remote import on_all
+from tests.support.inspection import snapshot
+from tests.support.runs.playbook import changed_tasks
+from tests.support.sites.site import Site
 from tests.support.waiting import wait_until
 
 # Without the distribution's packages that a reset keeps.

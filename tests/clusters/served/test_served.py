@@ -11,14 +11,14 @@ from pathlib import Path
 import pytest
 
 from lab.sources import DEFAULT_KUBERNETES
+from tests.support.clients.kube_api import KubeApi
+from tests.support.clients.probe import ApiProbe, Request
+from tests.support.clients.watch import MAY_FAIL, STEADY
+from tests.support.clients.workload import Workload
 from tests.support.figures import Figure
-from tests.support.inventory import Inventory, node_ip
-from tests.support.kube_api import KubeApi
-from tests.support.nodes import Lab
-from tests.support.probe import ApiProbe, Request
-from tests.support.site import Site
-from tests.support.watch import MAY_FAIL, STEADY
-from tests.support.workload import Workload
+from tests.support.hosts.inventory import Inventory, node_ip
+from tests.support.hosts.nodes import Lab
+from tests.support.sites.site import Site
 
 
 @pytest.fixture

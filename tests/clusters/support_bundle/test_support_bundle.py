@@ -15,11 +15,12 @@ from pathlib import Path
 
 import pytest
 
-from tests.support import bundles, leaks, remote
+from tests.support.clients.kube_api import KubeApi
 from tests.support.figures import Figure
-from tests.support.inventory import Inventory
-from tests.support.kube_api import KubeApi
-from tests.support.playbook import PlaybookRun
+from tests.support.hosts import remote
+from tests.support.hosts.inventory import Inventory
+from tests.support.inspection import bundles, leaks
+from tests.support.runs.playbook import PlaybookRun
 from tests.support.waiting import PATIENCE
 
 # Keys are found by their content, independently of the collection's list of files.

@@ -12,16 +12,17 @@ from pathlib import Path
 import pytest
 
 from lab.sources import DEFAULT_KUBERNETES
-from tests.support import foreign, remote
-from tests.support.cpu_priority import prioritize_servers
+from tests.support.clients.kube_api import KubeConfig, read_kubeconfig
+from tests.support.clients.watch import MAY_FAIL, Watch
 from tests.support.figures import Figure
-from tests.support.inventory import Inventory, node_name
-from tests.support.kube_api import KubeConfig, read_kubeconfig
-from tests.support.nodes import Lab
-from tests.support.playbook import changed_tasks, parse_changes, parse_codes
-from tests.support.restoring import RestoreSite, passphrase
-from tests.support.site import MINUTE
-from tests.support.watch import MAY_FAIL, Watch
+from tests.support.hosts import remote
+from tests.support.hosts.cpu_priority import prioritize_servers
+from tests.support.hosts.inventory import Inventory, node_name
+from tests.support.hosts.nodes import Lab
+from tests.support.runs.playbook import changed_tasks, parse_changes, parse_codes
+from tests.support.sites import foreign
+from tests.support.sites.restoring import RestoreSite, passphrase
+from tests.support.sites.site import MINUTE
 
 AWAY = MINUTE  # the longest acceptable API outage with a single control plane
 INTERVAL = 0.25  # seconds between requests; faster clients and three control planes can saturate two cores

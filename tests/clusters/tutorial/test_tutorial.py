@@ -14,11 +14,11 @@ import pytest
 
 from lab import build, sources
 from lab.sources import DEFAULT_KUBERNETES, KUBERNETES_BEFORE
-from tests.support import remote
-from tests.support.inventory import Inventory
-from tests.support.nodes import Lab
-from tests.support.playbook import parse_codes
-from tests.support.tutorial import Workstation, shell_state
+from tests.support.hosts import remote
+from tests.support.hosts.inventory import Inventory
+from tests.support.hosts.nodes import Lab
+from tests.support.runs.playbook import parse_codes
+from tests.support.runs.tutorial import Workstation, shell_state
 from tools import artefact
 
 HOSTS = ("cp1", "cp2", "cp3")

@@ -17,9 +17,11 @@ from lab.debian import architecture
 from lab.nodes import container_name
 from lab.process import attempt
 from lab.sources import DEFAULT_KUBERNETES, release_of
-from tests.support import bundles, remote, stand_in
-from tests.support.inventory import Inventory
-from tests.support.nodes import ROOT
+from tests.support.hosts import remote
+from tests.support.hosts.inventory import Inventory
+from tests.support.hosts.nodes import ROOT
+from tests.support.inspection import bundles
+from tests.support.servers import stand_in
 
 RELEASE = release_of(DEFAULT_KUBERNETES)
 # The mirror has its own signing keys and etcd archive, and no optional component.

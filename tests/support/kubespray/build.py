@@ -15,8 +15,8 @@ from pathlib import Path
 from lab import nginx, packages
 from lab.debian import DEBIAN_12, architecture
 from lab.sources import release_of
-from tests.support import remote
-from tests.support.inventory import Host, Inventory
+from tests.support.hosts import remote
+from tests.support.hosts.inventory import Host, Inventory
 from tests.support.kubespray import etcd_files, flannel, kubeadm_files
 
 _TIMEOUT = 420.0  # seconds for one step

@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from tests.support.inventory import Host, Inventory
+from tests.support.hosts.inventory import Host, Inventory
 
 PKI = "/etc/ssl/etcd/ssl"
 TUNING = {

@@ -10,7 +10,7 @@ import json
 import yaml
 
 from bench.builds import flannel_manifest
-from tests.support.inventory import Inventory
+from tests.support.hosts.inventory import Inventory
 from tests.support.kubespray.kubeadm_files import POD_CIDR
 
 _LABELS = {"app": "flannel", "tier": "node"}

@@ -9,7 +9,7 @@ from pathlib import Path
 import yaml
 
 from lab.cache import write_file
-from tests.support.inventory import Inventory
+from tests.support.hosts.inventory import Inventory
 from tests.support.kubespray.kubeadm_files import DOMAIN, POD_CIDR, SERVICE_CIDR
 
 # Some names are ours too, some resemble ours, and some values cannot be templated without kubespray's roles.

@@ -11,7 +11,7 @@ from dataclasses import dataclass, field
 import yaml
 
 from lab.sources import release_of
-from tests.support.inventory import Host, Inventory
+from tests.support.hosts.inventory import Host, Inventory
 from tests.support.kubespray import etcd_files
 
 Document = dict[str, object]

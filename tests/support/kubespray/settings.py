@@ -10,10 +10,11 @@ from collections.abc import Callable, Iterable
 
 import yaml
 
-from tests.support import etcd, remote
-from tests.support.inventory import Host
+from tests.support.clients import etcd
+from tests.support.hosts import remote
+from tests.support.hosts.inventory import Host
 from tests.support.kubespray.etcd_files import TUNING
-from tests.support.site import Site
+from tests.support.sites.site import Site
 
 Settings = dict[str, str]
 

@@ -21,16 +21,18 @@ import yaml
 
 from bench.upgrade import API_PORT, is_ready
 from lab.cache import write_file
-from tests.support import etcd, failover, remote, snapshot
-from tests.support.inventory import Inventory, part, read_inventory
-from tests.support.kube_api import read_kubeconfig
+from tests.support.clients import etcd, failover
+from tests.support.clients.kube_api import read_kubeconfig
+from tests.support.clients.pods import SERVICE_NAME, NetworkPods
+from tests.support.hosts import remote
+from tests.support.hosts.inventory import Inventory, part, read_inventory
+from tests.support.hosts.nodes import Lab
+from tests.support.inspection import snapshot
 from tests.support.kubespray import build, settings
 from tests.support.kubespray import inventory as kubespray_inventory
-from tests.support.nodes import Lab
-from tests.support.patching import PatchSite
-from tests.support.playbook import Outcome, PlaybookRun
-from tests.support.pods import SERVICE_NAME, NetworkPods
-from tests.support.restoring import RestoreSite, passphrase
+from tests.support.runs.playbook import Outcome, PlaybookRun
+from tests.support.sites.patching import PatchSite
+from tests.support.sites.restoring import RestoreSite, passphrase
 from tests.support.waiting import wait_until
 
 NEW_WORKER = "w2"

@@ -7,10 +7,10 @@ from dataclasses import replace
 
 import yaml
 from ansible_collections.quorum.kubernetes.plugins.action.adoption_plan import parsed
-from ansible_collections.quorum.kubernetes.plugins.module_utils.adoption import layout
-from ansible_collections.quorum.kubernetes.plugins.module_utils.adoption.cluster import Cluster
-from ansible_collections.quorum.kubernetes.plugins.module_utils.adoption.survey import ClusterSurvey, Survey
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import drift
+from ansible_collections.quorum.kubernetes.plugins.module_utils._adoption import layout
+from ansible_collections.quorum.kubernetes.plugins.module_utils._adoption.survey import ClusterSurvey, Survey
+from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm import drift
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._kubespray.cluster import Cluster
 
 from tools.collection_link import ROOT
 

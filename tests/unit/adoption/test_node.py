@@ -7,12 +7,12 @@ import os
 from unittest import mock
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.adoption import layout, node, transaction
-from ansible_collections.quorum.kubernetes.plugins.module_utils.adoption.machine import Machine
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core import paths
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.disk import Disk
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.drift import Configuration
+from ansible_collections.quorum.kubernetes.plugins.module_utils._adoption import layout, node, transaction
+from ansible_collections.quorum.kubernetes.plugins.module_utils._adoption.machine import Machine
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core import paths
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.disk import Disk
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm.drift import Configuration
 from ansible_collections.quorum.kubernetes.tests.unit.adoption.hosts import (
     node_texts,
 )

@@ -13,8 +13,8 @@ from http.server import BaseHTTPRequestHandler, HTTPServer
 
 import pytest
 import yaml
-from ansible_collections.quorum.kubernetes.plugins.module_utils.api.direct import DirectKubectl
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
+from ansible_collections.quorum.kubernetes.plugins.module_utils._api.direct import DirectKubectl
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
 
 MAP = {"kind": "ConfigMap", "metadata": {"name": "a"}}

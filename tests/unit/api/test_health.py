@@ -8,7 +8,7 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.api.health import (
+from ansible_collections.quorum.kubernetes.plugins.module_utils._api.health import (
     UNINITIALIZED,
     Observation,
     Requirements,

@@ -9,9 +9,9 @@ import json
 import time
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.api import heartbeats
-from ansible_collections.quorum.kubernetes.plugins.module_utils.api.kubectl import Kubectl
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
+from ansible_collections.quorum.kubernetes.plugins.module_utils._api import heartbeats
+from ansible_collections.quorum.kubernetes.plugins.module_utils._api.kubectl import Kubectl
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.objects import items, node
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeClock, FakeRunner
 

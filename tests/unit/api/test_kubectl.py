@@ -8,10 +8,10 @@ from __future__ import annotations
 import json
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.api import kubectl as api_kubectl
-from ansible_collections.quorum.kubernetes.plugins.module_utils.api.kubectl import Kubectl
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result, SubprocessRunner
+from ansible_collections.quorum.kubernetes.plugins.module_utils._api import kubectl as api_kubectl
+from ansible_collections.quorum.kubernetes.plugins.module_utils._api.kubectl import Kubectl
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result, SubprocessRunner
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeClock, FakeRunner
 
 REFUSED = Result(

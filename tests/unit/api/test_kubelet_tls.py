@@ -2,9 +2,9 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 from urllib.parse import urlsplit
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.api import kubelet_tls
+from ansible_collections.quorum.kubernetes.plugins.module_utils._api import kubelet_tls
 
-from tests.support import oidc
+from tests.support.servers import oidc
 
 
 def node(name, server, ready="True"):

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.api.nodes import is_schedulable, summary
+from ansible_collections.quorum.kubernetes.plugins.module_utils._api.nodes import is_schedulable, summary
 from ansible_collections.quorum.kubernetes.tests.unit.api.test_node_changes import TAINT, node
 
 

@@ -8,10 +8,10 @@ from __future__ import annotations
 import json
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.api import objects
-from ansible_collections.quorum.kubernetes.plugins.module_utils.api.objects import Reference
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
+from ansible_collections.quorum.kubernetes.plugins.module_utils._api import objects
+from ansible_collections.quorum.kubernetes.plugins.module_utils._api.objects import Reference
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner, kubectl_of
 
 POOL = Reference("example.com/v1", "Pool", "net", "a")

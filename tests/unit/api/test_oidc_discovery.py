@@ -2,9 +2,9 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 import json
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.api import oidc_discovery
+from ansible_collections.quorum.kubernetes.plugins.module_utils._api import oidc_discovery
 
-from tests.support import oidc
+from tests.support.servers import oidc
 
 
 def problems(url, ca):

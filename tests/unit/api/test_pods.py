@@ -5,9 +5,9 @@ from __future__ import annotations
 import calendar
 import json
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.api import pods
-from ansible_collections.quorum.kubernetes.plugins.module_utils.api.kubectl import Kubectl
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
+from ansible_collections.quorum.kubernetes.plugins.module_utils._api import pods
+from ansible_collections.quorum.kubernetes.plugins.module_utils._api.kubectl import Kubectl
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
 
 NOW = calendar.timegm((2026, 12, 23, 11, 0, 0))

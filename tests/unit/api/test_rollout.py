@@ -8,9 +8,9 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.api import rollout
-from ansible_collections.quorum.kubernetes.plugins.module_utils.api.kubectl import Kubectl
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils._api import rollout
+from ansible_collections.quorum.kubernetes.plugins.module_utils._api.kubectl import Kubectl
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeClock
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.workloads import NAMESPACE, Cluster, daemon_set
 

@@ -23,9 +23,9 @@ from bench.builds import (
     summary,
     write_settings,
 )
-from tests.support.inventory import Inventory, parse_inventory
-from tests.support.nodes import ROOT
-from tests.support.pace import empty_plays
+from tests.support.hosts.inventory import Inventory, parse_inventory
+from tests.support.hosts.nodes import ROOT
+from tests.support.runs.pace import empty_plays
 
 VARIABLES: dict[str, Any] = {
     "ansible_user": "admin",

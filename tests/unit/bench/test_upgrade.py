@@ -12,7 +12,7 @@ import pytest
 
 from bench import upgrade
 from lab.sources import DEFAULT_KUBERNETES as VERSION
-from tests.support.inventory import parse_inventory
+from tests.support.hosts.inventory import parse_inventory
 
 GROUPS = {"kube_control_plane": ["cp1", "cp2"], "kube_node": ["w1"]}
 

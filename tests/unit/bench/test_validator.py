@@ -12,7 +12,7 @@ from pathlib import Path
 import pytest
 
 from bench.validator import LIMITS, measure, write_inventory
-from tests.support.inventory import read_inventory
+from tests.support.hosts.inventory import read_inventory
 
 GENEROUS = 3
 MOST_MIB = 250  # four times what was measured

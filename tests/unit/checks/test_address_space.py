@@ -8,7 +8,7 @@ from __future__ import annotations
 import ipaddress
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.checks import address_space
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks import address_space
 from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import dual_stack, ipv6
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import world
 

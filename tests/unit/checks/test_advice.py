@@ -13,8 +13,8 @@ from typing import Any
 
 import pytest
 import yaml
-from ansible_collections.quorum.kubernetes.plugins.module_utils.checks.findings import Finding
-from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.variables import HOST, VARIABLES
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks.findings import Finding
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.variables import HOST, VARIABLES
 from ansible_collections.quorum.kubernetes.tests.unit.checks.cases import CASES
 from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import Case, both
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import Change, World

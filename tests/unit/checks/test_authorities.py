@@ -3,7 +3,7 @@
 """Checks that depend on the CAs of several hosts."""
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host.authority import VARIABLE
+from ansible_collections.quorum.kubernetes.plugins.module_utils._pki.authority import VARIABLE
 from ansible_collections.quorum.kubernetes.tests.unit.checks.cases.authorities import CA
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import deployed, world
 

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.checks import common
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks import common
 
 
 @pytest.mark.parametrize(

@@ -8,12 +8,12 @@ from __future__ import annotations
 from dataclasses import replace
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.checks import report
-from ansible_collections.quorum.kubernetes.plugins.module_utils.checks.context import MAINTAIN
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks import report
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks.context import MAINTAIN
 from ansible_collections.quorum.kubernetes.tests.unit.checks.cases.firewalls import behind
 from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import partly_built
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import deployed, world
-from ansible_collections.quorum.kubernetes.tests.unit.host.test_packet_filter import UFW
+from ansible_collections.quorum.kubernetes.tests.unit.network.test_packet_filter import UFW
 
 
 def test_all_incomplete_hosts_join_in_this_run() -> None:

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.checks import etcd_data
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks import etcd_data
 from ansible_collections.quorum.kubernetes.tests.unit.checks.cases.etcd_data import (
     ALL,
     cp1_alone,

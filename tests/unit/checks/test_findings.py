@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.checks.findings import Finding, in_order
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks.findings import Finding, in_order
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import deployed, world
 
 

@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.checks import report, scope
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks import report, scope
 from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import configured, fact, joins
 from ansible_collections.quorum.kubernetes.tests.unit.checks.test_scope import WRONG_FLAG, errors, run
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import OTHER_CA, World, deployed, world

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.checks.context import BUILD, MAINTAIN
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks.context import BUILD, MAINTAIN
 from ansible_collections.quorum.kubernetes.tests.unit.checks.cases.reachability import limited_to_workers, unreachable
 from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import external_etcd, upgrading
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, behind_a_vip, clusters, deployed, world

@@ -9,7 +9,7 @@ import re
 
 import pytest
 import yaml
-from ansible_collections.quorum.kubernetes.plugins.module_utils.checks.context import MAINTAIN, RESTORE, UPGRADE
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks.context import MAINTAIN, RESTORE, UPGRADE
 from ansible_collections.quorum.kubernetes.tests.unit.checks.cases.takeover import (
     ALWAYS_PULL,
     EVENT_TTL,

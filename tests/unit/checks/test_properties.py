@@ -5,16 +5,16 @@ from __future__ import annotations
 from typing import Any
 
 import netaddr
-from ansible_collections.quorum.kubernetes.plugins.module_utils.checks import report as checks_report
-from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory import reading
-from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.accepted import accepted
-from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.model import RawInventory
-from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.other_tools import (
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks import report as checks_report
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory import reading
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.accepted import accepted
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.model import RawInventory
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.other_tools import (
     COMPOUND_VARIABLES,
     SETTINGS,
 )
-from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.variables import GROUPS, VARIABLES
-from ansible_collections.quorum.kubernetes.plugins.module_utils.plan import cluster
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.variables import GROUPS, VARIABLES
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._plan import cluster
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import TODAY, deployed, world
 from hypothesis import example, given, settings
 from hypothesis import strategies as st

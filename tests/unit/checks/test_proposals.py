@@ -9,8 +9,8 @@ from collections.abc import Callable
 
 import pytest
 import yaml
-from ansible_collections.quorum.kubernetes.plugins.module_utils.checks import proposals
-from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.variables import VARIABLES
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks import proposals
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.variables import VARIABLES
 from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import external_etcd, with_endpoint
 from ansible_collections.quorum.kubernetes.tests.unit.checks.test_advice import ways
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, behind_a_vip, world

@@ -12,7 +12,7 @@ from typing import Any
 
 import pytest
 import yaml
-from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.variables import CONFIRMATIONS
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.variables import CONFIRMATIONS
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, deployed, world
 from ansible_collections.quorum.kubernetes.tests.unit.lab.test_inventory import MIRROR, NETWORK
 from ansible_collections.quorum.kubernetes.tests.unit.project.project import IMPORT, PLAYBOOKS, load

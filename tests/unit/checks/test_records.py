@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-from ansible_collections.quorum.kubernetes.plugins.module_utils.checks import records
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks import records
 
 FIELDS = {"content": records.STRING._replace(required=True), "secret": records.BOOLEAN}
 

@@ -5,10 +5,10 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.checks import redaction
-from ansible_collections.quorum.kubernetes.plugins.module_utils.checks.findings import Finding
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host import authority
-from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.model import Inventory
+from ansible_collections.quorum.kubernetes.plugins.module_utils._pki import authority
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks import redaction
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks.findings import Finding
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.model import Inventory
 from ansible_collections.quorum.kubernetes.tests.unit.checks.test_real_playbook import Site
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import world
 

@@ -7,10 +7,10 @@ from __future__ import annotations
 
 from typing import Any
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.checks import report as checks_report
-from ansible_collections.quorum.kubernetes.plugins.module_utils.checks.common import Rule
-from ansible_collections.quorum.kubernetes.plugins.module_utils.checks.context import Context
-from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.codes import severity
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks import report as checks_report
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks.common import Rule
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks.context import Context
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.codes import severity
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import deployed, world
 
 

@@ -9,15 +9,15 @@ from dataclasses import replace
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.checks import report, scope
-from ansible_collections.quorum.kubernetes.plugins.module_utils.checks.common import Rule
-from ansible_collections.quorum.kubernetes.plugins.module_utils.checks.findings import Finding
-from ansible_collections.quorum.kubernetes.plugins.module_utils.conditions import settings as settings_condition
-from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory import codes
-from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.model import Orphan
-from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.variables import VARIABLES
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import drift
-from ansible_collections.quorum.kubernetes.plugins.module_utils.plan import cluster
+from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm import drift
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks import report, scope
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks.common import Rule
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks.findings import Finding
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._conditions import settings as settings_condition
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory import codes
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.model import Orphan
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.variables import VARIABLES
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._plan import cluster
 from ansible_collections.quorum.kubernetes.tests.unit.checks.cases import CASES
 from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import configured, fact, moved_group, reset, value
 from ansible_collections.quorum.kubernetes.tests.unit.checks.test_properties import VALUES

@@ -6,8 +6,8 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.checks import settings
-from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.accepted import accepted
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks import settings
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.accepted import accepted
 
 
 @pytest.mark.parametrize(

@@ -6,10 +6,10 @@ from collections.abc import Callable
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.checks import report
-from ansible_collections.quorum.kubernetes.plugins.module_utils.checks.common import Rule
-from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory import codes
-from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.variables import VARIABLES
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks import report
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks.common import Rule
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory import codes
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.variables import VARIABLES
 from ansible_collections.quorum.kubernetes.tests.unit.checks.cases import BY_FILE, CASES
 from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import Case
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, world

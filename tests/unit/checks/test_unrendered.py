@@ -3,7 +3,7 @@
 """Which files count as templates. cases/bootstrap.py has the messages."""
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.checks import unrendered
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks import unrendered
 
 
 @pytest.mark.parametrize(

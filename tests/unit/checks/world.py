@@ -8,19 +8,19 @@ from dataclasses import dataclass, field
 from datetime import date
 from typing import Any
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.api.nodes import (
+from ansible_collections.quorum.kubernetes.plugins.module_utils._api.nodes import (
     CONTROL_PLANE_LABELS,
     CONTROL_PLANE_TAINT,
 )
-from ansible_collections.quorum.kubernetes.plugins.module_utils.checks import report as checks_report
-from ansible_collections.quorum.kubernetes.plugins.module_utils.checks.context import BUILD, Context
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import data_guard
-from ansible_collections.quorum.kubernetes.plugins.module_utils.facts.model import HostFacts
-from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory import reading
-from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.model import Inventory, RawInventory
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import drift
-from ansible_collections.quorum.kubernetes.plugins.module_utils.plan import cluster
-from ansible_collections.quorum.kubernetes.plugins.plugin_utils import addons
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd import data_guard
+from ansible_collections.quorum.kubernetes.plugins.module_utils._facts.model import HostFacts
+from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm import drift
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks import report as checks_report
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks.context import BUILD, Context
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory import reading
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.model import Inventory, RawInventory
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._plan import cluster
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._sources import addons
 
 TODAY = date(2026, 11, 29)
 NOW = 1_800_000_000.0

@@ -5,8 +5,8 @@ from __future__ import annotations
 from dataclasses import replace
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.conditions import diagnosis, report
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.cluster_objects import COREDNS, KUBE_PROXY
+from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm.cluster_objects import COREDNS, KUBE_PROXY
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._conditions import diagnosis, report
 from ansible_collections.quorum.kubernetes.tests.unit.conditions.cases import CASES
 from ansible_collections.quorum.kubernetes.tests.unit.conditions.cases.control_plane import lose_quorum, save
 from ansible_collections.quorum.kubernetes.tests.unit.conditions.cases.settings import VERBOSE, want

@@ -7,7 +7,7 @@ from __future__ import annotations
 import re
 from dataclasses import replace
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.conditions import diagnosis, kubespray, report
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._conditions import diagnosis, kubespray, report
 from ansible_collections.quorum.kubernetes.tests.unit.conditions.cases import CASES
 from ansible_collections.quorum.kubernetes.tests.unit.conditions.cases.kubespray import built_by_kubespray
 from ansible_collections.quorum.kubernetes.tests.unit.conditions.world import CONTROL_PLANES, World, service

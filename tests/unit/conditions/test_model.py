@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.conditions.model import cluster_of
-from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.model import Inventory
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._conditions.model import cluster_of
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.model import Inventory
 
 
 def test_hosts_have_their_roles_and_facts() -> None:

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-from ansible_collections.quorum.kubernetes.plugins.module_utils.conditions import prometheus
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._conditions import prometheus
 
 
 def test_each_condition_has_one_current_state_and_labels_are_escaped():

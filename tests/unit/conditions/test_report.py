@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.conditions import report
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._conditions import report
 from ansible_collections.quorum.kubernetes.tests.unit.conditions.cases.control_plane import lose_quorum
 from ansible_collections.quorum.kubernetes.tests.unit.conditions.world import World, stop
 

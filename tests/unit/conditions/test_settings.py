@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.conditions import settings
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import drift
+from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm import drift
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._conditions import settings
 from ansible_collections.quorum.kubernetes.tests.unit.checks import sites, world
 
 

@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any, NamedTuple
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.conditions import diagnosis
-from ansible_collections.quorum.kubernetes.plugins.module_utils.conditions.diagnosis import Problem
-from ansible_collections.quorum.kubernetes.plugins.module_utils.conditions.model import Cluster
-from ansible_collections.quorum.kubernetes.plugins.module_utils.facts.health_model import HealthFacts
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.drift import Configuration
+from ansible_collections.quorum.kubernetes.plugins.module_utils._facts.health_model import HealthFacts
+from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm.drift import Configuration
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._conditions import diagnosis
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._conditions.diagnosis import Problem
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._conditions.model import Cluster
 
 NOW = 1_800_000_000.0
 DAY = 86400.0

@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.addresses import (
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.addresses import (
     canonical,
     etcd_client_url,
     etcd_peer_url,

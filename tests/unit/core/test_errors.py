@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
 
 
 def test_an_error_is_one_line_with_its_fix() -> None:

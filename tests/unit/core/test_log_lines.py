@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core import log_lines
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core import log_lines
 
 
 @pytest.mark.parametrize(

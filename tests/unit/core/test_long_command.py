@@ -10,15 +10,15 @@ import stat
 from pathlib import Path
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.long_command import (
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.long_command import (
     LongCommand,
     Outcome,
     failure,
     masked,
     reason,
 )
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import RC_TIMEOUT, Result
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import RC_TIMEOUT, Result
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeClock, FakeRunner
 
 TOKEN = "abcdef.0123456789abcdef"

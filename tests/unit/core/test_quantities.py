@@ -1,5 +1,5 @@
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.quantities import mib
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.quantities import mib
 
 
 @pytest.mark.parametrize(

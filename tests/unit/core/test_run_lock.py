@@ -8,8 +8,8 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core import run_lock
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core import run_lock
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
 
 
 def test_only_one_of_two_concurrent_runs_takes_the_lock(tmp_path: Path) -> None:

@@ -5,8 +5,8 @@
 
 import time
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.threads import parallel
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.threads import parallel
 
 
 def test_failures_and_timeouts_are_reported() -> None:

@@ -5,8 +5,8 @@ from __future__ import annotations
 from datetime import date
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core import versions
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.versions import Version
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core import versions
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.versions import Version
 
 
 def v(text: str) -> Version:

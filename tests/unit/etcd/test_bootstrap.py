@@ -5,11 +5,11 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import bootstrap as etcd_bootstrap
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd.bootstrap import Start
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd.client import query_cluster
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd.members import ClusterView
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd import bootstrap as etcd_bootstrap
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd.bootstrap import Start
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd.client import query_cluster
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd.members import ClusterView
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.etcd import FakeEtcd, FakeMember
 
 C = "https://10.0.0.3:2380"

@@ -11,9 +11,9 @@ import ssl
 from pathlib import Path
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import client as etcd_client
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd.client import (
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd import client as etcd_client
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd.client import (
     HASHKV,
     STATUS,
     Credentials,

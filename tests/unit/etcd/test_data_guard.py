@@ -12,10 +12,10 @@ from pathlib import Path
 
 import pytest
 import yaml
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core import paths
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import data_guard
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import drift
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core import paths
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd import data_guard
+from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm import drift
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import Host
 
 WAL = f"{paths.ETCD_DATA}/member/wal"

@@ -5,8 +5,8 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd.client import MEMBER_LIST, STATUS, query_cluster
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd.members import (
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd.client import MEMBER_LIST, STATUS, query_cluster
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd.members import (
     MAX_LAG,
     ClusterView,
     best_transferee,

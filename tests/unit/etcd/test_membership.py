@@ -5,9 +5,9 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd.membership import Membership
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd.quorum import ControlPlane
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd.membership import Membership
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd.quorum import ControlPlane
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.etcd import FakeEtcd, FakeMember
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeClock
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import options as etcd_options
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd import options as etcd_options
 from ansible_collections.quorum.kubernetes.tests.unit.etcd.test_client import MANIFEST
 
 

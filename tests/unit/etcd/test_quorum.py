@@ -8,7 +8,7 @@ import itertools
 from collections.abc import Callable, Iterator, Sequence
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd.quorum import (
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd.quorum import (
     ACTIONS,
     Action,
     ControlPlane,

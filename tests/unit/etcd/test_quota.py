@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import quota
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd import quota
 
 
 @pytest.mark.parametrize(("value", "raised"), [(None, True), ("0", True), ("5", True), (4 << 30, False), ("-1", False)])

@@ -6,10 +6,10 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.versions import SUPPORTED
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import release
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.versions import SUPPORTED
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd import release
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
 
 

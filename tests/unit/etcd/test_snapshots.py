@@ -10,11 +10,11 @@ from contextlib import nullcontext
 from pathlib import Path
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import snapshots
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd.client import query_cluster
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd.snapshots import EtcdUtl, Hash, Status
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd import snapshots
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd.client import query_cluster
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd.snapshots import EtcdUtl, Hash, Status
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.etcd import FakeEtcd, FakeMember
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
 

@@ -8,10 +8,11 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.facts import existing_setup
-from ansible_collections.quorum.kubernetes.plugins.module_utils.facts.records import to_json
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host import apt, balancer_files
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host.runtime import CONTAINERD
+from ansible_collections.quorum.kubernetes.plugins.module_utils._distro import apt
+from ansible_collections.quorum.kubernetes.plugins.module_utils._facts import existing_setup
+from ansible_collections.quorum.kubernetes.plugins.module_utils._facts.records import to_json
+from ansible_collections.quorum.kubernetes.plugins.module_utils._host.runtime import CONTAINERD
+from ansible_collections.quorum.kubernetes.plugins.module_utils._network import balancer_files
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import Host
 
 HAPROXY = """\

@@ -14,22 +14,18 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core import paths
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import RC_TIMEOUT, Result
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import data_guard
-from ansible_collections.quorum.kubernetes.plugins.module_utils.facts import gather
-from ansible_collections.quorum.kubernetes.plugins.module_utils.facts.model import ClusterFacts, HostFacts
-from ansible_collections.quorum.kubernetes.plugins.module_utils.facts.records import Unknown, from_json, to_json
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import (
-    cluster_facts,
-    disk_facts,
-    host_state,
-)
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core import paths
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import RC_TIMEOUT, Result
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd import data_guard
+from ansible_collections.quorum.kubernetes.plugins.module_utils._facts import gather
+from ansible_collections.quorum.kubernetes.plugins.module_utils._facts.model import ClusterFacts, HostFacts
+from ansible_collections.quorum.kubernetes.plugins.module_utils._facts.records import Unknown, from_json, to_json
+from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm import cluster_facts, disk_facts, host_state
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import API_SERVER, Host
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner, read_yaml
-from ansible_collections.quorum.kubernetes.tests.unit.host.test_x509 import WITH_NAMES
 from ansible_collections.quorum.kubernetes.tests.unit.kubeadm.test_cluster_facts import MEMBERS
+from ansible_collections.quorum.kubernetes.tests.unit.pki.test_x509 import WITH_NAMES
 
 API = ("10.0.0.11", "6443")
 PARAMS: gather.Options = {

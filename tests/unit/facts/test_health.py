@@ -10,14 +10,18 @@ import time
 from pathlib import Path
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
-from ansible_collections.quorum.kubernetes.plugins.module_utils.facts import health, health_api
-from ansible_collections.quorum.kubernetes.plugins.module_utils.facts.health import Options
-from ansible_collections.quorum.kubernetes.plugins.module_utils.facts.health_model import ExternalDns, Memory, StaticPod
-from ansible_collections.quorum.kubernetes.plugins.module_utils.facts.records import NOT_REPORTED
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host.runtime import CONTAINERD
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import kubelet_config
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
+from ansible_collections.quorum.kubernetes.plugins.module_utils._facts import health, health_api
+from ansible_collections.quorum.kubernetes.plugins.module_utils._facts.health import Options
+from ansible_collections.quorum.kubernetes.plugins.module_utils._facts.health_model import (
+    ExternalDns,
+    Memory,
+    StaticPod,
+)
+from ansible_collections.quorum.kubernetes.plugins.module_utils._facts.records import NOT_REPORTED
+from ansible_collections.quorum.kubernetes.plugins.module_utils._host.runtime import CONTAINERD
+from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm import kubelet_config
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import Host
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
 

@@ -6,12 +6,12 @@ import calendar
 import json
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.api.kubectl import Kubectl
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.versions import Version
-from ansible_collections.quorum.kubernetes.plugins.module_utils.facts import health_api
-from ansible_collections.quorum.kubernetes.plugins.module_utils.facts.health_model import FailingObject, StaleLease
+from ansible_collections.quorum.kubernetes.plugins.module_utils._api.kubectl import Kubectl
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.versions import Version
+from ansible_collections.quorum.kubernetes.plugins.module_utils._facts import health_api
+from ansible_collections.quorum.kubernetes.plugins.module_utils._facts.health_model import FailingObject, StaleLease
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
 
 NOW = calendar.timegm((2026, 12, 23, 11, 0, 0))

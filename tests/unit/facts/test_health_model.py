@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.facts.health_model import (
+from ansible_collections.quorum.kubernetes.plugins.module_utils._facts.health_model import (
     ApiObjects,
     ClusterHealth,
     FailingObject,
@@ -12,7 +12,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils.facts.health_mod
     PodProbe,
     Unit,
 )
-from ansible_collections.quorum.kubernetes.plugins.module_utils.facts.records import NOT_REPORTED, Unknown
+from ansible_collections.quorum.kubernetes.plugins.module_utils._facts.records import NOT_REPORTED, Unknown
 
 
 def transferred(facts: HealthFacts) -> HealthFacts:

@@ -6,8 +6,8 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.facts.model import Address, Flannel, HostFacts
-from ansible_collections.quorum.kubernetes.plugins.module_utils.facts.records import NOT_REPORTED, Unknown
+from ansible_collections.quorum.kubernetes.plugins.module_utils._facts.model import Address, Flannel, HostFacts
+from ansible_collections.quorum.kubernetes.plugins.module_utils._facts.records import NOT_REPORTED, Unknown
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import NOW, bare
 
 ADDRESSES = [{"interface": "eth0", "address": "fd00::1", "prefix": 64, "mtu": 1500}]

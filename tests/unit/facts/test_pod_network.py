@@ -8,11 +8,11 @@ from __future__ import annotations
 import json
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
-from ansible_collections.quorum.kubernetes.plugins.module_utils.facts import pod_network
-from ansible_collections.quorum.kubernetes.plugins.module_utils.facts.model import Flannel
-from ansible_collections.quorum.kubernetes.plugins.module_utils.facts.records import to_json
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
+from ansible_collections.quorum.kubernetes.plugins.module_utils._facts import pod_network
+from ansible_collections.quorum.kubernetes.plugins.module_utils._facts.model import Flannel
+from ansible_collections.quorum.kubernetes.plugins.module_utils._facts.records import to_json
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner, kubectl_of
 
 NOTHING = {"cilium": "", "calico": "", "vxlan": "", "autodetection": "", "unenforced": "", "unmanaged": {}}

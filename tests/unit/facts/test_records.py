@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.facts.records import (
+from ansible_collections.quorum.kubernetes.plugins.module_utils._facts.records import (
     Unknown,
     from_json,
     json_format,

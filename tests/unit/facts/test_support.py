@@ -8,21 +8,20 @@ import threading
 from pathlib import Path
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core import paths
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.disk import Disk
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
-from ansible_collections.quorum.kubernetes.plugins.module_utils.facts import support
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host import docker, kubespray, runtime
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import (
-    backup_keys,
-    secret_encryption,
-    snapshot_timer,
-)
+from ansible_collections.quorum.kubernetes.plugins.module_utils._backup import backup_keys, snapshot_timer
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core import paths
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.disk import Disk
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
+from ansible_collections.quorum.kubernetes.plugins.module_utils._distro import kubespray
+from ansible_collections.quorum.kubernetes.plugins.module_utils._encryption import secret_encryption
+from ansible_collections.quorum.kubernetes.plugins.module_utils._facts import support
+from ansible_collections.quorum.kubernetes.plugins.module_utils._host import runtime
+from ansible_collections.quorum.kubernetes.plugins.module_utils._runtime import docker
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
 from hypothesis import given
 from hypothesis import strategies as st
 
-from tests.support.bundles import canary
+from tests.support.inspection.bundles import canary
 
 SECRET = canary("host")
 PEM = f"-----BEGIN PRIVATE KEY-----\n{SECRET}\n-----END PRIVATE KEY-----\n"

@@ -9,8 +9,8 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd.client import (
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd.client import (
     HASHKV,
     MEMBER_ADD,
     MEMBER_LIST,

@@ -8,7 +8,7 @@ from __future__ import annotations
 import contextlib
 from typing import Any
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.long_command import LongCommand, Outcome
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.long_command import LongCommand, Outcome
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
 
 

@@ -6,7 +6,7 @@ import json
 import time
 from typing import Any
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
 
 Json = dict[str, Any]
 

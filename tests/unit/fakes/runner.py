@@ -11,8 +11,8 @@ from dataclasses import dataclass, field
 from typing import Optional, Union
 
 import yaml
-from ansible_collections.quorum.kubernetes.plugins.module_utils.api.kubectl import Kubectl
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result, Runner
+from ansible_collections.quorum.kubernetes.plugins.module_utils._api.kubectl import Kubectl
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result, Runner
 
 Answer = Union[Result, Callable[[list[str], Optional[str]], Result]]
 

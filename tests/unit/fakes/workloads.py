@@ -20,8 +20,8 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 import yaml
-from ansible_collections.quorum.kubernetes.plugins.module_utils.api.kubectl import FIELD_MANAGER, Kubectl
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
+from ansible_collections.quorum.kubernetes.plugins.module_utils._api.kubectl import FIELD_MANAGER, Kubectl
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
 
 Json = dict[str, Any]
 NAMESPACE = "net"

@@ -8,7 +8,7 @@ from __future__ import annotations
 import pytest
 from ansible.errors import AnsibleFilterError
 from ansible_collections.quorum.kubernetes.plugins.filter import ca_cert_hash
-from ansible_collections.quorum.kubernetes.tests.unit.host.test_x509 import PINS
+from ansible_collections.quorum.kubernetes.tests.unit.pki.test_x509 import PINS
 
 
 @pytest.mark.parametrize(("pem", "pin"), PINS.items())

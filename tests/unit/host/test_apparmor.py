@@ -8,8 +8,9 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.disk import Disk
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host import apparmor, system
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.disk import Disk
+from ansible_collections.quorum.kubernetes.plugins.module_utils._distro import system
+from ansible_collections.quorum.kubernetes.plugins.module_utils._host import apparmor
 from ansible_collections.quorum.kubernetes.tests.unit.roles.rendering import render
 
 SYSCTL = "/proc/sys/kernel/apparmor_restrict_unprivileged_unconfined"

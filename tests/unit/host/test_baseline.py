@@ -3,7 +3,7 @@
 """A time daemon is never added in a container or beside another one."""
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host import baseline
+from ansible_collections.quorum.kubernetes.plugins.module_utils._host import baseline
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import Host
 from ansible_collections.quorum.kubernetes.tests.unit.host.test_inotify import kernel_with
 

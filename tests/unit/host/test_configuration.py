@@ -12,12 +12,12 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host.configuration import HostConfig
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host.files import DesiredFile
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host.kernel import NO_SWAP, KernelView
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host.services import DesiredService
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
+from ansible_collections.quorum.kubernetes.plugins.module_utils._host.configuration import HostConfig
+from ansible_collections.quorum.kubernetes.plugins.module_utils._host.files import DesiredFile
+from ansible_collections.quorum.kubernetes.plugins.module_utils._host.kernel import NO_SWAP, KernelView
+from ansible_collections.quorum.kubernetes.plugins.module_utils._host.services import DesiredService
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import Host
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
 

@@ -7,7 +7,7 @@ import threading
 from collections.abc import Callable
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host import dns
+from ansible_collections.quorum.kubernetes.plugins.module_utils._host import dns
 
 NAME = "kubernetes.default.svc.cluster.local"
 

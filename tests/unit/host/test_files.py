@@ -9,9 +9,9 @@ import os
 from pathlib import Path
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host import files as host_files
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host.files import CurrentFile, DesiredFile
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils._host import files as host_files
+from ansible_collections.quorum.kubernetes.plugins.module_utils._host.files import CurrentFile, DesiredFile
 
 UNKNOWN = "nobody-of-this-name"
 

@@ -5,9 +5,9 @@
 import shutil
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host import inotify
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host.configuration import HostConfig
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host.kernel import KernelView, sysctl_path
+from ansible_collections.quorum.kubernetes.plugins.module_utils._host import inotify
+from ansible_collections.quorum.kubernetes.plugins.module_utils._host.configuration import HostConfig
+from ansible_collections.quorum.kubernetes.plugins.module_utils._host.kernel import KernelView, sysctl_path
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import Host
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
 

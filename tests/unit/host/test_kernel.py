@@ -8,7 +8,7 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host.kernel import (
+from ansible_collections.quorum.kubernetes.plugins.module_utils._host.kernel import (
     COMMENT,
     KernelView,
     same_value,

@@ -10,7 +10,7 @@ from collections.abc import Callable
 from urllib.parse import quote_plus
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host.log_redaction import Redactor, find
+from ansible_collections.quorum.kubernetes.plugins.module_utils._host.log_redaction import Redactor, find
 
 PASSWORD = 'horse "bättery" & staple'
 KEY = hashlib.sha512(b"key").digest()

@@ -9,10 +9,10 @@ import inspect
 
 import pytest
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host import options
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host.files import DesiredFile
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host.package_manager import Package, Repository
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host.services import DesiredService
+from ansible_collections.quorum.kubernetes.plugins.module_utils._distro.package_manager import Package, Repository
+from ansible_collections.quorum.kubernetes.plugins.module_utils._host import options
+from ansible_collections.quorum.kubernetes.plugins.module_utils._host.files import DesiredFile
+from ansible_collections.quorum.kubernetes.plugins.module_utils._host.services import DesiredService
 
 
 @pytest.mark.parametrize(

@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from http.server import BaseHTTPRequestHandler, HTTPServer
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host import download, proxy
+from ansible_collections.quorum.kubernetes.plugins.module_utils._host import download, proxy
 
 
 class Server(HTTPServer):

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host.runtime import CONTAINERD, RUNTIMES
+from ansible_collections.quorum.kubernetes.plugins.module_utils._host.runtime import CONTAINERD, RUNTIMES
 from ansible_collections.quorum.kubernetes.tests.unit.project.project import load, texts
 from ansible_collections.quorum.kubernetes.tests.unit.roles.rendering import render
 
@@ -49,7 +49,7 @@ def test_a_reset_keeps_what_docker_runs_on(name: str, is_removed: bool) -> None:
 
 def files_with(pattern: str) -> set[str]:
     return {
-        path.removeprefix("plugins/module_utils/")
+        re.sub(r"^plugins/\w+_utils/", "", path)
         for path, text in texts(".py", ".yml", ".j2")
         if path.startswith(("plugins/", "roles/", "playbooks/")) and not path.endswith("argument_specs.yml")
         if re.search(pattern, text)
@@ -61,14 +61,14 @@ def test_only_the_back_ends_and_their_data_ask_which_runtime_a_host_has() -> Non
     comparisons = r"""(==|!=|\bis|\bis not) (\w+\.)?(CONTAINERD\b|["']containerd["'](?! else path))"""
     comparisons += r"|runtime(\.\w+)* (==|!=)|quorum_runtime(_name|\.backend\.)"
     assert files_with(f"{names}|{comparisons}") == {
-        *("host/runtime.py", "host/runtime_backends.py", "host/docker.py", "host/cri_dockerd.py"),
-        *("plan/container_runtime.py", "checks/docker.py", "inventory/variables.py"),
+        *("_host/runtime.py", "_runtime/runtime_backends.py", "_runtime/docker.py", "_runtime/cri_dockerd.py"),
+        *("_plan/container_runtime.py", "_checks/docker.py", "_inventory/variables.py"),
         *("roles/decisions/defaults/main.yml", "roles/decisions/vars/main.yml"),
     }
 
 
 def test_the_socket_of_containerd_is_only_a_default() -> None:
     assert files_with(r"containerd\.sock|CONTAINERD\.(socket|cri_socket|crictl)") == {
-        *("host/runtime.py", "roles/decisions/vars/main.yml", "roles/container_runtime/defaults/main.yml"),
-        *("host/options.py", "plugins/modules/container_images.py", "kubeadm/documents.py"),
+        *("_host/runtime.py", "roles/decisions/vars/main.yml", "roles/container_runtime/defaults/main.yml"),
+        *("_host/options.py", "plugins/modules/container_images.py", "_kubeadm/documents.py"),
     }

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import socket
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host import tcp
+from ansible_collections.quorum.kubernetes.plugins.module_utils._host import tcp
 
 
 def test_a_port_is_refused_once_nothing_listens():

@@ -9,14 +9,14 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.disk import Disk
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
-from ansible_collections.quorum.kubernetes.plugins.module_utils.facts.model import HostFacts
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host import files as host_files
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host import timers
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host.configuration import HostConfig
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host.kernel import KernelView
-from ansible_collections.quorum.kubernetes.plugins.module_utils.plan import timers as plan_timers
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.disk import Disk
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
+from ansible_collections.quorum.kubernetes.plugins.module_utils._facts.model import HostFacts
+from ansible_collections.quorum.kubernetes.plugins.module_utils._host import files as host_files
+from ansible_collections.quorum.kubernetes.plugins.module_utils._host import timers
+from ansible_collections.quorum.kubernetes.plugins.module_utils._host.configuration import HostConfig
+from ansible_collections.quorum.kubernetes.plugins.module_utils._host.kernel import KernelView
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._plan import timers as plan_timers
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
 from ansible_collections.quorum.kubernetes.tests.unit.host.test_configuration import IDLE
 

@@ -6,12 +6,12 @@ import contextlib
 import ssl
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host import tls
+from ansible_collections.quorum.kubernetes.plugins.module_utils._host import tls
 from cryptography.hazmat.primitives.serialization import load_pem_private_key
 from cryptography.x509 import load_pem_x509_certificate
 
-from tests.support.company_pki import intermediate
-from tests.support.registry_pki import Identity, issue
+from tests.support.servers.company_pki import intermediate
+from tests.support.servers.registry_pki import Identity, issue
 
 
 def handshake(client_context, server_context):

@@ -7,7 +7,7 @@ import threading
 import time
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host import writeback
+from ansible_collections.quorum.kubernetes.plugins.module_utils._host import writeback
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
 
 

@@ -9,12 +9,12 @@ import subprocess
 import sys
 from pathlib import Path
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host import zipapp
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import scheduled_snapshot, snapshot_timer
+from ansible_collections.quorum.kubernetes.plugins.module_utils._backup import scheduled_snapshot, snapshot_timer
+from ansible_collections.quorum.kubernetes.plugins.module_utils._host import zipapp
 
 PACKAGE = "ansible_collections.quorum.kubernetes.plugins.module_utils"
 LIST_MODULES = (
-    "import sys; sys.path.insert(0, sys.argv[1]); import {package}.kubeadm.scheduled_snapshot; print(*sys.modules)"
+    "import sys; sys.path.insert(0, sys.argv[1]); import {package}._backup.scheduled_snapshot; print(*sys.modules)"
 )
 
 

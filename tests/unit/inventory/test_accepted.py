@@ -9,8 +9,8 @@ import subprocess
 import sys
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.versions import SUPPORTED
-from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory import accepted
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.versions import SUPPORTED
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory import accepted
 
 from tools.collection_link import ensure_link
 
@@ -61,8 +61,8 @@ def test_values_are_parsed_as_in_go(kind: str, right: list[object], wrong: list[
 
 
 def test_the_table_is_only_read_when_an_inventory_needs_it() -> None:
-    room = "ansible_collections.quorum.kubernetes.plugins.module_utils"
-    code = f"import sys; import {room}.checks.report; print('{room}.inventory.kubernetes' in sys.modules)"
+    room = "ansible_collections.quorum.kubernetes.plugins.plugin_utils"
+    code = f"import sys; import {room}._checks.report; print('{room}._inventory.kubernetes' in sys.modules)"
     argv = [sys.executable, "-c", code]
     found = subprocess.run(argv, env={"PYTHONPATH": str(ensure_link())}, capture_output=True, text=True, check=True)
     assert found.stdout == "False\n"

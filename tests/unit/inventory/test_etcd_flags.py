@@ -5,8 +5,8 @@
 
 from __future__ import annotations
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.accepted import VALUE_TYPES
-from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.etcd_flags import FLAGS
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.accepted import VALUE_TYPES
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.etcd_flags import FLAGS
 
 
 def test_every_kind_is_one_that_values_are_checked_against() -> None:

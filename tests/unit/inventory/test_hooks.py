@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory import hooks
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory import hooks
 
 
 def test_a_point_has_a_path_a_list_or_nothing() -> None:

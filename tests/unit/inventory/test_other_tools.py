@@ -6,13 +6,13 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.other_tools import (
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.other_tools import (
     SETTINGS,
     equivalents,
     is_relevant,
     settings,
 )
-from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.variables import VARIABLES
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.variables import VARIABLES
 from ansible_collections.quorum.kubernetes.tests.unit.project.project import ROLES, load
 
 

@@ -9,8 +9,8 @@ import re
 
 import yaml
 from ansible.template import trust_as_template
-from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory import own_variables
-from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.variables import default_of
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory import own_variables
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.variables import default_of
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import world
 from ansible_collections.quorum.kubernetes.tests.unit.inventory.test_role_variables import read
 from ansible_collections.quorum.kubernetes.tests.unit.project.project import texts

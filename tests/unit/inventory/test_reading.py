@@ -7,8 +7,8 @@ from __future__ import annotations
 
 from datetime import date
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.model import RawInventory
-from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.reading import inventory_of
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.model import RawInventory
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.reading import inventory_of
 
 
 def test_an_invalid_value_reads_as_the_default() -> None:

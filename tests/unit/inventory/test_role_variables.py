@@ -8,8 +8,8 @@ from __future__ import annotations
 from typing import Any
 
 import yaml
-from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory import own_variables, role_variables
-from ansible_collections.quorum.kubernetes.plugins.module_utils.plan import documents
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory import own_variables, role_variables
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._plan import documents
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, deployed, world
 
 from tools.collection_link import ROOT

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory import spelling
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory import spelling
 
 
 @pytest.mark.parametrize(

@@ -6,8 +6,8 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory import values
-from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.variables import VARIABLES, Variable
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory import values
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.variables import VARIABLES, Variable
 
 
 def test_a_message_does_not_show_the_password_of_a_url() -> None:

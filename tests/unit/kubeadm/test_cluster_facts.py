@@ -8,9 +8,9 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import cluster_facts, host_state
+from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm import cluster_facts, host_state
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeClock
-from ansible_collections.quorum.kubernetes.tests.unit.host.test_x509 import EC
+from ansible_collections.quorum.kubernetes.tests.unit.pki.test_x509 import EC
 
 MEMBERS = (
     {"name": "cp1", "peer_urls": ["https://10.0.0.11:2380"], "is_learner": False},

@@ -6,9 +6,9 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import cluster_objects
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.cluster_objects import OBJECTS
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm import cluster_objects
+from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm.cluster_objects import OBJECTS
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.objects import items
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner, kubectl_of
 

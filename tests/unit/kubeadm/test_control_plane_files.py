@@ -4,9 +4,9 @@ import json
 from unittest.mock import Mock
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.disk import Disk
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.paths import FILE_INDEX
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import control_plane_files as files
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.disk import Disk
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.paths import FILE_INDEX
+from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm import control_plane_files as files
 
 DIRECTORY = "/etc/kubernetes/config"
 PATH = f"{DIRECTORY}/a.yaml"

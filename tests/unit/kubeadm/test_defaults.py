@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import defaults
+from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm import defaults
 
 
 @pytest.mark.parametrize(

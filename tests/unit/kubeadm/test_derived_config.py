@@ -7,10 +7,10 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core import paths
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import derived_config
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core import paths
+from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm import derived_config
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import Host
-from ansible_collections.quorum.kubernetes.tests.unit.kubeadm.test_repair import Cluster
+from ansible_collections.quorum.kubernetes.tests.unit.lifecycle.test_repair import Cluster
 
 
 def test_settings_that_the_files_lack_are_omitted(tmp_path: Path) -> None:

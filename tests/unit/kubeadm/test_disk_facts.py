@@ -7,10 +7,10 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core import paths
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import disk_facts, host_state
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core import paths
+from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm import disk_facts, host_state
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import FIRST_KUBELET_CONF, Host
-from ansible_collections.quorum.kubernetes.tests.unit.host.test_x509 import EC, PINS
+from ansible_collections.quorum.kubernetes.tests.unit.pki.test_x509 import EC, PINS
 
 
 def test_a_worker(tmp_path: Path) -> None:

@@ -1,4 +1,4 @@
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import disk_limits
+from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm import disk_limits
 
 KUBELET, CONTAINERD = "/var/lib/kubelet", "/var/lib/containerd"
 WRITTEN = """\

@@ -9,8 +9,8 @@ import json
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import documents
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm import documents
 
 NODE = {"name": "cp1", "ip": "10.0.0.11", "control_plane": True, "taints": []}
 SETTINGS: dict[str, Any] = {"version": "1.37.1", "endpoint": "10.0.0.100:6443", "node": NODE}

@@ -11,10 +11,10 @@ from typing import Any
 
 import pytest
 import yaml
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import data_guard
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import drift
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.documents import cluster_documents
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.drift import Configuration, Running
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd import data_guard
+from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm import drift
+from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm.documents import cluster_documents
+from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm.drift import Configuration, Running
 
 Json = dict[str, Any]
 

@@ -8,9 +8,9 @@ from __future__ import annotations
 from dataclasses import replace
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core import paths
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import host_state
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.host_state import Observed, classify
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core import paths
+from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm import host_state
+from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm.host_state import Observed, classify
 
 CONTROL_PLANE = Observed(
     files=frozenset(paths.ALL_FILES) - {paths.BOOTSTRAP_CONF},

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.journal import APPLIED, PREVIOUS, Journal
+from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm.journal import APPLIED, PREVIOUS, Journal
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import Host
 
 

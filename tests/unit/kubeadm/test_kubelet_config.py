@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.kubelet_config import KubeletConfig, parse
+from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm.kubelet_config import KubeletConfig, parse
 
 TEXT = """\
 address: "10.0.0.11"

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import kubelet_environment
+from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm import kubelet_environment
 
 
 @pytest.mark.parametrize(

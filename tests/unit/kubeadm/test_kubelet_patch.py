@@ -5,9 +5,9 @@
 import json
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core import paths
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import kubelet_patch
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core import paths
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm import kubelet_patch
 from ansible_collections.quorum.kubernetes.plugins.modules import kubeadm_config
 from ansible_collections.quorum.kubernetes.tests.unit.modules.test_kubeadm_config import (
     CLUSTER,

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """The grace period is computed as the kubelet does."""
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.kubelet_shutdown import grace_period
+from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm.kubelet_shutdown import grace_period
 
 
 def test_the_periods_of_all_priorities_add_up():

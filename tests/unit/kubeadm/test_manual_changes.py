@@ -11,12 +11,12 @@ from pathlib import Path
 
 import pytest
 import yaml
-from ansible_collections.quorum.kubernetes.plugins.module_utils.api.kubectl import Kubectl
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core import paths
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import data_guard
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import config_facts, drift, manual_changes
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.documents import cluster_documents
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.drift import Configuration, Running
+from ansible_collections.quorum.kubernetes.plugins.module_utils._api.kubectl import Kubectl
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core import paths
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd import data_guard
+from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm import config_facts, drift, manual_changes
+from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm.documents import cluster_documents
+from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm.drift import Configuration, Running
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import Host
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner, read_yaml
 

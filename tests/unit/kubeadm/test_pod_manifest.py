@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import pod_manifest
+from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm import pod_manifest
 
 TEXT = """\
 spec:

@@ -12,7 +12,7 @@ from urllib.parse import urlsplit
 
 import pytest
 import yaml
-from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.variables import default_of
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.variables import default_of
 from ansible_collections.quorum.kubernetes.tests.unit.lab.test_inventory import MIRROR, NETWORK
 
 from lab import cache, cluster, inventory, isolation, public

@@ -8,7 +8,7 @@ from dataclasses import replace
 from fnmatch import fnmatchcase
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.variables import default_of
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.variables import default_of
 
 from lab import addons, sources
 from lab.build import parse_go_version

@@ -16,7 +16,7 @@ from typing import Any
 
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.action import admin_kubeconfig as action
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import kubeconfigs
+from ansible_collections.quorum.kubernetes.plugins.module_utils._pki import kubeconfigs
 
 from tools.collection_link import ROOT
 

@@ -13,11 +13,11 @@ from types import SimpleNamespace
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.api import addons, charts
-from ansible_collections.quorum.kubernetes.plugins.module_utils.api.objects import reference
-from ansible_collections.quorum.kubernetes.plugins.module_utils.api.transaction import Transaction
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
+from ansible_collections.quorum.kubernetes.plugins.module_utils._addons import addons, charts
+from ansible_collections.quorum.kubernetes.plugins.module_utils._addons.transaction import Transaction
+from ansible_collections.quorum.kubernetes.plugins.module_utils._api.objects import reference
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
 from ansible_collections.quorum.kubernetes.plugins.modules import cluster_addons
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.objects import items, node
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner, kubectl_of, read_yaml

@@ -11,18 +11,18 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core import paths
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result, SubprocessRunner
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import backup_file, backups
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import client as etcd_client
+from ansible_collections.quorum.kubernetes.plugins.module_utils._backup import backup_file, backups
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core import paths
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result, SubprocessRunner
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd import client as etcd_client
 from ansible_collections.quorum.kubernetes.plugins.modules import cluster_backup, cluster_restore
-from ansible_collections.quorum.kubernetes.tests.unit.etcd.test_encryption import FLAG, pod
+from ansible_collections.quorum.kubernetes.tests.unit.backup.test_encryption import FLAG, pod
+from ansible_collections.quorum.kubernetes.tests.unit.backup.test_sealed import PASSPHRASE, make_keys_quickly
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.etcd import SNAPSHOT, SavedEtcd
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeModule, FakeRunner
-from ansible_collections.quorum.kubernetes.tests.unit.host.test_sealed import PASSPHRASE, make_keys_quickly
 
-from tests.support import bad_backups
+from tests.support.failures import bad_backups
 
 
 def programs(restored_hash: int = 5, configuration: str = "kind: ClusterConfiguration\n") -> FakeRunner:

@@ -6,7 +6,7 @@
 import json
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
 from ansible_collections.quorum.kubernetes.plugins.modules.cluster_dns import converge
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.objects import items
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner, kubectl_of

@@ -4,10 +4,10 @@
 """Validation and errors of the user's manifests. No message may quote a Secret."""
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
 from ansible_collections.quorum.kubernetes.plugins.modules.cluster_manifests import converge
-from ansible_collections.quorum.kubernetes.plugins.plugin_utils import manifest_files
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._sources import manifest_files
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner, kubectl_of, read_yaml
 
 TEXT = "{apiVersion: v1, kind: Secret, metadata: {name: cloud}, stringData: {pin: 424242}}"

@@ -15,14 +15,15 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.disk import Disk
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result, SubprocessRunner
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import backups, snapshots
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host import sealed, x509
+from ansible_collections.quorum.kubernetes.plugins.module_utils._backup import backups, sealed
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.disk import Disk
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result, SubprocessRunner
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd import snapshots
+from ansible_collections.quorum.kubernetes.plugins.module_utils._pki import x509
 from ansible_collections.quorum.kubernetes.plugins.modules import cluster_restore
+from ansible_collections.quorum.kubernetes.tests.unit.backup.test_sealed import KEY, PASSPHRASE, make_keys_quickly
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeModule, FakeRunner
-from ansible_collections.quorum.kubernetes.tests.unit.host.test_sealed import KEY, PASSPHRASE, make_keys_quickly
 
 
 @pytest.fixture

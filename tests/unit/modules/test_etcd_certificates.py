@@ -12,14 +12,14 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import SubprocessRunner
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import certificates as etcd_certificates
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd.certificates import CertificateSpec, Pki
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import SubprocessRunner
+from ansible_collections.quorum.kubernetes.plugins.module_utils._pki import external_etcd as etcd_certificates
+from ansible_collections.quorum.kubernetes.plugins.module_utils._pki.external_etcd import CertificateSpec, Pki
 from ansible_collections.quorum.kubernetes.plugins.modules.etcd_certificates import run
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeModule, FakeRunner
 
-from tests.support.company_pki import intermediate
+from tests.support.servers.company_pki import intermediate
 
 HOSTS = ("etcd1", "etcd2", "cp1")
 CURRENT_USER = pwd.getpwuid(os.getuid()).pw_name

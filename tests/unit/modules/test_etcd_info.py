@@ -8,8 +8,8 @@ import base64
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd.client import RANGE
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd.client import RANGE
 from ansible_collections.quorum.kubernetes.plugins.modules.etcd_info import run
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.etcd import FakeEtcd, FakeMember
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeModule

@@ -7,7 +7,7 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd.membership import Membership
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd.membership import Membership
 from ansible_collections.quorum.kubernetes.plugins.modules.etcd_member import run
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.etcd import FakeEtcd, FakeMember
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeModule

@@ -13,11 +13,11 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result, SubprocessRunner
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import data_directory, release
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host import download
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import disk_facts
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result, SubprocessRunner
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd import data_directory, release
+from ansible_collections.quorum.kubernetes.plugins.module_utils._host import download
+from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm import disk_facts
 from ansible_collections.quorum.kubernetes.plugins.modules import etcd_release
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeModule, FakeRunner
 

@@ -11,9 +11,9 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.disk import Disk
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd.options import LOCAL_ENDPOINT
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.disk import Disk
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd.options import LOCAL_ENDPOINT
 from ansible_collections.quorum.kubernetes.plugins.modules import etcd_reset
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.etcd import FakeEtcd
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeModule, FakeRunner

@@ -10,9 +10,9 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd.membership import Membership
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd.membership import Membership
 from ansible_collections.quorum.kubernetes.plugins.modules.etcd_service import peer_endpoints, run
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.etcd import FakeEtcd
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeClock, FakeModule, FakeRunner

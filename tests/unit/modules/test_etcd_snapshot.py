@@ -13,11 +13,11 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import backups
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import client as etcd_client
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import options as etcd_options
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host import x509
+from ansible_collections.quorum.kubernetes.plugins.module_utils._backup import backups
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd import client as etcd_client
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd import options as etcd_options
+from ansible_collections.quorum.kubernetes.plugins.module_utils._pki import x509
 from ansible_collections.quorum.kubernetes.plugins.modules import etcd_snapshot
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.etcd import SavedEtcd
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeModule

@@ -9,12 +9,12 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.disk import Disk
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host import files as host_files
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host.timers import Paths
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.snapshot_timer import PATHS
+from ansible_collections.quorum.kubernetes.plugins.module_utils._backup.snapshot_timer import PATHS
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.disk import Disk
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
+from ansible_collections.quorum.kubernetes.plugins.module_utils._host import files as host_files
+from ansible_collections.quorum.kubernetes.plugins.module_utils._host.timers import Paths
 from ansible_collections.quorum.kubernetes.plugins.modules import etcd_snapshot_timer
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeModule, FakeRunner
 from ansible_collections.quorum.kubernetes.tests.unit.host.test_configuration import IDLE

@@ -7,14 +7,15 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host import network, ufw
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
+from ansible_collections.quorum.kubernetes.plugins.module_utils._host import network
+from ansible_collections.quorum.kubernetes.plugins.module_utils._network import ufw
 from ansible_collections.quorum.kubernetes.plugins.modules.host_firewall import converge
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import Host
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeModule, FakeRunner
-from ansible_collections.quorum.kubernetes.tests.unit.host.test_firewall_rules import request
-from ansible_collections.quorum.kubernetes.tests.unit.host.test_packet_filter import UFW
-from ansible_collections.quorum.kubernetes.tests.unit.host.test_ufw import RULES
+from ansible_collections.quorum.kubernetes.tests.unit.network.test_firewall_rules import request
+from ansible_collections.quorum.kubernetes.tests.unit.network.test_packet_filter import UFW
+from ansible_collections.quorum.kubernetes.tests.unit.network.test_ufw import RULES
 
 
 @pytest.mark.parametrize("state", ["present", "pruned", "absent"])

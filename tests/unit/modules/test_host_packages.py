@@ -7,7 +7,7 @@ from dataclasses import fields
 
 import yaml
 from ansible_collections.quorum.kubernetes.plugins.doc_fragments.packages import ModuleDocFragment
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host.package_manager import PackageToRemove
+from ansible_collections.quorum.kubernetes.plugins.module_utils._distro.package_manager import PackageToRemove
 
 
 def test_removal_options_match_the_class_fields():

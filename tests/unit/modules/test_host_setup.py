@@ -9,11 +9,11 @@ import syslog
 
 import pytest
 from ansible.module_utils.testing import patch_module_args
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.long_command import LongCommand
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host import apt_manager
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host.kernel import KernelView
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.long_command import LongCommand
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
+from ansible_collections.quorum.kubernetes.plugins.module_utils._distro import apt_manager
+from ansible_collections.quorum.kubernetes.plugins.module_utils._host.kernel import KernelView
 from ansible_collections.quorum.kubernetes.plugins.modules import host_setup
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
 from ansible_collections.quorum.kubernetes.tests.unit.host.test_configuration import GROUP, OWNER

@@ -12,8 +12,8 @@ from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.api import tools
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils._addons import tools
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.modules.host_tools import converge
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import Host
 

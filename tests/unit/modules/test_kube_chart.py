@@ -13,10 +13,10 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.api import charts
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result, SubprocessRunner
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host import download
+from ansible_collections.quorum.kubernetes.plugins.module_utils._addons import charts
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result, SubprocessRunner
+from ansible_collections.quorum.kubernetes.plugins.module_utils._host import download
 from ansible_collections.quorum.kubernetes.plugins.modules import kube_chart
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.workloads import Cluster, Json, config_map, daemon_set

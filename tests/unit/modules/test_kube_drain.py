@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.modules.kube_drain import run
-from ansible_collections.quorum.kubernetes.tests.unit.api.test_drainer import FakeNode, Json
+from ansible_collections.quorum.kubernetes.tests.unit.drain.test_drainer import FakeNode, Json
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.objects import budget, pod
 
 

@@ -3,10 +3,10 @@
 import json
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core import paths
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.secret_encryption import (
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core import paths
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
+from ansible_collections.quorum.kubernetes.plugins.module_utils._encryption.secret_encryption import (
     PATH,
     Config,
     new_key,

@@ -13,19 +13,19 @@ from typing import Any
 
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.action import kube_health as action
-from ansible_collections.quorum.kubernetes.plugins.module_utils.api import health
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core import paths
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import kubelet, static_pods
+from ansible_collections.quorum.kubernetes.plugins.module_utils._api import health
+from ansible_collections.quorum.kubernetes.plugins.module_utils._components import kubelet, static_pods
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core import paths
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
 from ansible_collections.quorum.kubernetes.plugins.modules import kube_health
 from ansible_collections.quorum.kubernetes.tests.unit.api.test_health import coredns, daemon_set, pod
 from ansible_collections.quorum.kubernetes.tests.unit.api.test_heartbeats import lease
+from ansible_collections.quorum.kubernetes.tests.unit.components.test_kubelet import pod as static_pod
 from ansible_collections.quorum.kubernetes.tests.unit.conditions.world import World, stop
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import Host
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.objects import container, items, node
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner, kubectl_of
-from ansible_collections.quorum.kubernetes.tests.unit.kubeadm.test_kubelet import pod as static_pod
 
 COREDNS_ON_ONE_NODE = (node("a"), node("b"), coredns(), pod("p", "a"), pod("q", "a"))
 

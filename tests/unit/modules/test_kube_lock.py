@@ -11,10 +11,10 @@ from types import SimpleNamespace
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.api.cluster_lock import LockLease
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core import run_lock
+from ansible_collections.quorum.kubernetes.plugins.module_utils._api.cluster_lock import LockLease
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core import run_lock
 from ansible_collections.quorum.kubernetes.plugins.modules import kube_lock
-from ansible_collections.quorum.kubernetes.plugins.plugin_utils import run_identity
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._actions import run_identity
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeClock, FakeRunner, kubectl_of
 
 PARAMS: dict[str, Any] = {"state": "present", "lease": 100, "run_id": "r1", "who": "ann@a", "dead_run": ""}

@@ -4,11 +4,11 @@
 
 from __future__ import annotations
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.api.eviction import Policy
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
+from ansible_collections.quorum.kubernetes.plugins.module_utils._drain.eviction import Policy
 from ansible_collections.quorum.kubernetes.plugins.modules import kube_patch_plan
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner, kubectl_of
-from ansible_collections.quorum.kubernetes.tests.unit.kubeadm.test_patch_plan import host
+from ansible_collections.quorum.kubernetes.tests.unit.lifecycle.test_patch_plan import host
 
 
 def test_every_host_is_shown_but_only_those_with_work_get_a_step() -> None:

@@ -6,11 +6,11 @@ import json
 from collections.abc import Collection
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.api import heartbeats
-from ansible_collections.quorum.kubernetes.plugins.module_utils.api.kubectl import Kubectl
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd.quorum import MemberView
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import cluster_facts
+from ansible_collections.quorum.kubernetes.plugins.module_utils._api import heartbeats
+from ansible_collections.quorum.kubernetes.plugins.module_utils._api.kubectl import Kubectl
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd.quorum import MemberView
+from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm import cluster_facts
 from ansible_collections.quorum.kubernetes.plugins.modules.kube_removal import host_to_remove, next_steps, plan
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.objects import node
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner

@@ -3,7 +3,7 @@
 """Test the check mode of kube_runtime_classes."""
 
 from ansible_collections.quorum.kubernetes.plugins.modules import kube_runtime_classes as module
-from ansible_collections.quorum.kubernetes.tests.unit.api.test_runtime_classes import cluster
+from ansible_collections.quorum.kubernetes.tests.unit.addons.test_runtime_classes import cluster
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner, kubectl_of
 
 

@@ -8,13 +8,13 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.disk import Disk
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.disk import Disk
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
 from ansible_collections.quorum.kubernetes.plugins.modules.kubeadm_certs import Certs, run
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import Host
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeClock, FakeRunner
-from ansible_collections.quorum.kubernetes.tests.unit.host.test_x509 import RSA, SHORT, SHORT_ENDS
+from ansible_collections.quorum.kubernetes.tests.unit.pki.test_x509 import RSA, SHORT, SHORT_ENDS
 
 Json = dict[str, Any]
 APISERVER = "/etc/kubernetes/pki/apiserver.crt"

@@ -11,10 +11,10 @@ import sys
 from pathlib import Path
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.disk import Disk
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.paths import RENEWAL_UNIT
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host import files as host_files
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host import timers
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.disk import Disk
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.paths import RENEWAL_UNIT
+from ansible_collections.quorum.kubernetes.plugins.module_utils._host import files as host_files
+from ansible_collections.quorum.kubernetes.plugins.module_utils._host import timers
 from ansible_collections.quorum.kubernetes.plugins.modules.kubeadm_certs_timer import run
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import deployed
 from ansible_collections.quorum.kubernetes.tests.unit.host.test_timers import systemd

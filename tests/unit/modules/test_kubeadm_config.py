@@ -14,31 +14,28 @@ from typing import Any
 
 import pytest
 import yaml
-from ansible_collections.quorum.kubernetes.plugins.module_utils.api import canary, rollout
-from ansible_collections.quorum.kubernetes.plugins.module_utils.api.kubectl import Kubectl
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core import paths
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.disk import Disk
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.long_command import LongCommand, Outcome
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import data_guard
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import (
-    cluster_facts,
-    config_facts,
-    journal,
-    kubeconfigs,
-    kubelet,
-    reconfiguration,
-)
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.drift import (
+from ansible_collections.quorum.kubernetes.plugins.module_utils._addons import canary
+from ansible_collections.quorum.kubernetes.plugins.module_utils._api import rollout
+from ansible_collections.quorum.kubernetes.plugins.module_utils._api.kubectl import Kubectl
+from ansible_collections.quorum.kubernetes.plugins.module_utils._components import kubelet
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core import paths
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.disk import Disk
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.long_command import LongCommand, Outcome
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd import data_guard
+from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm import cluster_facts, config_facts, journal
+from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm.drift import (
     CONFIG_MAP_KEYS,
     desired_configuration,
 )
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.kube_proxy import RESTARTED_AT
+from ansible_collections.quorum.kubernetes.plugins.module_utils._lifecycle import reconfiguration
+from ansible_collections.quorum.kubernetes.plugins.module_utils._lifecycle.kube_proxy import RESTARTED_AT
+from ansible_collections.quorum.kubernetes.plugins.module_utils._pki import kubeconfigs
 from ansible_collections.quorum.kubernetes.plugins.modules import kubeadm_config as module
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import KUBELET_CONF, Host
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeClock, FakeRunner, read_yaml
-from ansible_collections.quorum.kubernetes.tests.unit.host.test_x509 import WITH_NAMES
+from ansible_collections.quorum.kubernetes.tests.unit.pki.test_x509 import WITH_NAMES
 
 Json = dict[str, Any]
 

@@ -8,10 +8,10 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core import paths
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.long_command import LongCommand
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import host_state
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core import paths
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.long_command import LongCommand
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
+from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm import host_state
 from ansible_collections.quorum.kubernetes.plugins.modules import kubeadm_info
 from ansible_collections.quorum.kubernetes.tests.unit.facts.test_gather import PARAMS
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import Host

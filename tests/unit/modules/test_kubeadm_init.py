@@ -10,17 +10,17 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core import paths
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import data_guard
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import documents
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core import paths
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd import data_guard
+from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm import documents
 from ansible_collections.quorum.kubernetes.plugins.modules.kubeadm_init import initialize
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import FIRST_KUBELET_CONF, Host
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.long_command import FakeLongCommand
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
-from ansible_collections.quorum.kubernetes.tests.unit.host.test_x509 import EC, PINS
+from ansible_collections.quorum.kubernetes.tests.unit.pki.test_x509 import EC, PINS
 
-from tests.support.company_pki import intermediate
+from tests.support.servers.company_pki import intermediate
 
 SETTINGS: dict[str, Any] = {
     "version": "1.37.1",

@@ -10,20 +10,20 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core import paths
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.long_command import Outcome
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import client as etcd_client
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import data_guard
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import cluster_facts, documents, host_state
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core import paths
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.long_command import Outcome
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd import client as etcd_client
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd import data_guard
+from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm import cluster_facts, documents, host_state
 from ansible_collections.quorum.kubernetes.plugins.modules import kubeadm_join
 from ansible_collections.quorum.kubernetes.plugins.modules.kubeadm_join import join
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import API_SERVER, Host
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.long_command import FakeLongCommand
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeClock, FakeRunner
-from ansible_collections.quorum.kubernetes.tests.unit.host.test_x509 import EC, PINS, RSA
 from ansible_collections.quorum.kubernetes.tests.unit.modules.test_kubeadm_init import SETTINGS
+from ansible_collections.quorum.kubernetes.tests.unit.pki.test_x509 import EC, PINS, RSA
 
 TOKEN = "abcdef.0123456789abcdef"
 JOIN = {

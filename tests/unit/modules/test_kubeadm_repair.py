@@ -8,7 +8,12 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from ansible_collections.quorum.kubernetes.tests.unit.kubeadm.test_repair import BINDING, COREDNS, DNS_ACCOUNT, Cluster
+from ansible_collections.quorum.kubernetes.tests.unit.lifecycle.test_repair import (
+    BINDING,
+    COREDNS,
+    DNS_ACCOUNT,
+    Cluster,
+)
 
 
 def test_an_addon_that_is_turned_off_or_managed_by_another_tool_is_left_alone(tmp_path: Path) -> None:

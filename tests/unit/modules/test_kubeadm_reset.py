@@ -9,14 +9,14 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import client as etcd_client
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host.kernel import COMMENT, NO_SWAP
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd import client as etcd_client
+from ansible_collections.quorum.kubernetes.plugins.module_utils._host.kernel import COMMENT, NO_SWAP
 from ansible_collections.quorum.kubernetes.plugins.modules.kubeadm_reset import reset
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import Host
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.long_command import FakeLongCommand
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
-from ansible_collections.quorum.kubernetes.tests.unit.kubeadm.test_cleanup import programs, used_host
+from ansible_collections.quorum.kubernetes.tests.unit.lifecycle.test_cleanup import programs, used_host
 
 PARAMS: dict[str, Any] = {"leave_cluster": False, "timeout": 60}
 VOTERS = [

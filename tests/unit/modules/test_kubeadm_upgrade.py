@@ -10,12 +10,12 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.disk import Disk
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.long_command import LongCommand, Outcome
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import upgrade as kubeadm_upgrade
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.journal import Journal
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.disk import Disk
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.long_command import LongCommand, Outcome
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
+from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm.journal import Journal
+from ansible_collections.quorum.kubernetes.plugins.module_utils._lifecycle import upgrade as kubeadm_upgrade
 from ansible_collections.quorum.kubernetes.plugins.modules.kubeadm_upgrade import upgrade
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.etcd import FakeEtcd
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.long_command import FakeLongCommand

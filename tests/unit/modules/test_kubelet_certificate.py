@@ -5,18 +5,18 @@
 import time
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core import paths
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.disk import Disk
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result, SubprocessRunner
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host import x509
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.renewal import Certs
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core import paths
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.disk import Disk
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result, SubprocessRunner
+from ansible_collections.quorum.kubernetes.plugins.module_utils._lifecycle.renewal import Certs
+from ansible_collections.quorum.kubernetes.plugins.module_utils._pki import x509
 from ansible_collections.quorum.kubernetes.plugins.modules.kubelet_certificate import CA, install, sign
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import Host
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
 from cryptography.x509 import load_pem_x509_certificate
 
-from tests.support.registry_pki import issue
+from tests.support.servers.registry_pki import issue
 
 OPENSSL = SubprocessRunner()
 AUTHORITY = issue("kubernetes")

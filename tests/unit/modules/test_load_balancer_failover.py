@@ -6,7 +6,7 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.modules import load_balancer_failover as module
-from ansible_collections.quorum.kubernetes.tests.unit.host.test_failover import load_balancer, verbs, with_address
+from ansible_collections.quorum.kubernetes.tests.unit.network.test_failover import load_balancer, verbs, with_address
 
 
 @pytest.mark.parametrize(("assigned", "moved"), [("10.0.0.10", ["10.0.0.10:8443"]), ("10.0.0.11", [])])

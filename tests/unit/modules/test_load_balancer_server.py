@@ -9,13 +9,13 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.modules.load_balancer_server import (
     connect_and_run,
     run,
     run_all,
 )
-from ansible_collections.quorum.kubernetes.tests.unit.host.test_haproxy import FakeHaproxy
+from ansible_collections.quorum.kubernetes.tests.unit.network.test_haproxy import FakeHaproxy
 
 
 def test_all_servers_are_reenabled_after_an_interruption() -> None:

@@ -8,10 +8,10 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import SubprocessRunner
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host import sealed
+from ansible_collections.quorum.kubernetes.plugins.module_utils._backup import sealed
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import SubprocessRunner
 from ansible_collections.quorum.kubernetes.plugins.modules import sealed_files
-from ansible_collections.quorum.kubernetes.tests.unit.host.test_sealed import KEY, PASSPHRASE, make_keys_quickly
+from ansible_collections.quorum.kubernetes.tests.unit.backup.test_sealed import KEY, PASSPHRASE, make_keys_quickly
 
 
 def test_archive_contains_the_existing_paths(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -6,11 +6,11 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.api import users
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
+from ansible_collections.quorum.kubernetes.plugins.module_utils._api import users
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
 from ansible_collections.quorum.kubernetes.plugins.modules.user_kubeconfig import reconcile, servers
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner, kubectl_of
-from ansible_collections.quorum.kubernetes.tests.unit.host.test_x509 import RSA
+from ansible_collections.quorum.kubernetes.tests.unit.pki.test_x509 import RSA
 
 LOCAL = "https://10.0.0.1:6443"
 

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 import json
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.plan import api_server_files
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._plan import api_server_files
 from ansible_collections.quorum.kubernetes.tests.unit.checks.cases.constraints import API, line
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import world
 

@@ -6,8 +6,8 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.facts.model import HostFacts
-from ansible_collections.quorum.kubernetes.plugins.module_utils.plan import calico
+from ansible_collections.quorum.kubernetes.plugins.module_utils._facts.model import HostFacts
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._plan import calico
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import world
 
 

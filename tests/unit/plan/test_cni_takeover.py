@@ -11,11 +11,11 @@ from typing import Any
 
 import pytest
 import yaml
-from ansible_collections.quorum.kubernetes.plugins.module_utils.api.kubectl import FIELD_MANAGER
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
-from ansible_collections.quorum.kubernetes.plugins.module_utils.facts import pod_network
-from ansible_collections.quorum.kubernetes.plugins.module_utils.facts.model import UnmanagedCni
-from ansible_collections.quorum.kubernetes.plugins.module_utils.plan import cni_takeover
+from ansible_collections.quorum.kubernetes.plugins.module_utils._api.kubectl import FIELD_MANAGER
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
+from ansible_collections.quorum.kubernetes.plugins.module_utils._facts import pod_network
+from ansible_collections.quorum.kubernetes.plugins.module_utils._facts.model import UnmanagedCni
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._plan import cni_takeover
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import world
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner, kubectl_of
 from ansible_collections.quorum.kubernetes.tests.unit.roles.rendering import render

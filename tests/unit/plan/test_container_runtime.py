@@ -1,9 +1,9 @@
 """What the plan gives a Docker node, and that the other nodes get none of it."""
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host.runtime import DOCKER
-from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.model import Inventory
-from ansible_collections.quorum.kubernetes.plugins.module_utils.plan import downloads
+from ansible_collections.quorum.kubernetes.plugins.module_utils._host.runtime import DOCKER
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.model import Inventory
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._plan import downloads
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import deployed, world
 
 GATE = "ExtendWebSocketsToKubelet"

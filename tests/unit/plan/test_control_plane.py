@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 import json
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.plan import control_plane
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._plan import control_plane
 from ansible_collections.quorum.kubernetes.tests.unit.checks.cases.constraints import API, line
 from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import reset
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import deployed, world

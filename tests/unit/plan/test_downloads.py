@@ -6,8 +6,8 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd.release import KNOWN_DIGESTS
-from ansible_collections.quorum.kubernetes.plugins.module_utils.plan import downloads, images
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd.release import KNOWN_DIGESTS
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._plan import downloads, images
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, world
 
 

@@ -6,8 +6,8 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.addresses import join_host_port
-from ansible_collections.quorum.kubernetes.plugins.module_utils.plan import endpoint as plan_endpoint
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.addresses import join_host_port
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._plan import endpoint as plan_endpoint
 from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import with_endpoint
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, behind_a_vip, deployed, world
 from ansible_collections.quorum.kubernetes.tests.unit.roles.rendering import render

@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host.firewall_rules import fingerprint, rules
+from ansible_collections.quorum.kubernetes.plugins.module_utils._network.firewall_rules import fingerprint, rules
 from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import joins
 from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import external_etcd
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, clusters, deployed, node, world

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.plan.flannel import NODE_IP
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._plan.flannel import NODE_IP
 from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import dual_stack, ipv6
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, clusters, deployed, world
 

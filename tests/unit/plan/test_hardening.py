@@ -1,8 +1,8 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory import cis
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import drift
+from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm import drift
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory import cis
 from ansible_collections.quorum.kubernetes.tests.unit.checks.cases.constraints import API, line
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import deployed, world
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import drift
-from ansible_collections.quorum.kubernetes.plugins.module_utils.plan import metrics
+from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm import drift
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._plan import metrics
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import deployed, world
 from ansible_collections.quorum.kubernetes.tests.unit.plan.test_ports import used
 

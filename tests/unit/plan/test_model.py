@@ -9,7 +9,7 @@ from typing import get_args, get_origin, get_type_hints, is_typeddict
 import jinja2
 import pytest
 import yaml
-from ansible_collections.quorum.kubernetes.plugins.module_utils.plan.model import HostPlan, Plan
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._plan.model import HostPlan, Plan
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import behind_a_vip
 from jinja2 import nodes
 

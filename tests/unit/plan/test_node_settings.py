@@ -3,7 +3,11 @@
 """Only the hosts whose own settings differ are selected."""
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import defaults, kubelet_patch, kubelet_shutdown
+from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm import (
+    defaults,
+    kubelet_patch,
+    kubelet_shutdown,
+)
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import deployed, world
 
 VARIABLE = "kube_node_kubelet_config"

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.plan import ports
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._plan import ports
 from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import external_etcd
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, behind_a_vip, world
 

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.checks.context import MAINTAIN, RESTORE
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks.context import MAINTAIN, RESTORE
 from ansible_collections.quorum.kubernetes.tests.unit.checks.cases import unknown_facts
 from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import changed, joins, value
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import Change, World, deployed

@@ -7,16 +7,16 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.disk import Disk
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result, SubprocessRunner
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host import restic, sealed, timers
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import snapshot_timer
+from ansible_collections.quorum.kubernetes.plugins.module_utils._backup import restic, sealed, snapshot_timer
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.disk import Disk
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result, SubprocessRunner
+from ansible_collections.quorum.kubernetes.plugins.module_utils._host import timers
 from ansible_collections.quorum.kubernetes.plugins.modules import etcd_snapshot_timer
+from ansible_collections.quorum.kubernetes.tests.unit.backup.test_sealed import PASSPHRASE, make_keys_quickly
 from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import external_etcd
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import world
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeModule, FakeRunner
 from ansible_collections.quorum.kubernetes.tests.unit.host.test_configuration import IDLE
-from ansible_collections.quorum.kubernetes.tests.unit.host.test_sealed import PASSPHRASE, make_keys_quickly
 from ansible_collections.quorum.kubernetes.tests.unit.project.project import load
 from ansible_collections.quorum.kubernetes.tests.unit.roles.rendering import render
 

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import re
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory import codes
-from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.variables import CONFIRMATIONS, VARIABLES
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory import codes
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.variables import CONFIRMATIONS, VARIABLES
 from ansible_collections.quorum.kubernetes.tests.unit.project.project import PLAYBOOKS, ROLES, load, tasks_in, texts
 
 from tools import errors
@@ -17,7 +17,7 @@ def used_codes() -> set[str]:
     """The codes in the product's source. An override alone does not keep a code in use."""
     used: set[str] = set()
     for path, content in texts(".py", ".yml", ".j2"):
-        if path.startswith(("plugins/", "roles/", "playbooks/")) and not path.endswith("inventory/codes.py"):
+        if path.startswith(("plugins/", "roles/", "playbooks/")) and not path.endswith("_inventory/codes.py"):
             used.update(re.findall(r"\b[EW]\d{4}\b", content))
     return used
 

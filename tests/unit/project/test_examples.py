@@ -14,8 +14,8 @@ import pytest
 import yaml
 
 from lab.sources import DEFAULT_KUBERNETES, KUBERNETES_BEFORE
-from tests.support import tutorial
-from tests.support.pods import IMAGE
+from tests.support.clients.pods import IMAGE
+from tests.support.runs import tutorial
 from tools.collection_link import ROOT, ensure_link
 
 SAMPLE = ROOT / "inventory" / "sample"

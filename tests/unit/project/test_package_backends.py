@@ -6,12 +6,12 @@ import ast
 import re
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host.os_family import FAMILIES
+from ansible_collections.quorum.kubernetes.plugins.module_utils._distro.os_family import FAMILIES
 from ansible_collections.quorum.kubernetes.tests.unit.project.project import load, texts
 
 from tools.collection_link import ROOT
 
-BACKENDS = re.compile(r"plugins/module_utils/host/(apt\w*|dnf\w*|rpm|os_family|package_backends)\.py")
+BACKENDS = re.compile(r"plugins/module_utils/_distro/(apt\w*|dnf\w*|rpm|os_family|package_backends)\.py")
 NAME = re.compile(r"(apt|dnf)(_\w+)?|rpm|Apt|Dnf|DEBIAN|RED_HAT")
 COMMAND = re.compile(r"^(apt|dpkg|dnf|rpm|yum)( |$)|\b(apt-(get|mark|cache)|dpkg-query)\b|/etc/(apt|dnf|yum)")
 SYSTEM = "|".join([*FAMILIES, *(os_id for family in FAMILIES.values() for os_id in family.versions)])
@@ -49,7 +49,7 @@ def test_nothing_else_asks_for_the_package_manager() -> None:
 @pytest.mark.parametrize(
     ("path", "text"),
     [
-        ("a.py", "from ..host.apt_manager import X"),
+        ("a.py", "from .._distro.apt_manager import X"),
         ("a.py", "from . import dnf"),
         ("a.py", "run(['rpm', '-q'])"),
         ("a.py", "family is os_family.RED_HAT"),

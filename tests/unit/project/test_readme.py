@@ -6,7 +6,7 @@ import re
 from pathlib import Path
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory import codes, variables
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory import codes, variables
 from ansible_collections.quorum.kubernetes.tests.unit.project.project import PLAYBOOKS, ROLES, files
 
 from tools.collection_link import ROOT

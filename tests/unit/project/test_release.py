@@ -6,8 +6,8 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core import releases
-from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.accepted import accepted, replay
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core import releases
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.accepted import accepted, replay
 
 from lab import sources
 from tools import pins, release

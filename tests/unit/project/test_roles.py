@@ -6,7 +6,7 @@ import re
 from pathlib import Path
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.variables import VARIABLES
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.variables import VARIABLES
 from ansible_collections.quorum.kubernetes.tests.unit.project.project import ROLES, load, tasks_in
 
 from tools import decisions

@@ -9,7 +9,7 @@ from typing import Any
 
 import jinja2
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.variables import VARIABLES, VERSIONS
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.variables import VARIABLES, VERSIONS
 from ansible_collections.quorum.kubernetes.tests.unit.project.project import ROLES, load
 from jinja2 import nodes
 

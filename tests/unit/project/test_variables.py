@@ -6,7 +6,7 @@ import re
 from pathlib import Path
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.variables import VARIABLES
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.variables import VARIABLES
 from ansible_collections.quorum.kubernetes.tests.unit.project.project import ROLES, load, texts
 
 from tools import variables as page
@@ -81,7 +81,7 @@ def test_variables_of_roles_that_the_manual_names_are_easy_to_find() -> None:
 @pytest.mark.parametrize("name", VARIABLES)
 def test_every_variable_has_an_effect(name: str) -> None:
     """It is read by a role's defaults, a playbook or the plan, and not only listed in the table."""
-    table = ("plugins/module_utils/inventory/variables.py", "plugins/module_utils/inventory/codes.py")
+    table = ("plugins/plugin_utils/_inventory/variables.py", "plugins/plugin_utils/_inventory/codes.py")
     readers = [
         path
         for path, content in texts(".yml", ".py")

@@ -12,8 +12,8 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.api.addons import reference
-from ansible_collections.quorum.kubernetes.plugins.plugin_utils import addons
+from ansible_collections.quorum.kubernetes.plugins.module_utils._addons.addons import reference
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._sources import addons
 from ansible_collections.quorum.kubernetes.tests.unit.roles.playing import run_plays
 from ansible_collections.quorum.kubernetes.tests.unit.roles.rendering import render
 

@@ -11,10 +11,10 @@ from pathlib import Path
 import pytest
 import yaml
 from ansible.parsing.vault import VaultLib, VaultSecret
-from ansible_collections.quorum.kubernetes.plugins.plugin_utils.inventory_reader import SECRET_VARIABLES
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._sources.inventory_reader import SECRET_VARIABLES
 from ansible_collections.quorum.kubernetes.tests.unit.roles.rendering import render
 
-from tests.support import bundles
+from tests.support.inspection import bundles
 from tools.collection_link import ROOT, ensure_link
 
 INVENTORY = """\

@@ -8,8 +8,8 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.documents import Settings, kubeadm_documents
-from ansible_collections.quorum.kubernetes.plugins.module_utils.plan import cluster
+from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm.documents import Settings, kubeadm_documents
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._plan import cluster
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import world
 from ansible_collections.quorum.kubernetes.tests.unit.project.project import load, tasks_in
 from ansible_collections.quorum.kubernetes.tests.unit.roles.rendering import render

@@ -12,7 +12,7 @@ import sys
 from pathlib import Path
 
 import yaml
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.versions import SUPPORTED
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.versions import SUPPORTED
 
 from tools.collection_link import ROOT, ensure_link
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host import registry_mirrors, sandboxes
+from ansible_collections.quorum.kubernetes.plugins.module_utils._runtime import registry_mirrors, sandboxes
 from ansible_collections.quorum.kubernetes.tests.unit.project.project import load
 from ansible_collections.quorum.kubernetes.tests.unit.roles.rendering import render
 

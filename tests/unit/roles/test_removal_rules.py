@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.paths import HOST_CHECKPOINT, PATCH_PROGRESS
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.paths import HOST_CHECKPOINT, PATCH_PROGRESS
 from ansible_collections.quorum.kubernetes.plugins.modules import kube_removal
 from ansible_collections.quorum.kubernetes.tests.unit.project.project import load, tasks_in
 from ansible_collections.quorum.kubernetes.tests.unit.roles.playing import run_plays

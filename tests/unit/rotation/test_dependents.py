@@ -7,11 +7,11 @@ import json
 from types import SimpleNamespace
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.api.eviction import Policy
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import Result
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import key_ids
-from ansible_collections.quorum.kubernetes.plugins.module_utils.rotation.dependents import Dependents, move_tokens
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
+from ansible_collections.quorum.kubernetes.plugins.module_utils._drain.eviction import Policy
+from ansible_collections.quorum.kubernetes.plugins.module_utils._pki import key_ids
+from ansible_collections.quorum.kubernetes.plugins.module_utils._rotation.dependents import Dependents, move_tokens
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.objects import leader_lease
 
 SWITCH = 1_000_000_000  # in 2001

@@ -9,20 +9,21 @@ from datetime import datetime, timezone
 from pathlib import Path
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core import paths
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.disk import Disk
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.runner import SubprocessRunner
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm import kubeconfigs, secret_encryption
-from ansible_collections.quorum.kubernetes.plugins.module_utils.rotation import layout, proof, stages
-from ansible_collections.quorum.kubernetes.plugins.module_utils.rotation.host import Host, inspect
-from ansible_collections.quorum.kubernetes.plugins.module_utils.rotation.openssl import OpenSsl
-from ansible_collections.quorum.kubernetes.plugins.plugin_utils import new_keys
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core import paths
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.disk import Disk
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import SubprocessRunner
+from ansible_collections.quorum.kubernetes.plugins.module_utils._encryption import secret_encryption
+from ansible_collections.quorum.kubernetes.plugins.module_utils._pki import kubeconfigs
+from ansible_collections.quorum.kubernetes.plugins.module_utils._rotation import layout, proof, stages
+from ansible_collections.quorum.kubernetes.plugins.module_utils._rotation.host import Host, inspect
+from ansible_collections.quorum.kubernetes.plugins.module_utils._rotation.openssl import OpenSsl
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._actions import new_keys
 from cryptography import x509
 from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec, utils
 
-from tests.support.registry_pki import issue
+from tests.support.servers.registry_pki import issue
 
 NAMES = ["encryption-key", "ca"]
 MANIFEST = paths.manifest("kube-controller-manager")

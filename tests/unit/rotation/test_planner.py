@@ -6,16 +6,16 @@ import random
 from dataclasses import replace
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
-from ansible_collections.quorum.kubernetes.plugins.module_utils.rotation import stages
-from ansible_collections.quorum.kubernetes.plugins.module_utils.rotation.host import Inspection
-from ansible_collections.quorum.kubernetes.plugins.module_utils.rotation.planner import (
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils._rotation import stages
+from ansible_collections.quorum.kubernetes.plugins.module_utils._rotation.host import Inspection
+from ansible_collections.quorum.kubernetes.plugins.module_utils._rotation.planner import (
     Cluster,
     Order,
     describe,
     next_step,
 )
-from ansible_collections.quorum.kubernetes.plugins.module_utils.rotation.stages import KEYS, Journal
+from ansible_collections.quorum.kubernetes.plugins.module_utils._rotation.stages import KEYS, Journal
 
 COMPONENTS = ("etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet")
 SERVER = Inspection(None, COMPONENTS, dict.fromkeys(KEYS, "old"), KEYS)

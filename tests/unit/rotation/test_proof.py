@@ -7,14 +7,14 @@ import ssl
 import threading
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.disk import Disk
-from ansible_collections.quorum.kubernetes.plugins.module_utils.core.errors import QuorumError
-from ansible_collections.quorum.kubernetes.plugins.module_utils.rotation import proof
-from ansible_collections.quorum.kubernetes.plugins.module_utils.rotation.layout import Pair
-from ansible_collections.quorum.kubernetes.plugins.module_utils.rotation.openssl import OpenSsl
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.disk import Disk
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils._rotation import proof
+from ansible_collections.quorum.kubernetes.plugins.module_utils._rotation.layout import Pair
+from ansible_collections.quorum.kubernetes.plugins.module_utils._rotation.openssl import OpenSsl
 from ansible_collections.quorum.kubernetes.tests.unit.rotation.test_host import pems
 
-from tests.support.registry_pki import issue
+from tests.support.servers.registry_pki import issue
 
 OLD, NEW = issue("old"), issue("new")
 

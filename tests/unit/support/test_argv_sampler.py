@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.argv_sampler import PID_FILE, SAMPLES, YOUNG, Sampler, read_samples, start, stop
+from tests.support.inspection.argv_sampler import PID_FILE, SAMPLES, YOUNG, Sampler, read_samples, start, stop
 from tests.support.waiting import wait_until
 
 

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""tests/support/balancers.py reads the states of haproxy's servers."""
+"""tests/support/clients/balancers.py reads the states of haproxy's servers."""
 
 from __future__ import annotations
 
@@ -8,8 +8,8 @@ from pathlib import Path
 
 import pytest
 
-from tests.support import balancers
-from tests.support.inventory import Host, Inventory
+from tests.support.clients import balancers
+from tests.support.hosts.inventory import Host, Inventory
 
 STATES = """1
 # be_id be_name srv_id srv_name srv_addr srv_op_state srv_admin_state srv_uweight

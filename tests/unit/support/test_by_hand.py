@@ -7,7 +7,7 @@ from __future__ import annotations
 import pytest
 import yaml
 
-from tests.support import by_hand
+from tests.support.runs import by_hand
 
 PAGE = "\n## One\n\n    a: 1\n\n## Two\n\nText:\n\n    - b: 2\n\n      c: 3\n\n    run it\n\nMore.\n\n    and this\n"
 

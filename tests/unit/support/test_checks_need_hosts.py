@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.nodes import ROOT
+from tests.support.hosts.nodes import ROOT
 
 EMPTY = "[kube_control_plane]\n[kube_node]\n"
 FOLDERS = sorted(folder.name for folder in (ROOT / "tests/clusters").iterdir() if any(folder.rglob("test_*.py")))

@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.conformance import EXPECTED, PASSED, PASSED_AGAIN, Report, read_report
+from tests.support.clients.conformance import EXPECTED, PASSED, PASSED_AGAIN, Report, read_report
 
 
 def spec(name: str, state: str = "passed", message: str = "", **more: object) -> dict[str, object]:

@@ -9,8 +9,8 @@ import shutil
 
 import pytest
 
-from tests.support import cpu_priority
-from tests.support.cpu_priority import GROUP, CpuPriority, prioritize_servers
+from tests.support.hosts import cpu_priority
+from tests.support.hosts.cpu_priority import GROUP, CpuPriority, prioritize_servers
 
 NODE = "libpod_parent/libpod-c0ffee/system.slice"
 OWN = os.getpid()

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 import json
 
-from tests.support.etcd import Member, parse
+from tests.support.clients.etcd import Member, parse
 
 ANSWER = {
     "members": [

@@ -10,7 +10,7 @@ from collections.abc import Iterator
 
 import pytest
 
-from tests.support.failover import balancer
+from tests.support.clients.failover import balancer
 
 Sockets = tuple[socket.socket, socket.socket, int]
 

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from datetime import datetime
 
-from tests.support import fetched
+from tests.support.inspection import fetched
 
 LOG = """\
 10.7.0.21 - - [24/Dec/2026 06:00:00] "GET /earlier.tar.gz HTTP/1.1" 200 -

@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from tests.support.inventory import Inventory, endpoint, kubeconfig_path, parse_inventory, part_of_inventory
+from tests.support.hosts.inventory import Inventory, endpoint, kubeconfig_path, parse_inventory, part_of_inventory
 
 
 def _inventory(groups: dict[str, list[str]], **variables: Any) -> Inventory:

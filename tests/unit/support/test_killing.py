@@ -9,9 +9,9 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.inventory import read_inventory
-from tests.support.killing import kill_before
-from tests.support.site import Site
+from tests.support.hosts.inventory import read_inventory
+from tests.support.runs.killing import kill_before
+from tests.support.sites.site import Site
 
 PLAYBOOK = """
 - name: First

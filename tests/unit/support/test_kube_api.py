@@ -12,8 +12,8 @@ from typing import cast
 import pytest
 import yaml
 
-from tests.support import kube_api
-from tests.support.kube_api import nodes_missing, read_kubeconfig
+from tests.support.clients import kube_api
+from tests.support.clients.kube_api import nodes_missing, read_kubeconfig
 
 
 def test_kubeconfig_of_the_current_context_is_read(tmp_path: Path) -> None:

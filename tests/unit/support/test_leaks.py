@@ -8,7 +8,7 @@ import base64
 
 import pytest
 
-from tests.support.leaks import in_arguments, in_log, in_logs, in_text
+from tests.support.inspection.leaks import in_arguments, in_log, in_logs, in_text
 
 TOKEN = "abcdef.0123456789abcdef"
 KEY = "0123456789abcdef" * 4

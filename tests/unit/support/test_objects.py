@@ -7,7 +7,7 @@ from __future__ import annotations
 import copy
 from typing import Any
 
-from tests.support.objects import differences, fingerprint
+from tests.support.inspection.objects import differences, fingerprint
 
 NODE: dict[str, Any] = {
     "metadata": {"name": "cp1", "resourceVersion": "7", "managedFields": [{}], "labels": {"a": "b"}},

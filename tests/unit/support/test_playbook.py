@@ -12,7 +12,7 @@ import sys
 import time
 from pathlib import Path
 
-from tests.support.playbook import PlaybookRun, changed_tasks, descendants, parse_changes, parse_codes, parse_recap
+from tests.support.runs.playbook import PlaybookRun, changed_tasks, descendants, parse_changes, parse_codes, parse_recap
 
 RECAP = """
 PLAY RECAP *********************************************************************

@@ -8,7 +8,7 @@ import time
 
 import pytest
 
-from tests.support.probe import Attempt, refusal, summarise
+from tests.support.clients.probe import Attempt, refusal, summarise
 
 
 def _ticks(errors: dict[int, str], count: int = 20) -> list[Attempt]:

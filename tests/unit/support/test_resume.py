@@ -6,7 +6,7 @@ from __future__ import annotations
 
 import pytest
 
-from tests.support.resume import ALL, POINTS, chosen
+from tests.support.runs.resume import ALL, POINTS, chosen
 
 
 def test_default_points_cover_init_join_and_packages_with_every_kind_of_interruption() -> None:

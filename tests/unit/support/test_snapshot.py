@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from tests.support.snapshot import differences, parse
+from tests.support.inspection.snapshot import differences, parse
 
 LINES = """F 1764.1 1764.2 600 root:root /etc/kubernetes/admin.conf
 F 1764.1 1764.2 644 root:root /etc/apt/sources.list.d/with space.sources

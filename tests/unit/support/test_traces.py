@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from tests.support.traces import differences
+from tests.support.inspection.traces import differences
 
 BEFORE = {"cp1": frozenset({"interface lo", "mount /"}), "w1": frozenset({"interface lo"})}
 

@@ -9,8 +9,8 @@ from dataclasses import replace
 
 import pytest
 
-from tests.support.probe import Report
-from tests.support.watch import OBJECTS, Seen, updates
+from tests.support.clients.probe import Report
+from tests.support.clients.watch import OBJECTS, Seen, updates
 
 
 def _seen(**reports: Report) -> Seen:

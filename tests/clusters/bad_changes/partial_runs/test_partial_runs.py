@@ -8,12 +8,12 @@ from pathlib import Path
 
 import pytest
 
-from tests.support import remote
-from tests.support.bad_changes import CRI, arguments
-from tests.support.inventory import Inventory
-from tests.support.nodes import Lab
-from tests.support.playbook import parse_codes
-from tests.support.site import Site
+from tests.support.failures.bad_changes import CRI, arguments
+from tests.support.hosts import remote
+from tests.support.hosts.inventory import Inventory
+from tests.support.hosts.nodes import Lab
+from tests.support.runs.playbook import parse_codes
+from tests.support.sites.site import Site
 
 UNREACHABLE = 4  # ansible-playbook's exit status
 RUNTIME = f"""[plugins."{CRI}".containerd.runtimes.gpu]\nruntime_type = "io.containerd.runc.v2"\n"""

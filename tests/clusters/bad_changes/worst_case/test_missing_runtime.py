@@ -6,12 +6,12 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from tests.support.bad_changes import MISSING_RUNTIME, apply
+from tests.support.clients.workload import Workload
+from tests.support.failures.bad_changes import MISSING_RUNTIME, apply
 from tests.support.figures import Figure
-from tests.support.inventory import Inventory
-from tests.support.nodes import Lab
-from tests.support.site import Site
-from tests.support.workload import Workload
+from tests.support.hosts.inventory import Inventory
+from tests.support.hosts.nodes import Lab
+from tests.support.sites.site import Site
 
 
 def test_one_worker_is_tried_and_rolled_back(

@@ -10,12 +10,12 @@ from typing import Any
 
 import pytest
 
-from tests.support import remote
-from tests.support.bad_changes import CRI, MISSING_RUNTIME, BadChange, apply, arguments
+from tests.support.failures.bad_changes import CRI, MISSING_RUNTIME, BadChange, apply, arguments
 from tests.support.figures import Figure
-from tests.support.inventory import Inventory, node_ip
-from tests.support.nodes import Lab
-from tests.support.site import Site
+from tests.support.hosts import remote
+from tests.support.hosts.inventory import Inventory, node_ip
+from tests.support.hosts.nodes import Lab
+from tests.support.sites.site import Site
 
 NOT_A_POLICY = "/etc/kubernetes/pki/ca.crt"
 API_SERVER = BadChange(

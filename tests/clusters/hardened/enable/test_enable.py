@@ -7,14 +7,16 @@ from __future__ import annotations
 import time
 from dataclasses import replace
 
-from tests.support import registries, remote, restic, users
+from tests.support.clients.pods import IMAGE, baseline_namespace
 from tests.support.figures import Figure
-from tests.support.hardened import KEY_FILE, HardenedSite
-from tests.support.killing import kill_at
-from tests.support.pods import IMAGE, baseline_namespace
-from tests.support.registry_pki import issue
-from tests.support.restoring import PASSPHRASE
-from tests.support.resume import Moment
+from tests.support.hosts import remote
+from tests.support.runs.killing import kill_at
+from tests.support.runs.resume import Moment
+from tests.support.servers import registries, restic
+from tests.support.servers.registry_pki import issue
+from tests.support.sites import users
+from tests.support.sites.hardened import KEY_FILE, HardenedSite
+from tests.support.sites.restoring import PASSPHRASE
 
 #: The host, by its position among the control planes, and a condition that becomes true during the step.
 STEPS = {

@@ -7,11 +7,13 @@ from __future__ import annotations
 import shutil
 
 from lab.sources import DEFAULT_KUBERNETES
-from tests.support import remote, renewal, restic
 from tests.support.figures import Figure
-from tests.support.hardened import HardenedSite
-from tests.support.inventory import Host, kubeconfig_path
-from tests.support.restoring import CONFIRMED, PASSPHRASE
+from tests.support.hosts import remote
+from tests.support.hosts.inventory import Host, kubeconfig_path
+from tests.support.servers import restic
+from tests.support.sites import renewal
+from tests.support.sites.hardened import HardenedSite
+from tests.support.sites.restoring import CONFIRMED, PASSPHRASE
 
 
 def replace_machines(site: HardenedSite, hosts: list[Host]) -> None:

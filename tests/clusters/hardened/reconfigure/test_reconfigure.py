@@ -6,10 +6,11 @@ from __future__ import annotations
 
 import json
 
-from tests.support import oidc, remote, restic
 from tests.support.figures import Figure
-from tests.support.hardened import CANARY, USER_FILE, HardenedSite
-from tests.support.restoring import CONFIRMED
+from tests.support.hosts import remote
+from tests.support.servers import oidc, restic
+from tests.support.sites.hardened import CANARY, USER_FILE, HardenedSite
+from tests.support.sites.restoring import CONFIRMED
 
 API_SERVER = "crictl ps --quiet --name kube-apiserver"
 POLICY = "/etc/kubernetes/quorum/audit-policy.json"

@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 from tests.support.kubespray.site import KubespraySite
-from tests.support.playbook import parse_codes
+from tests.support.runs.playbook import parse_codes
 
 
 def test_check_succeeds(original: KubespraySite) -> None:

@@ -6,8 +6,8 @@ from __future__ import annotations
 
 import shutil
 
-from tests.support import remote
 from tests.support.figures import Figure
+from tests.support.hosts import remote
 from tests.support.kubespray.kubeadm_files import PKI
 from tests.support.kubespray.site import KubespraySite
 

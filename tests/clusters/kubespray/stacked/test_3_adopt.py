@@ -7,13 +7,13 @@ from __future__ import annotations
 import json
 import time
 
+from tests.support.clients.watch import STEADY
+from tests.support.clients.workload import NAMESPACE, Workload
 from tests.support.figures import Figure
-from tests.support.killing import kill_at
 from tests.support.kubespray.site import KubespraySite
-from tests.support.patching import ServiceClient
-from tests.support.resume import Moment
-from tests.support.watch import STEADY
-from tests.support.workload import NAMESPACE, Workload
+from tests.support.runs.killing import kill_at
+from tests.support.runs.resume import Moment
+from tests.support.sites.patching import ServiceClient
 
 # systemd keeps this link while the unit runs. Polling systemctl would cost too much CPU time.
 ETCD_HAS_STOPPED = "[ ! -L /run/systemd/units/invocation:etcd.service ]"

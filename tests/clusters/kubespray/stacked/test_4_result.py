@@ -6,7 +6,7 @@ from __future__ import annotations
 
 import pytest
 
-from tests.support import etcd
+from tests.support.clients import etcd
 from tests.support.kubespray.settings import READERS
 from tests.support.kubespray.site import KubespraySite
 

@@ -7,7 +7,7 @@ from __future__ import annotations
 import pytest
 
 from tests.support.kubespray.site import KubespraySite
-from tests.support.playbook import changed_tasks
+from tests.support.runs.playbook import changed_tasks
 from tests.support.waiting import wait_until
 
 

@@ -7,7 +7,7 @@ from __future__ import annotations
 from lab import reboots
 from tests.support.figures import Figure
 from tests.support.kubespray.site import KubespraySite
-from tests.support.patching import BOOT_ID
+from tests.support.sites.patching import BOOT_ID
 
 
 def test_a_control_plane_and_a_worker_are_patched_and_rebooted(site: KubespraySite, figure: Figure) -> None:

@@ -8,10 +8,10 @@ from pathlib import Path
 
 import pytest
 
+from tests.support.failures.losing import POWER_OFF, POWER_ON, STACKED, assert_clients_unaffected, notice
 from tests.support.figures import Figure
-from tests.support.inventory import Inventory
-from tests.support.losing import POWER_OFF, POWER_ON, STACKED, assert_clients_unaffected, notice
-from tests.support.site import Site
+from tests.support.hosts.inventory import Inventory
+from tests.support.sites.site import Site
 
 
 def test_it_bootstraps_no_empty_cluster_and_recovers(

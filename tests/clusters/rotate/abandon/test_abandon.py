@@ -4,8 +4,10 @@
 
 from __future__ import annotations
 
-from tests.support import company_pki, remote, users
-from tests.support.rotation import ABANDON, ALL, CONFIRM, RESTART, RotationSite
+from tests.support.hosts import remote
+from tests.support.servers import company_pki
+from tests.support.sites import users
+from tests.support.sites.rotation import ABANDON, ALL, CONFIRM, RESTART, RotationSite
 
 
 def test_a_new_cluster_uses_the_supplied_cas(site: RotationSite) -> None:

@@ -5,8 +5,8 @@
 from __future__ import annotations
 
 from tests.support.figures import Figure
-from tests.support.hardened import KEY_FILE
-from tests.support.rotation import RotationSite
+from tests.support.sites.hardened import KEY_FILE
+from tests.support.sites.rotation import RotationSite
 
 KEYS = "-ekube_rotate=etcd-ca,encryption-key"
 

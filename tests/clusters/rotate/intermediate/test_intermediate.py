@@ -4,9 +4,9 @@
 
 from __future__ import annotations
 
-from tests.support import company_pki
 from tests.support.figures import Figure
-from tests.support.rotation import ALL, CONFIRM, RESTART, RotationSite
+from tests.support.servers import company_pki
+from tests.support.sites.rotation import ALL, CONFIRM, RESTART, RotationSite
 
 
 def test_the_cluster_moves_to_the_intermediates(site: RotationSite, figure: Figure) -> None:

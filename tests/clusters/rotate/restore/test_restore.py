@@ -12,11 +12,11 @@ from pathlib import Path
 
 import pytest
 
-from tests.support import remote
-from tests.support.inventory import Inventory, kubeconfig_path
-from tests.support.kube_api import ApiError, KubeApi, KubeConfig, read_kubeconfig
-from tests.support.pods import FOLDER, SERVICE_NAME, NetworkPods
-from tests.support.restoring import CONFIRMED, RestoreSite, passphrase
+from tests.support.clients.kube_api import ApiError, KubeApi, KubeConfig, read_kubeconfig
+from tests.support.clients.pods import FOLDER, SERVICE_NAME, NetworkPods
+from tests.support.hosts import remote
+from tests.support.hosts.inventory import Inventory, kubeconfig_path
+from tests.support.sites.restoring import CONFIRMED, RestoreSite, passphrase
 from tests.support.waiting import wait_until
 
 PKI = "/etc/kubernetes/pki"

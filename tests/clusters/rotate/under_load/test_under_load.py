@@ -8,14 +8,14 @@ import json
 import re
 
 from lab.sources import DEFAULT_KUBERNETES
-from tests.support import remote
 from tests.support.figures import Figure
-from tests.support.hardened import KEY_FILE, count_in_snapshots
-from tests.support.inventory import Inventory, part
-from tests.support.killing import kill_at
-from tests.support.playbook import parse_codes
-from tests.support.resume import Moment
-from tests.support.rotation import ABANDON, ALL, CONFIRM, JOURNAL, RESTART, RotationSite
+from tests.support.hosts import remote
+from tests.support.hosts.inventory import Inventory, part
+from tests.support.runs.killing import kill_at
+from tests.support.runs.playbook import parse_codes
+from tests.support.runs.resume import Moment
+from tests.support.sites.hardened import KEY_FILE, count_in_snapshots
+from tests.support.sites.rotation import ABANDON, ALL, CONFIRM, JOURNAL, RESTART, RotationSite
 
 
 def kill(site: RotationSite, name: str, condition: str, *arguments: str) -> None:

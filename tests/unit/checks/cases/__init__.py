@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Invalid and borderline inventories, with one file per module in plugins/module_utils/checks."""
+"""Invalid and borderline inventories, with one file per module in plugins/plugin_utils/_checks."""
 
 from __future__ import annotations
 

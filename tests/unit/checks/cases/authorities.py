@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Cases of checks/authorities.py."""
+"""Cases of _checks/authorities.py."""
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host.authority import VARIABLE
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host.x509 import ca_cert_hash
+from ansible_collections.quorum.kubernetes.plugins.module_utils._pki.authority import VARIABLE
+from ansible_collections.quorum.kubernetes.plugins.module_utils._pki.x509 import ca_cert_hash
 from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import (
     Case,
     both,
@@ -17,7 +17,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.world import deploy
 from cryptography import x509
 from cryptography.hazmat.primitives.asymmetric import ec, ed25519
 
-from tests.support.company_pki import ROOT, intermediate
+from tests.support.servers.company_pki import ROOT, intermediate
 
 CA, OTHER = intermediate(), intermediate()
 VALID = value(VARIABLE, {"ca": CA, "etcd-ca": OTHER})

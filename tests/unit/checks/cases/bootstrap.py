@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Cases of checks/bootstrap.py."""
+"""Cases of _checks/bootstrap.py."""
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.model import Source
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.model import Source
 from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import Case, both, changed, unset, value
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import deployed, world
 

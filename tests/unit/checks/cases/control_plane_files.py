@@ -1,8 +1,8 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Cases of checks/control_plane_files.py."""
+"""Cases of _checks/control_plane_files.py."""
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.model import Source
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.model import Source
 from ansible_collections.quorum.kubernetes.tests.unit.checks.cases.encryption import OWN_FILE, OWN_FLAG, with_own_file
 from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import (
     Case,

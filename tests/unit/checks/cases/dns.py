@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Cases of checks/dns.py."""
+"""Cases of _checks/dns.py."""
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.api import corefile
+from ansible_collections.quorum.kubernetes.plugins.module_utils._dns import corefile
 from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import (
     CONF,
     Case,

@@ -1,4 +1,4 @@
-"""Cases of checks/docker.py."""
+"""Cases of _checks/docker.py."""
 
 from __future__ import annotations
 

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Cases of checks/encryption.py."""
+"""Cases of _checks/encryption.py."""
 
 from ansible_collections.quorum.kubernetes.tests.unit.checks.cases.constraints import API, line
 from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import (

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Cases of checks/etcd_data.py."""
+"""Cases of _checks/etcd_data.py."""
 
 from __future__ import annotations
 

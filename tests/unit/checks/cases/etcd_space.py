@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Cases of checks/etcd_space.py."""
+"""Cases of _checks/etcd_space.py."""
 
 from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import Case, both, changed, clusters, unset, value
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import behind_a_vip, deployed

@@ -1,13 +1,13 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Cases of checks/firewalls.py."""
+"""Cases of _checks/firewalls.py."""
 
 from __future__ import annotations
 
 from collections.abc import Callable
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.host import packet_filter
+from ansible_collections.quorum.kubernetes.plugins.module_utils._network import packet_filter
 from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import (
     Case,
     both,
@@ -21,7 +21,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import (
 )
 from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import external_etcd
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import Change, World, behind_a_vip, deployed, world
-from ansible_collections.quorum.kubernetes.tests.unit.host.test_packet_filter import FIREWALLD, OWN, UFW
+from ansible_collections.quorum.kubernetes.tests.unit.network.test_packet_filter import FIREWALLD, OWN, UFW
 from ansible_collections.quorum.kubernetes.tests.unit.plan.test_firewall import opened, with_ufw
 
 CLOSED = OWN.replace("@open", "443")

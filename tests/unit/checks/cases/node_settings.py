@@ -1,11 +1,11 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Invalid and borderline inventories for checks/node_settings.py."""
+"""Invalid and borderline inventories for _checks/node_settings.py."""
 
 from __future__ import annotations
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.kubelet_shutdown import VENDOR_DROP_IN
+from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm.kubelet_shutdown import VENDOR_DROP_IN
 from ansible_collections.quorum.kubernetes.tests.unit.checks.cases.containerd_edits import EDITED
 from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import Case, changed, fact, unset, value
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import deployed, world

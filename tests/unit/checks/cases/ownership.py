@@ -1,14 +1,14 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Cases of checks/ownership.py."""
+"""Cases of _checks/ownership.py."""
 
 from __future__ import annotations
 
 from collections.abc import Callable
 from functools import partial
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.model import Output
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.model import Output
 from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import Case, both, value
 from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import external_etcd
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import FILE, World

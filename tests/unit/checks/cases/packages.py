@@ -1,13 +1,13 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Cases of checks/packages.py."""
+"""Cases of _checks/packages.py."""
 
 from __future__ import annotations
 
 from collections.abc import Callable
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.checks.context import MAINTAIN, RESTORE, UPGRADE
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks.context import MAINTAIN, RESTORE, UPGRADE
 from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import Case, both, changed, fact, repaired, value
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import Change, World, deployed, world
 

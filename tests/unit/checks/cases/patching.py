@@ -4,8 +4,8 @@
 
 from __future__ import annotations
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.checks.context import MAINTAIN
-from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.model import Source
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks.context import MAINTAIN
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.model import Source
 from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import Case, repaired, reset, value
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, deployed, world
 

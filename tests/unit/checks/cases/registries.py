@@ -10,7 +10,7 @@ from collections.abc import Callable
 from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import Case, both, value
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, world
 
-from tests.support.registry_pki import issue
+from tests.support.servers.registry_pki import issue
 
 VARIABLE, NAME = "kube_registries", "harbor.example.com"
 LOGIN = {"username": "registry", "password": "hunter2"}

@@ -1,13 +1,13 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Findings about files that Ansible could not read. plugin_utils/test_inventory_sources.py tests their detection."""
+"""Findings about files that Ansible could not read. sources/test_inventory_sources.py tests their detection."""
 
 from __future__ import annotations
 
 from collections.abc import Callable
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.model import SkippedSource
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.model import SkippedSource
 from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import Case
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World
 

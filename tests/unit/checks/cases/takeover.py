@@ -1,14 +1,14 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Cases of checks/takeover.py, including unmanaged clusters that can be adopted."""
+"""Cases of _checks/takeover.py, including unmanaged clusters that can be adopted."""
 
 from __future__ import annotations
 
 from collections.abc import Callable
 from typing import Any
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.etcd import data_guard
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd import data_guard
 from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import (
     Case,
     args,

@@ -1,14 +1,14 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Cases of checks/variables.py."""
+"""Cases of _checks/variables.py."""
 
 from __future__ import annotations
 
 from collections.abc import Callable
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.model import Orphan
-from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.values import Misread
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.model import Orphan
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.values import Misread
 from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import KUBELET, Case, both, changed, unset, value
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import FILE, Change, World, behind_a_vip, world
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.conditions.model import WARNING
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._conditions.model import WARNING
 from ansible_collections.quorum.kubernetes.tests.unit.conditions.world import NODES, Case, World, node
 
 

@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Cases of conditions/kubespray.py."""
+"""Cases of _conditions/kubespray.py."""
 
 from __future__ import annotations
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.drift import Configuration
+from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm.drift import Configuration
 from ansible_collections.quorum.kubernetes.tests.unit.conditions.world import (
     CONTROL_PLANES,
     NODES,

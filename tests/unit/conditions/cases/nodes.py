@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.conditions.model import WARNING
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._conditions.model import WARNING
 from ansible_collections.quorum.kubernetes.tests.unit.conditions.world import NODES, Case, World, fact, node
 
 

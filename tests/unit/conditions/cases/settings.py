@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.conditions.model import WARNING
-from ansible_collections.quorum.kubernetes.plugins.module_utils.kubeadm.drift import Configuration
+from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm.drift import Configuration
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._conditions.model import WARNING
 from ansible_collections.quorum.kubernetes.tests.unit.checks.cases.containerd_edits import GPU
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import world as site
 from ansible_collections.quorum.kubernetes.tests.unit.conditions.world import NODES, Case, World, node

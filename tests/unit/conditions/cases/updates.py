@@ -7,8 +7,8 @@ from __future__ import annotations
 from collections.abc import Callable
 from datetime import date
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils.conditions.model import WARNING
-from ansible_collections.quorum.kubernetes.plugins.module_utils.inventory.model import Inventory
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._conditions.model import WARNING
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.model import Inventory
 from ansible_collections.quorum.kubernetes.tests.unit.conditions.world import Case, World, fact
 
 

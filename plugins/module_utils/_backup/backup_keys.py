@@ -1,0 +1,171 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Return a control plane or etcd host to the keys of a backup from before a rotation.
+
+The restored data depends on them: cluster-info and kube-root-ca.crt contain the CA, and token Secrets are signed.
+Each step is derived from the files, so an interrupted restore can continue with the same or another backup.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import re
+from collections.abc import Collection, Sequence
+from typing import NamedTuple
+
+from .._core import paths
+from .._core.disk import Disk
+from .._core.errors import QuorumError
+from .._core.runner import Runner
+from .._encryption import secret_encryption
+from .._pki import authorities, key_ids, reissue, x509
+from .._pki.authority import Authority
+from . import backups, sealed, snapshot_content
+
+ENCRYPTION_KEY = "encryption-key"
+KUBELET_SERVING = f"{paths.KUBELET}/pki/kubelet-server-current.pem"
+
+_PUBLIC_BLOCK = re.compile(r"-----BEGIN ([A-Z ]+)-----([A-Za-z0-9+/=\s]+)-----END \1-----")
+_GENERATED_KEY = r"(key-[0-9a-f]{12})\b"
+_SIGNING_FLAG = re.compile(rf"(--cluster-signing-(?:[\w-]+-)?(cert|key)-file=){paths.ROTATION}/[^\s\"']+")
+_ROOT_CA = b"/registry/configmaps/kube-system/kube-root-ca.crt"
+
+
+class Pair(NamedTuple):
+    """A key, by its name in kube_rotate: the paths of both halves, and of the certificates that it signs."""
+
+    name: str
+    public: str
+    private: str
+    signed: Sequence[str] = ()
+
+
+def _ca(name: str, base: str, directory: str, leaves: Sequence[str], *others: str) -> Pair:
+    return Pair(name, f"{base}.crt", f"{base}.key", [*(f"{directory}/{leaf}.crt" for leaf in leaves), *others])
+
+
+_CA_LEAVES, _EXTERNAL_LEAVES = ("apiserver", "apiserver-kubelet-client"), ("server", "peer", "client", "apiserver")
+CA = _ca("ca", authorities.BASES["ca"], paths.PKI, _CA_LEAVES, *paths.KUBECONFIGS, KUBELET_SERVING)
+EXTERNAL_ETCD = _ca("etcd-ca", authorities.EXTERNAL_ETCD_BASE, paths.EXTERNAL_ETCD_PKI, _EXTERNAL_LEAVES)
+SERVICE_ACCOUNT = Pair("service-account-key", f"{paths.PKI}/sa.pub", f"{paths.PKI}/sa.key")
+PAIRS = (
+    CA,
+    _ca("etcd-ca", authorities.BASES["etcd-ca"], paths.PKI, paths.LOCAL_ETCD_LEAF_CERTIFICATES),
+    EXTERNAL_ETCD,
+    _ca("front-proxy-ca", authorities.BASES["front-proxy-ca"], paths.PKI, ["front-proxy-client"]),
+    SERVICE_ACCOUNT,
+)
+
+
+class BackupKeys:
+    """The keys in the encrypted part of a backup."""
+
+    def __init__(self, runner: Runner, encrypted: str, passphrase: str) -> None:
+        self._runner = runner
+        self.secrets = sealed.unseal(runner, encrypted, passphrase)
+        self._files = sealed.files(self.secrets)
+        self._was_rotating = backups.was_rotating(self.secrets)
+        for name in [name for name in self._files if name.startswith(backups.OTHER_HOSTS)]:
+            etcd_files = sealed.files(sealed.unseal(runner, self._read(name), passphrase))
+            if EXTERNAL_ETCD.private.lstrip("/") in etcd_files:
+                self._files.update(etcd_files)
+                break
+
+    def public(self, pair: Pair) -> str:
+        """The certificate or public key. Of a rotation's bundle, only the entry that matches the private key."""
+        text = self._read(pair.public)
+        first = _PUBLIC_BLOCK.search(text)
+        return f"{first[0]}\n" if first and self._was_rotating else text
+
+    def token_key_ids(self) -> list[str]:
+        """The `kid` values of the service account tokens that the restored API servers accept."""
+        return key_ids.of_public_keys(self.public(SERVICE_ACCOUNT))
+
+    def rotated(self, disk: Disk, ca_cert_hash: str) -> list[str]:
+        """The names of the keys that a restore replaces. `ca_cert_hash` is the CA that the other nodes trust."""
+        names = {pair.name for pair in self._restorable(disk) if self._differs(disk, pair)}
+        if ca_cert_hash not in ("", _identity(self.public(CA))):
+            if not self._read(CA.private):
+                problem = "the backup has an earlier CA of this cluster, but not its key"
+                raise QuorumError("E2901", problem, "use a backup from after the rotation")
+            names.add(CA.name)
+        current, restored = (_key_names(read(secret_encryption.PATH)) for read in (disk.read, self._read))
+        return sorted(names | ({ENCRYPTION_KEY} if current and restored and current != restored else set()))
+
+    def restore(self, disk: Disk) -> list[str]:
+        """Replace the keys that differ, reissue their certificates, and end a rotation. Return the changes."""
+        pairs, steps = self._restorable(disk), []
+        related = backups.related_cas(self.secrets)
+        is_rotating = self._was_rotating or disk.exists(paths.ROTATION)
+        replaced = [pair for pair in pairs if is_rotating or self._differs(disk, pair)]
+        # Record both sides first, so that the hosts remain recognizable as one cluster if the run is interrupted.
+        if replaced or (pairs and related[1:]):
+            outgoing = x509.certificates("".join(disk.read(pair.public) for pair in replaced))
+            authorities.retire(disk, [*related, *outgoing])
+        for pair in pairs if disk.exists(paths.RETIRED_AUTHORITIES) else ():
+            steps += self._replace(disk, pair, self.public(pair) if pair in replaced else disk.read(pair.public))
+            steps += self._reissue(disk, pair)
+        return steps + end_rotation(disk)
+
+    def _read(self, path: str) -> str:
+        return self._files.get(path.lstrip("/"), b"").decode()
+
+    def _restorable(self, disk: Disk) -> list[Pair]:
+        return [pair for pair in PAIRS if disk.exists(pair.public) and self.public(pair) and self._read(pair.private)]
+
+    def _differs(self, disk: Disk, pair: Pair) -> bool:
+        return _identity(disk.read(pair.public)) != _identity(self.public(pair))
+
+    def _replace(self, disk: Disk, pair: Pair, public: str) -> list[str]:
+        current, restored = disk.read(pair.private), self._read(pair.private)
+        texts = {pair.public: public}
+        if current not in ("", restored):  # only one etcd host has the key of external etcd's CA
+            copy = f"{pair.private}.before-restore-{hashlib.sha256(current.encode()).hexdigest()[:8]}"
+            texts = {copy: current, pair.private: restored, **texts}
+        return [f"write {path}" for path, text in texts.items() if reissue.write(disk, path, text)]
+
+    def _reissue(self, disk: Disk, pair: Pair) -> list[str]:
+        ca, steps = Authority(disk.read(pair.public), self._read(pair.private)), []
+        for path in pair.signed:
+            certificate = reissue.certificate_in(disk, path)
+            if certificate and not reissue.is_signed_by(self._runner, certificate, disk.path(pair.public)):
+                reissue.replace_certificate(disk, path, reissue.sign(self._runner, ca, certificate))
+                steps.append(f"reissue {path}")
+            if reissue.replace_ca(disk, path, ca.certificate):
+                steps.append(f"replace the CA in {path}")
+        return steps
+
+
+def end_rotation(disk: Disk) -> list[str]:
+    """Remove the directory of an unfinished rotation, after pointing the controller manager back at the CA."""
+    if not disk.exists(paths.ROTATION):
+        return []
+    manifest, targets = paths.manifest("kube-controller-manager"), {"cert": CA.public, "key": CA.private}
+    reissue.write(disk, manifest, _SIGNING_FLAG.sub(lambda flag: flag[1] + targets[flag[2]], disk.read(manifest)))
+    disk.clear(paths.ROTATION)
+    return [f"remove {paths.ROTATION}"]
+
+
+def require_keys_of_snapshot(snapshot: str, secrets: bytes, related: Collection[str]) -> None:
+    """Raise QuorumError if the CA or the encryption key was rotated between a backup and a separate snapshot."""
+    own = backups.related_hashes(secrets)
+    published = snapshot_content.values(snapshot, _ROOT_CA).get(_ROOT_CA, b"").decode(errors="replace")
+    trusted = set(x509.ca_cert_hashes(published)) & {*own, *related}
+    missing = ["CA"] if trusted and trusted.isdisjoint(own[:1]) else []
+    if available := _key_names(sealed.read_text(secrets, secret_encryption.PATH.lstrip("/"))):
+        headers = snapshot_content.values(snapshot, b"/registry/secrets/", 64).values()
+        used = (re.match(f"k8s:enc:secretbox:v1:{_GENERATED_KEY}".encode(), header) for header in headers)
+        missing += ["encryption key"] if {key[1].decode() for key in used if key} - available else []
+    if missing:
+        problem = f"the snapshot needs another {' and '.join(missing)} than the backup has"
+        raise QuorumError("E2901", problem, "use a backup and a snapshot with no rotation between them")
+
+
+def _identity(public: str) -> str:
+    """What identifies the first key in a file of certificates or public keys."""
+    keys = ("".join(body.split()) for _label, body in _PUBLIC_BLOCK.findall(public))
+    return next(iter(x509.ca_cert_hashes(public) or keys), "")
+
+
+def _key_names(configuration: str) -> set[str]:
+    return set(re.findall(f"name: {_GENERATED_KEY}", configuration))

@@ -1,0 +1,47 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Parses apt's pending updates, and detects whether a Debian or Ubuntu host needs a reboot."""
+
+from __future__ import annotations
+
+import re
+
+from .._core.disk import Disk
+from .package_manager import Update
+
+REBOOT_REQUIRED = "/run/reboot-required"
+_KERNEL_PREFIX = "vmlinuz-"
+_INSTALL = re.compile(r"^Inst (\S+) (?:\[(\S+)\] )?\((\S+) ", re.MULTILINE)
+_POLICY_VERSION = re.compile(r"^ {5}(\S+) \d+", re.MULTILINE)
+_KERNEL_VERSION = re.compile(r"(\d[^-]*(-|$))*")
+
+
+def parse_simulation(text: str) -> list[Update]:
+    """The updates in the output of ``apt-get --simulate``, by name."""
+    return sorted(
+        {Update(name, old, new, name.startswith("linux-image-")) for name, old, new in _INSTALL.findall(text)}
+    )
+
+
+def parse_newer_versions(policy: str) -> list[str]:
+    """The versions that ``apt-cache policy`` lists above the installed one, except those with a negative pin."""
+    newer, installed, _older = policy.partition("\n *** ")
+    return _POLICY_VERSION.findall(newer) if installed else []
+
+
+def reboot_reason(disk: Disk, running_kernel: str) -> str:
+    """Kernels are compared too, because Debian flags a new one only if unattended-upgrades is installed."""
+    kernels = [name.removeprefix(_KERNEL_PREFIX) for name in disk.names("/boot") if name.startswith(_KERNEL_PREFIX)]
+    candidates = [kernel for kernel in kernels if _flavor(kernel) == _flavor(running_kernel)]
+    newest = max([running_kernel, *candidates], key=lambda kernel: list(map(int, re.findall(r"\d+", kernel))))
+    if newest != running_kernel:
+        return f"kernel {newest} is installed, but {running_kernel} is running"
+    if not disk.exists(REBOOT_REQUIRED):
+        return ""
+    packages = sorted(set(disk.read(f"{REBOOT_REQUIRED}.pkgs").split()))
+    return f"requested by {', '.join(packages)}" if packages else f"{REBOOT_REQUIRED} exists"
+
+
+def _flavor(kernel: str) -> str:
+    """``cloud-amd64`` for ``6.1.0-50-cloud-amd64``."""
+    return _KERNEL_VERSION.sub("", kernel, count=1)

@@ -1,0 +1,214 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+"""Cordons, drains and uncordons one node through the API.
+
+Pods are evicted through the Eviction API, which respects PodDisruptionBudgets. A refused eviction is retried until the
+timeout. If the drain fails, the node is uncordoned.
+
+The drain of a killed run may still be running on this host. Each drain therefore writes its ID into the node's cordon
+annotation. When a later drain overwrites it, the earlier drain stops and leaves the node unchanged.
+"""
+
+from __future__ import annotations
+
+import json
+import time
+import uuid
+from collections.abc import Callable, Sequence
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import dataclass, field
+from typing import TypeVar
+from urllib.parse import quote
+
+from .._api import nodes
+from .._api.kubectl import Kubectl, is_not_found, kubectl_error
+from .._api.pods import is_terminating
+from .._api.schema import Pod, PodDisruptionBudget
+from .._core.errors import QuorumError
+from . import controller_manager, dns_budget, eviction
+from .eviction import Blocker, Cordon, Policy, full_name
+
+PARALLEL_EVICTIONS = 8
+FIRST_PAUSE = 1.0
+LONGEST_PAUSE = 5.0
+_Item = TypeVar("_Item")
+
+
+@dataclass
+class Drainer:
+    """Drains one node. `purpose` says why it is cordoned, and `name` is this drain's ID. Times are in seconds."""
+
+    kubectl: Kubectl
+    node: str
+    policy: Policy
+    timeout: float = 300.0
+    check_mode: bool = False
+    purpose: str = eviction.RUN
+    clock: Callable[[], float] = time.monotonic
+    sleep: Callable[[float], None] = time.sleep
+    name: str = field(default_factory=lambda: uuid.uuid4().hex)
+    steps: list[str] = field(default_factory=list)
+    warnings: list[str] = field(default_factory=list)
+    _eviction_errors: dict[str, str] = field(default_factory=dict)
+    _expected_cordon: Cordon | None = None
+
+    def cordon(self) -> None:
+        """Cordon the node and record this drain as the owner of the cordon.
+
+        An existing cordon is taken over only if it has the same purpose, or if an interrupted run left it.
+        """
+        if self.purpose == eviction.MAINTENANCE:
+            self._refuse_second_control_plane()
+        self._expected_cordon = self._read_cordon()
+        if self._expected_cordon.unschedulable and self._expected_cordon.purpose not in (self.purpose, eviction.RUN):
+            return
+        if not self._expected_cordon.unschedulable:
+            self.steps.append(f"cordon {self.node}")
+        self._expected_cordon = Cordon(True, self.purpose, self.name)
+        self._patch(True, f"{self.purpose} {self.name}")
+
+    def uncordon(self, own_cordon_only: bool) -> None:
+        """Uncordon the node. With `own_cordon_only`, keep a cordon set for another purpose or by another drain."""
+        current = self._read_cordon()
+        set_by_this_drain = current.purpose == self.purpose and self._expected_cordon in (None, current)
+        if current.unschedulable and (set_by_this_drain or not own_cordon_only):
+            self.steps.append(f"uncordon {self.node}")
+            self._patch(False, None)
+
+    def delete_node(self) -> None:
+        if self.kubectl.node(self.node) is None:
+            return
+        self.steps.append(f"delete node {self.node}")
+        if not self.check_mode:
+            self.kubectl.delete("node", [self.node])
+
+    def drain(self) -> list[str]:
+        """Cordon the node, evict its pods and wait until they are gone. Return their names.
+
+        The policy is checked before any change. If the drain fails, QuorumError names the blockers, and the node is
+        uncordoned unless it was cordoned for another purpose.
+        """
+        pods = eviction.to_evict(self._pods())
+        try:
+            self._enforce_policy(pods)
+            self.cordon()
+            if pods and not self.check_mode:
+                self._wait_for_controller_manager()
+            names = [full_name(pod) for pod in pods] if self.check_mode else self._evict_all()
+        except QuorumError:
+            self.uncordon(own_cordon_only=True)
+            raise
+        self.steps += [f"evict {name}" for name in names]
+        return names
+
+    def preview(self) -> tuple[list[str], list[Blocker], list[Blocker]]:
+        """Preview a drain: the pods to evict, the policy violations, and the pods that budgets block right now."""
+        pods = eviction.to_evict(self._pods())
+        violations = eviction.policy_violations(pods, self.policy)
+        blocked = eviction.blocked_by_budgets(pods, dns_budget.others(self._budgets()))
+        return [full_name(pod) for pod in pods], violations, blocked
+
+    def _wait_for_controller_manager(self) -> None:
+        """The drain proceeds after a timeout, so that a broken cluster can still be repaired."""
+        if not controller_manager.wait_for_leader(self.kubectl, self.timeout, self.clock, self.sleep):
+            self.warnings.append(
+                f"W2506 {self.node} was drained without an active controller manager, so its pods may not be replaced. "
+                "Fix: run check.yml."
+            )
+
+    def _evict_all(self) -> list[str]:
+        deadline, pause = self.clock() + self.timeout, FIRST_PAUSE
+        dns_deadline = self.clock() + min(dns_budget.WAIT_SECONDS, self.timeout / 4)
+        evicted: dict[str, str] = {}
+        initial_uids: frozenset[str] | None = None
+        while True:
+            if self._read_cordon() != self._expected_cordon:
+                message = f"the drain of {self.node} was aborted: another drain took over, or the node was uncordoned"
+                raise QuorumError("E2505", message, "check that nobody else is changing the node, then run again")
+            pods = eviction.to_evict(self._pods(), initial_uids)
+            if not pods:
+                return list(evicted.values())
+            initial_uids = initial_uids or frozenset(map(eviction.uid, pods))
+            self._enforce_policy(pods)
+            evicted.update({eviction.uid(pod): full_name(pod) for pod in pods})
+            refused = self._evict([pod for pod in pods if not is_terminating(pod)])
+            for pod in filter(dns_budget.selects, pods):
+                if "budget" in self._eviction_errors.get(eviction.uid(pod), "").lower() and not is_terminating(pod):
+                    dns_budget.unblock(self.kubectl, pod, self._budgets(), self.clock() >= dns_deadline)
+            if self.clock() + pause > deadline:
+                raise self._timeout_error(pods)
+            self.sleep(pause)
+            pause = min(pause * 2, LONGEST_PAUSE) if refused else FIRST_PAUSE
+
+    def _evict(self, pods: Sequence[Pod]) -> bool:
+        """Evict pods in parallel, and return whether any eviction was refused."""
+        if not pods:
+            return False
+        with ThreadPoolExecutor(min(PARALLEL_EVICTIONS, len(pods))) as threads:
+            errors = list(threads.map(lambda pod: evict(self.kubectl, pod), pods))
+        self._eviction_errors = {eviction.uid(pod): error for pod, error in zip(pods, errors) if error}
+        return bool(self._eviction_errors)
+
+    def _refuse_second_control_plane(self) -> None:
+        """Raise if another control plane is in maintenance, because it may be powered off at any moment."""
+        purposes = {
+            node["metadata"]["name"]: Cordon.of(node).purpose
+            for node in self.kubectl.nodes()
+            if nodes.CONTROL_PLANE_ROLE in nodes.summary(node)["roles"]
+        }
+        drained = [name for name, purpose in purposes.items() if purpose == eviction.MAINTENANCE and name != self.node]
+        if self.node in purposes and drained:
+            message = (
+                f"cannot start maintenance on {self.node} while {', '.join(drained)} is in maintenance: "
+                "only one control plane may be down at a time"
+            )
+            raise QuorumError("E2504", message, "finish that maintenance first: run maintenance.yml with --tags end")
+
+    def _enforce_policy(self, pods: Sequence[Pod]) -> None:
+        violations = "; ".join(map(str, eviction.policy_violations(pods, self.policy)))
+        if violations:
+            fix = "move or delete these pods, or allow their eviction with the variable in parentheses, then run again"
+            raise QuorumError("E2501", f"cannot drain {self.node}: {violations}", fix)
+
+    def _timeout_error(self, pods: Sequence[Pod]) -> QuorumError:
+        blockers = "; ".join(map(str, eviction.blockers(pods, self._eviction_errors, self._budgets())))
+        fix = "add replicas, lower the PodDisruptionBudget's minAvailable, or raise kube_drain_timeout, then run again"
+        return QuorumError("E2502", f"the drain of {self.node} timed out after {self.timeout:g} s: {blockers}", fix)
+
+    def _pods(self) -> list[Pod]:
+        return self._list_items(f"/api/v1/pods?fieldSelector={quote(f'spec.nodeName={self.node}', safe='')}", Pod)
+
+    def _budgets(self) -> list[PodDisruptionBudget]:
+        return self._list_items("/apis/policy/v1/poddisruptionbudgets", PodDisruptionBudget)
+
+    def _list_items(self, path: str, _schema: type[_Item]) -> list[_Item]:
+        arguments = ["get", "--raw", path]
+        result = self.kubectl.checked(arguments)
+        try:
+            return list(json.loads(result.stdout)["items"])
+        except (ValueError, KeyError, TypeError):
+            raise kubectl_error(arguments, result) from None
+
+    def _read_cordon(self) -> Cordon:
+        node = self.kubectl.node(self.node)
+        if node is None:
+            raise QuorumError("E2503", f"node {self.node} not found", "check its name with kubectl get nodes")
+        return Cordon.of(node)
+
+    def _patch(self, unschedulable: bool, annotation: str | None) -> None:
+        if not self.check_mode:
+            patch = {
+                "metadata": {"annotations": {eviction.CORDONED: annotation}},
+                "spec": {"unschedulable": unschedulable or None},
+            }
+            self.kubectl.patch("node", self.node, patch, kind="merge")
+
+
+def evict(kubectl: Kubectl, pod: Pod) -> str:
+    """Evict one pod, and return the error or ""."""
+    path = f"/api/v1/namespaces/{pod['metadata']['namespace']}/pods/{pod['metadata']['name']}/eviction"
+    result = kubectl.run_once(["create", "--raw", path, "-f", "-"], stdin=json.dumps(eviction.eviction(pod)))
+    # A conflict is a UID mismatch: the pod is gone, and a new pod has its name.
+    gone = is_not_found(result) or "(conflict)" in result.stderr.lower()
+    return "" if result.ok or gone else result.reason()

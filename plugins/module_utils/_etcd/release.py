@@ -1,0 +1,117 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""etcd's release archives: version, URL and checksum."""
+
+from __future__ import annotations
+
+import os
+import re
+import shutil
+import tarfile
+from collections.abc import Sequence
+
+from .._core import versions
+from .._core.errors import QuorumError
+from .._core.runner import Runner
+from .._distro.system import ARCHITECTURES
+
+PROGRAMS: tuple[str, ...] = ("etcd", "etcdctl", "etcdutl")
+
+# SHA-256 of the archives on etcd's release page, by version and architecture: the defaults of all supported releases of
+# Kubernetes. Retrieved in November and December 2026.
+KNOWN_DIGESTS: dict[tuple[str, str], str] = {
+    ("3.6.14", "amd64"): "ffe840ff9295808e88cce2794a18a5ac87f12a5203c8314d0bf6aa119b41bac5",
+    ("3.6.14", "arm64"): "fa1b80565ee6fc2df1ae6f57a508b221f3ecc7d591c317c581cd8281b0842b3e",
+    ("3.7.1", "amd64"): "e8cd3fa8064c98137c5dbd78b76f969417ace84efb83c481041d7a52ffdd8fb9",
+    ("3.7.1", "arm64"): "d7e25e08f694b6ed7792fc7b7a891fe2c3f3d3dccfe2f3bfdb1547b0eb75b6da",
+    ("3.7.3", "amd64"): "5dfa9cc3b3ce3b4b491fbcc2057d3daa166bcc6676f743fcd20f8e5760cb9775",
+    ("3.7.3", "arm64"): "ce4c08f5f43d99f0d1993552ce2906829c0366077a97e5e52529337f151a29fb",
+}
+
+_VERSION = re.compile(r"^etcd(?:utl|ctl)? version: (\d+\.\d+\.\d+)", re.MULTILINE | re.IGNORECASE)
+_DIGEST = re.compile(r"^sha256:([0-9a-f]{64})$")
+
+
+def default_version(kubernetes: str) -> str:
+    """The etcd version that kubeadm deploys, or the first later patch without known vulnerabilities.
+
+    "" for an unknown Kubernetes version.
+    """
+    version = versions.parse(kubernetes)
+    components = versions.components(version) if version else None
+    deployed = versions.etcd_version(components.etcd) if components else None
+    if deployed is None:
+        return ""
+    return str(max(deployed, versions.ETCD_SECURITY_FLOORS.get(deployed.line, deployed)))
+
+
+def architecture(machine: str) -> str:
+    """The architecture in etcd's release names for a machine type (``uname -m``)."""
+    if machine not in ARCHITECTURES:
+        raise QuorumError(
+            "E2310",
+            f"etcd has no release for the architecture {machine}",
+            f"use a host with one of these architectures: {', '.join(ARCHITECTURES)}",
+        )
+    return ARCHITECTURES[machine]
+
+
+def archive_url(pattern: str, version: str, arch: str) -> str:
+    """The archive's URL: ``{version}`` and ``{arch}`` are filled in."""
+    return pattern.replace("{version}", version).replace("{arch}", arch)
+
+
+def expected_digest(checksum: str, version: str, arch: str) -> str:
+    """The SHA-256 digest that the archive must have: the given ``sha256:HEX``, or the known one of this release."""
+    match = _DIGEST.match(checksum.lower())
+    if match:
+        return match.group(1)
+    if checksum:
+        raise QuorumError(
+            "E2311",
+            f"the etcd archive checksum {checksum!r} is not in the form sha256:<64 hex digits>",
+            "correct kube_etcd_archive_checksum",
+        )
+    if (version, arch) not in KNOWN_DIGESTS:
+        fix = "set kube_etcd_archive_checksum to sha256:HEX, using the digest in the release's SHA256SUMS file"
+        raise QuorumError("E2311", f"the checksum of etcd {version} for {arch} is unknown", fix)
+    return KNOWN_DIGESTS[version, arch]
+
+
+def installed_version(runner: Runner, path: str) -> str:
+    """The version of etcd, etcdctl or etcdutl at this path, "" if it is missing or does not run."""
+    argument = "--version" if os.path.basename(path) == "etcd" else "version"
+    match = _VERSION.search(runner.run([path, argument], timeout=30).stdout)
+    return match.group(1) if match else ""
+
+
+def require_upgradable(installed: str, target: str) -> None:
+    """Raise QuorumError if etcd cannot be upgraded from ``installed`` to ``target``."""
+    old, new = versions.parse(installed), versions.parse(target)
+    problem = versions.etcd_upgrade_problem(old, new) if old and new else None
+    if problem:
+        raise QuorumError(
+            "E2312", f"etcd cannot be upgraded from {installed} to {target}: {problem}", "change kube_etcd_version"
+        )
+
+
+def unpack(archive: str, programs: Sequence[str], directory: str) -> None:
+    """Extract the binaries ``programs`` from a release archive into ``directory``. Each is replaced atomically."""
+    with tarfile.open(archive, "r:gz") as tar:
+        files = {
+            os.path.basename(m.name): file for m in tar.getmembers() if m.isfile() and (file := tar.extractfile(m))
+        }
+        missing = [name for name in programs if name not in files]
+        if missing:
+            raise QuorumError(
+                "E2313",
+                f"the etcd release archive does not contain {', '.join(missing)}",
+                "set kube_etcd_archive_url to an official etcd release archive, or to a mirror of it",
+            )
+        for name in programs:
+            path, new = os.path.join(directory, name), os.path.join(directory, f".{name}.new")
+            with open(new, "wb") as target:
+                shutil.copyfileobj(files[name], target)
+                os.fchmod(target.fileno(), 0o755)
+                os.fsync(target.fileno())
+            os.replace(new, path)

@@ -1,0 +1,60 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+"""Reconstruct the immutable ClusterConfiguration settings from the files on a control plane.
+
+This is the fallback when the ConfigMap kubeadm-config is missing or cannot be read.
+"""
+
+from __future__ import annotations
+
+import re
+
+from .._core import paths
+from .._core.disk import Disk
+from .._core.module import Json
+from .._etcd import client as etcd_client
+from .._pki import kubeconfigs
+from . import kubelet_config, pod_manifest
+
+_IMAGE = re.compile(r"(\S+)/kube-apiserver:(v[^@]+)")
+_MASK = "node-cidr-mask-size"
+
+
+def read(disk: Disk) -> Json:
+    """A partial ClusterConfiguration. Settings that are not in the files are omitted."""
+    manifest = disk.read(paths.API_SERVER_MANIFEST)
+    api_server = pod_manifest.flags(manifest)
+    controller = pod_manifest.flags(disk.read(paths.manifest("kube-controller-manager")))
+    image = next(filter(None, map(_IMAGE.match, pod_manifest.images(manifest))), None)
+    networking = {
+        "podSubnet": controller.get("cluster-cidr"),
+        "serviceSubnet": api_server.get("service-cluster-ip-range"),
+        "dnsDomain": kubelet_config.read(disk).cluster_domain,
+    }
+    masks = [{"name": name, "value": value} for name, value in controller.items() if name.startswith(_MASK)]
+    return _without_empty(
+        {
+            "imageRepository": image and image[1],
+            # kubeadm writes the + of a version as _ in the tag.
+            "kubernetesVersion": image and image[2].replace("_", "+"),
+            "clusterName": controller.get("cluster-name"),
+            kubeconfigs.ENDPOINT: kubeconfigs.server(disk.read(paths.ADMIN_CONF)).partition("://")[2],
+            "networking": _without_empty(networking),
+            "controllerManager": masks and {"extraArgs": masks},
+            "etcd": None if disk.has_content(paths.manifest("etcd")) else _external_etcd(manifest),
+        }
+    )
+
+
+def _external_etcd(manifest: str) -> Json:
+    connection = etcd_client.api_server_connection(manifest)
+    if connection is None:
+        return {}
+    flags = pod_manifest.flags(manifest)
+    files = {f"{name}File": flags.get(f"etcd-{name}file") for name in ("ca", "cert", "key")}
+    return {"external": {"endpoints": connection[0], **files}}
+
+
+def _without_empty(settings: Json) -> Json:
+    return {name: value for name, value in settings.items() if value}

@@ -1,0 +1,175 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+"""Renew a control plane's certificates and restart its static pods, for renew_certs.yml and the renewal timer."""
+
+from __future__ import annotations
+
+import socket
+import ssl
+import time
+from collections.abc import Callable, Container
+from typing import NamedTuple
+from urllib.parse import urlsplit
+
+from .._api.kubectl import Kubectl
+from .._components import kubelet, static_pods
+from .._core import paths
+from .._core.disk import Disk
+from .._core.errors import QuorumError
+from .._core.runner import Runner
+from .._core.waiter import wait_until
+from .._kubeadm import cluster_facts, disk_facts, documents, pod_manifest
+from .._pki import authorities, certificates, x509
+
+STOP_TIMEOUT_SECONDS = 30  # etcd can take this long to transfer leadership when it stops
+RENEW_TIMEOUT_SECONDS = 300
+
+
+class Status(NamedTuple):
+    """A host's certificates at the time `now`, the names of those to renew, and the components to restart."""
+
+    certificates: list[certificates.Certificate]
+    now: float
+    renew: list[str]
+    restart: list[str]
+
+
+class Certs:
+    """The certificates of one host, and the static pods that use them. `clock` returns epoch seconds."""
+
+    def __init__(
+        self,
+        runner: Runner,
+        disk: Disk,
+        clock: Callable[[], float] = time.time,
+        sleep: Callable[[float], None] = time.sleep,
+    ) -> None:
+        self._runner = runner
+        self._disk = disk
+        self._clock = clock
+        self._sleep = sleep
+        self._containers = static_pods.Containers(runner)
+
+    def status(self, days: int) -> Status:
+        """Read the certificates, and determine what to renew and to restart."""
+        now = self._clock()
+        host_certs = certificates.read(self._disk)
+        control_plane = self._disk.exists(paths.API_SERVER_MANIFEST)
+        renew = certificates.to_renew(host_certs, days, now) if control_plane else []
+        components = {cert.holder for cert in host_certs if cert.name in renew}
+        restart = [name for name in certificates.COMPONENTS if name in components] if control_plane else []
+        if control_plane and not renew:
+            restart = certificates.to_restart(host_certs, self.start_times())
+            if self._disk.exists(paths.RENEWAL_TIMER):  # the timer relies on etcd and the API server reloading
+                restart = [name for name in restart if not (name in certificates.RELOADING and self.has_reloaded(name))]
+        return Status(host_certs, now, renew, restart)
+
+    def expired_kubelet_certificate(self) -> str:
+        """The kubelet's client certificate without its key, if it has expired."""
+        pem = next(iter(x509.certificates(self._disk.read(paths.KUBELET_CERTIFICATE))), "")
+        return pem if pem and x509.not_after(pem) <= self._clock() else ""
+
+    def require_ca_key(self, status: Status) -> None:
+        """Raise QuorumError if none of the due certificates can be signed, so that nothing restarts in vain."""
+        issuers = set(map(certificates.issuer, status.renew))
+        if issuers and issuers <= set(authorities.without_key(self._disk)):
+            problem = f"{authorities.no_key(sorted(issuers))}, so {', '.join(status.renew)} cannot be renewed"
+            raise QuorumError("E2542", problem, "renew them with your PKI, then run renew_certs.yml to load them")
+
+    def renew(self, configuration: documents.Document | None) -> None:
+        """Renew all certificates with kubeadm. They keep their SANs.
+
+        kubeadm reads the lifetime from the cluster, or from `configuration` if the API is unreachable.
+        """
+        argv, text = ["kubeadm", "certs", "renew", "all"], None
+        if configuration and not self._api_is_reachable():
+            on_disk = disk_facts.read(self._disk)
+            argv.append("--config=/dev/stdin")
+            text = documents.to_text(
+                [documents.node_init_configuration(on_disk.node_name, on_disk.api, on_disk.runtime), configuration]
+            )
+        result = self._runner.run(argv, stdin=text, timeout=RENEW_TIMEOUT_SECONDS)
+        if not result.ok:
+            raise QuorumError(
+                "E2542",
+                f"{' '.join(argv)} failed: {result.reason()}",
+                "run the command on this host to see its full output",
+            )
+
+    def restart(self, timeout: int, keep: Container[str] = ()) -> None:
+        """Restart the static pods that use old certificates, except those in `keep`, and wait until they are running.
+
+        If a component is not running, the kubelet is restarted too, which resets its restart backoff.
+        """
+        host_certs = certificates.read(self._disk)
+        started = self.start_times()
+        read_at_start = [cert for cert in host_certs if cert.holder not in keep]
+        stale = certificates.to_restart(read_at_start, started)
+        not_running = certificates.missing_components(host_certs, started)
+        if not (stale or not_running):
+            return
+        for name in stale:
+            grace = static_pods.api_server_grace(self._disk) if name == paths.API_SERVER else STOP_TIMEOUT_SECONDS
+            self._containers.stop([name], grace)
+        if not_running:
+            kubelet.restart(self._runner)
+
+        def pending(running: dict[str, float]) -> list[str]:
+            names = [
+                *certificates.to_restart(read_at_start, running),
+                *certificates.missing_components(host_certs, running),
+            ]
+            return [f"{name} is not running with its new certificate" for name in names]
+
+        fix = "check the kubelet and its containers (journalctl -u kubelet, crictl ps -a), and run again"
+        wait_until(self.start_times, pending, timeout, "E2543", fix, interval=1.0, clock=self._clock, sleep=self._sleep)
+
+    def has_reloaded(self, component: str) -> bool:
+        """Whether the API server or etcd serves the certificate that is on disk."""
+        manifest, pair = self._disk.read(paths.manifest(component)), certificates.RELOADING[component]
+        if component == paths.API_SERVER:
+            host, port = pod_manifest.api_address(manifest) or ("", "")
+        else:
+            url = urlsplit(pod_manifest.flags(manifest).get("listen-client-urls", "").split(",")[0])
+            host, port = url.hostname or "", str(url.port)
+        if not (host and port.isdecimal()):
+            return False
+        served = served_certificate(host, int(port), self._disk.path(pair))
+        return served == x509.certificate_der(self._disk.read(f"{pair}.crt"))
+
+    def _api_is_reachable(self) -> bool:
+        try:
+            return bool(cluster_facts.configured_version(Kubectl(self._runner, retry_seconds=0)))
+        except QuorumError:
+            return False
+
+    def start_times(self) -> dict[str, float]:
+        return static_pods.start_times(self._containers.running(), certificates.COMPONENTS)
+
+
+def verify_renewed(before: Status, after: Status) -> None:
+    """Raise QuorumError if a certificate was not renewed: kubeadm exits with 0 even if it cannot sign."""
+    expiry = {cert.name: cert.not_after for cert in after.certificates}
+    not_renewed = [
+        cert.name
+        for cert in before.certificates
+        if cert.name in before.renew and cert.not_after == expiry.get(cert.name)
+    ]
+    if not_renewed:
+        problem = f"kubeadm did not renew {', '.join(not_renewed)}: the CA key is not on this host"
+        raise QuorumError("E2542", problem, "renew these certificates on a host that has the CA key")
+
+
+def served_certificate(host: str, port: int, client_pair: str) -> bytes | None:
+    """The DER certificate that a server presents on a new connection. `client_pair` is a path without .crt and .key."""
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+    # Nothing is sent, and the caller compares the certificate with its file.
+    context.check_hostname = False
+    context.verify_mode = ssl.CERT_NONE
+    try:
+        context.load_cert_chain(f"{client_pair}.crt", f"{client_pair}.key")
+        with socket.create_connection((host, port), timeout=5) as plain, context.wrap_socket(plain) as connection:
+            return connection.getpeercert(binary_form=True)
+    except OSError:
+        return None

@@ -1,0 +1,102 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+"""Decide whether a host needs ``kubeadm upgrade``, and which subcommand.
+
+``kubeadm upgrade`` is idempotent: it skips manifests that are up to date
+(kubernetes/cmd/kubeadm/app/phases/upgrade/staticpods.go).
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+
+from .._core.paths import API_SERVER, COMPONENTS
+from .._kubeadm import pod_manifest
+from .._kubeadm.documents import API_VERSION, Document
+from .upgrade_plan import tag
+
+APPLY = "apply"
+NODE = "node"
+
+# These errors occur if an API server shuts down during a request, or etcd renames a file that kubeadm is copying.
+TRANSIENT_ERRORS = (
+    "unexpected eof",
+    "connection refused",
+    "connection reset",
+    "context deadline exceeded",
+    "timed out",
+    "cp: cannot stat",
+)
+
+
+@dataclass(frozen=True)
+class Versions:
+    """The versions on a host: each component's image tag, and the kubelet version.
+
+    On a control plane, `configured` is the version in the stored ClusterConfiguration, and `control_planes` has the
+    kubelet versions of all control plane nodes.
+    """
+
+    manifests: Mapping[str, str]
+    kubelet: str
+    configured: str = ""
+    control_planes: tuple[str, ...] = ()
+
+    @property
+    def control_plane(self) -> bool:
+        """Whether the host has an API server."""
+        return API_SERVER in self.manifests
+
+
+def manifest_tag(text: str) -> str:
+    """The tag of the first image in a static pod's manifest, "" if there is none."""
+    return next(map(tag, pod_manifest.images(text)), "")
+
+
+def reasons(versions: Versions, version: str) -> list[str]:
+    """Why ``kubeadm upgrade`` has to run; empty if this host is done.
+
+    The kubelet is upgraded last. An older kubelet therefore means that kubeadm may not have finished.
+    """
+    outdated = [
+        f"{name} is at version {versions.manifests[name]}"
+        for name in COMPONENTS
+        if name in versions.manifests and versions.manifests[name] != version
+    ]
+    if versions.control_plane and versions.configured != version:
+        outdated.append(f"the version in kubeadm-config is {versions.configured or 'missing'}")
+    if versions.kubelet != version:
+        outdated.append(f"the kubelet is {versions.kubelet or 'not installed'}")
+    return outdated
+
+
+def command(versions: Versions, version: str, config_path: str) -> list[str]:
+    """``upgrade apply`` on the first control plane, which also upgrades the cluster itself; otherwise ``upgrade node``.
+
+    ``apply`` stores the new version in the cluster before it has finished. It therefore counts as finished only when a
+    control plane also runs the new kubelet, which is installed afterwards.
+    """
+    if versions.control_plane and not (versions.configured == version and version in versions.control_planes):
+        return ["kubeadm", "upgrade", APPLY, "--yes", f"--config={config_path}"]
+    return ["kubeadm", "upgrade", NODE, f"--config={config_path}"]
+
+
+def configuration(version: str, ignore: Sequence[str], timeouts: Mapping[str, str]) -> Document:
+    """The UpgradeConfiguration for both subcommands. The images have already been pulled."""
+    common = {"ignorePreflightErrors": list(ignore), "imagePullPolicy": "IfNotPresent"}
+    document: Document = {
+        "apiVersion": API_VERSION,
+        "kind": "UpgradeConfiguration",
+        APPLY: {"kubernetesVersion": f"v{version}", **common},
+        NODE: common,
+    }
+    if timeouts:
+        document["timeouts"] = dict(timeouts)
+    return document
+
+
+def is_transient(reason: str) -> bool:
+    """Whether a retry is likely to succeed after this error."""
+    return any(text in reason.lower() for text in TRANSIENT_ERRORS)

@@ -1,0 +1,181 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+"""Plan an upgrade: which hosts still need it, in which order, and how the plan is displayed.
+
+Versions are read from the cluster: from the images of static pods and from Node objects. A host is done when its static
+pods and its kubelet have the new version. That also holds after an interruption, because the kubelet is upgraded last.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+
+from .._api import nodes
+from .._api.schema import Node, Pod, Workload
+from .._core.paths import COMPONENTS
+from .._drain.eviction import RUN, UNSCHEDULABLE, Blocker, Cordon
+from .._kubeadm.host_state import CONTROL_PLANE, WORKER
+
+ETCD = "etcd"
+DONE = "done"
+CONTROL_PLANE_MINUTES, BATCH_MINUTES = 2.5, 1.5
+
+
+@dataclass(frozen=True)
+class Target:
+    """The new versions, all without v: Kubernetes, and the image tags of etcd and CoreDNS ("" if unknown)."""
+
+    version: str
+    etcd: str = ""
+    coredns: str = ""
+
+    @classmethod
+    def of(cls, version: str, images: Sequence[str]) -> Target:
+        """Build a Target, taking the etcd and CoreDNS tags from a list of control plane images."""
+        tags = {image.split("@")[0].rpartition("/")[2].partition(":")[0]: tag(image) for image in images}
+        return cls(version, tags.get(ETCD, ""), tags.get("coredns", ""))
+
+
+@dataclass(frozen=True)
+class HostStep:
+    """One host's remaining work.
+
+    `kind` is DONE, CONTROL_PLANE or WORKER. `drain` is true if another node can take the host's pods.
+    """
+
+    host: str
+    node: str
+    kind: str
+    drain: bool
+    changes: tuple[str, ...]
+
+
+def tag(image: str) -> str:
+    """The tag of an image without a leading v: ``registry.k8s.io/etcd:3.6.8-0@sha256:...`` -> 3.6.8-0."""
+    name = image.split("@")[0].rpartition("/")[2]
+    return name.partition(":")[2].lstrip("v")
+
+
+def running_tags(pods: Sequence[Pod]) -> dict[str, dict[str, str]]:
+    """The tag of each static pod's image, by node and component, from pods of kube-system."""
+    tags: dict[str, dict[str, str]] = {}
+    for pod in pods:
+        component = (pod["metadata"].get("labels") or {}).get("component", "")
+        if component not in (*COMPONENTS, ETCD):
+            continue
+        images = [container.get("image", "") for container in (pod.get("spec") or {}).get("containers") or []]
+        node = str((pod.get("spec") or {}).get("nodeName", ""))
+        tags.setdefault(node, {})[component] = tag(images[0]) if images else ""
+    return tags
+
+
+def steps(
+    hosts: Mapping[str, str],
+    node_objects: Sequence[Node],
+    components: Mapping[str, Mapping[str, str]],
+    configured: str,
+    target: Target,
+) -> list[HostStep]:
+    """The steps in order: control planes, then workers, each in the order of `hosts` (host to node name).
+
+    `configured` is the version in kubeadm's ClusterConfiguration. If it differs from the target, the first
+    control plane gets a step even if all of its components are up to date.
+    """
+    by_name = {node["metadata"]["name"]: node for node in node_objects}
+    planned = []
+    for host, name in hosts.items():
+        if name not in by_name:
+            continue
+        summary = nodes.summary(by_name[name])
+        control_plane = nodes.CONTROL_PLANE_ROLE in summary["roles"]
+        changes = _changes(summary["version"], components.get(name, {}) if control_plane else {}, target)
+        if Cordon.of(by_name[name]).purpose == RUN:
+            changes += ("uncordon",)  # left cordoned by an interrupted run
+        can_drain = any(
+            nodes.is_schedulable(uncordoned(node)) for other_name, node in by_name.items() if other_name != name
+        )
+        planned.append(HostStep(host, name, CONTROL_PLANE if control_plane else WORKER, can_drain, changes))
+    planned.sort(key=lambda step: step.kind != CONTROL_PLANE)
+    config_covered = configured == target.version or any(step.changes for step in planned if step.kind == CONTROL_PLANE)
+    return [
+        step if step.changes or (index == 0 and not config_covered) else HostStep(step.host, step.node, DONE, False, ())
+        for index, step in enumerate(planned)
+    ]
+
+
+def uncordoned(node: Node) -> Node:
+    """The node as it will be once this run has removed the cordon that an interrupted run left."""
+    if Cordon.of(node).purpose != RUN:
+        return node
+    taints = [taint for taint in node["spec"].get("taints") or [] if taint.get("key") != UNSCHEDULABLE]
+    return {**node, "spec": {**node["spec"], "unschedulable": False, "taints": taints}}
+
+
+def _changes(kubelet: str, components: Mapping[str, str], target: Target) -> tuple[str, ...]:
+    changes = [
+        f"{name} {components[name]} -> {target.version}"
+        for name in COMPONENTS
+        if name in components and components[name] != target.version
+    ]
+    if kubelet != target.version:
+        changes.append(f"kubelet {kubelet} -> {target.version}")
+    # etcd alone never triggers an upgrade: a later kubeadm patch release may ship a different etcd than expected.
+    if changes and target.etcd and components.get(ETCD, target.etcd) != target.etcd:
+        changes.insert(0, f"{ETCD} {components[ETCD]} -> {target.etcd}")
+    return tuple(changes)
+
+
+def addon_changes(workloads: Sequence[Workload], target: Target) -> list[str]:
+    """How kubeadm will change CoreDNS and kube-proxy; `workloads` are Deployments and DaemonSets of kube-system."""
+    desired = {"coredns": target.coredns, "kube-proxy": target.version}
+    changes = []
+    for workload in workloads:
+        name = workload["metadata"]["name"]
+        containers = workload["spec"]["template"]["spec"]["containers"]
+        current = tag(containers[0].get("image", ""))
+        if desired.get(name) and current != desired[name]:
+            changes.append(f"{name} {current} -> {desired[name]}")
+    return changes
+
+
+def estimated_minutes(pending: Sequence[HostStep], batch: str) -> int:
+    """Estimate the duration of the upgrade if drains are quick, from the figures in docs/measurements.md."""
+    workers = sum(step.kind == WORKER for step in pending)
+    batch_size = int(batch.strip(" %")) * (workers / 100 if "%" in batch else 1)
+    return round(
+        (len(pending) - workers) * CONTROL_PLANE_MINUTES + math.ceil(workers / max(1, int(batch_size))) * BATCH_MINUTES
+    )
+
+
+def lines(
+    planned: Sequence[HostStep],
+    pods: Mapping[str, Sequence[str]],
+    blockers: Mapping[str, Sequence[Blocker]],
+    cluster_changes: Sequence[str],
+    batch: str = "1",
+) -> list[str]:
+    """Format the plan: whether the upgrade can start, each host's changes and drain, and the `cluster_changes`.
+
+    `pods` has the pods that each drain would evict, and `blockers` those that cannot be evicted now. `batch` is the
+    number or percentage of workers that are upgraded at once.
+    """
+    pending = [step for step in planned if step.kind != DONE]
+    done = [step.host for step in planned if step.kind == DONE]
+    width = max((len(step.host) for step in pending), default=0)
+    blocked = [step.host for step in pending if blockers.get(step.host)]
+    output = [f"blocked: cannot drain {', '.join(blocked)}" if blocked else "ready to upgrade"] if pending else []
+    output += [f"{step.host:<{width}}  {', '.join(step.changes) or 'kubeadm configuration'}" for step in pending]
+    for step in pending:
+        if step.drain and pods.get(step.host):
+            count = len(pods[step.host])
+            output.append(f"{step.host:<{width}}  will be drained first: {count} pod{'s' * (count != 1)} to evict")
+        output += [f"{step.host:<{width}}  drain is currently blocked by {one}" for one in blockers.get(step.host, ())]
+    if pending:
+        duration = f"estimated duration: {estimated_minutes(pending, batch)} minutes"
+        output += [f"{'cluster':<{width}}  {one}" for one in (*cluster_changes, duration)]
+    if done:
+        output.append(f"already upgraded: {', '.join(done)}")
+    return output

@@ -1,0 +1,43 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+"""Shorten the API downtime on a control plane while kubeadm upgrade replaces its static pods.
+
+kubeadm changes one manifest, waits until the API reports the new pod as running, and moves on to the next. Replacing
+etcd or the API server interrupts the API, which would otherwise keep kubeadm waiting for minutes.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+
+from .._components import kubelet
+from .._components.static_pods import API_COMPONENTS, Containers
+from .._core import paths
+from .._core.disk import Disk
+from .._core.runner import Runner
+
+
+class UpgradeWatcher:
+    """Called repeatedly. Stops the old API server, and restarts the kubelet once the new one is serving."""
+
+    def __init__(self, runner: Runner, disk: Disk, containers: Containers, serves_nodes: Callable[[], bool]) -> None:
+        self._runner = runner
+        self._disk = disk
+        self._containers = containers
+        self._serves_nodes = serves_nodes
+        self._manifests = self._read()
+        self._api_is_down = False
+
+    def __call__(self) -> None:
+        previous_manifests, self._manifests = self._manifests, self._read()
+        for name, text in self._manifests.items():
+            if text and text != previous_manifests[name]:
+                self._containers.stop_api_server_for(name)
+                self._api_is_down = True
+        if self._api_is_down and self._serves_nodes():
+            self._api_is_down = False
+            kubelet.restart(self._runner)
+
+    def _read(self) -> dict[str, str]:
+        return {name: self._disk.read(paths.manifest(name)) for name in API_COMPONENTS}

@@ -1,0 +1,43 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+"""Reads the API frontend's bind addresses and virtual IPs from the managed haproxy and keepalived configuration."""
+
+from __future__ import annotations
+
+import re
+from typing import TypedDict
+
+from .._core.disk import Disk
+
+HAPROXY = "/etc/haproxy/haproxy.cfg"
+KEEPALIVED = "/etc/keepalived/keepalived.conf"
+
+_FRONTEND = re.compile(r"^frontend kube_api(?:_clients)?\n((?:[ \t#].*\n|\n)*)", re.MULTILINE)
+_BIND = re.compile(r"^\s*bind\s+(\S+)", re.MULTILINE)
+_ADDRESSES = re.compile(r"^vrrp_instance kube_api \{.*?^\s*virtual_ipaddress \{\n(.*?)\}", re.MULTILINE | re.DOTALL)
+_ROUTER_ID = re.compile(r"^vrrp_instance kube_api \{.*?^\s*virtual_router_id (\d+)", re.MULTILINE | re.DOTALL)
+
+
+class _Vrrp(TypedDict, total=False):
+    router_id: int
+
+
+class Listeners(_Vrrp):
+    """haproxy's `binds` (``*:6443``) and keepalived's virtual `addresses` (``10.0.0.10/24 dev eth0``)."""
+
+    binds: list[str]
+    addresses: list[str]
+
+
+def read(disk: Disk) -> Listeners:
+    """The addresses on which this host's load balancer listens. `router_id` is present only if keepalived is used."""
+    keepalived = disk.read(KEEPALIVED)
+    frontend, virtual_ips = _FRONTEND.search(disk.read(HAPROXY)), _ADDRESSES.search(keepalived)
+    listeners = Listeners(
+        binds=_BIND.findall(frontend[1]) if frontend else [],
+        addresses=[line.strip() for line in virtual_ips[1].splitlines() if line.strip()] if virtual_ips else [],
+    )
+    if router_id := _ROUTER_ID.search(keepalived):
+        listeners["router_id"] = int(router_id[1])
+    return listeners

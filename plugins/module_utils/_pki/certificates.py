@@ -1,0 +1,163 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+"""Read a host's certificates and their expiry, and find static pods that still use a replaced certificate.
+
+Certificates are named as in ``kubeadm certs check-expiration`` (kubernetes/cmd/kubeadm/app/phases/certs).
+"""
+
+from __future__ import annotations
+
+import base64
+import binascii
+import contextlib
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import asdict, dataclass
+
+from .._core import paths
+from .._core.disk import Disk
+from .._core.errors import QuorumError
+from .._core.module import Result
+from . import kubeconfigs, x509
+
+DAY = 86400.0
+
+AUTHORITY = "authority"
+KUBELET = "kubelet"
+EXTERNAL_ETCD = "external-etcd"
+
+# In stop order: each component stops before its dependencies.
+COMPONENTS = ("kube-scheduler", "kube-controller-manager", "kube-apiserver", "etcd")
+# The components that reload certificates without a restart, and the base path of their serving certificate and key.
+RELOADING = {"kube-apiserver": f"{paths.PKI}/apiserver", "etcd": f"{paths.PKI}/etcd/server"}
+
+# Name, path, and who uses it: the component to restart after a renewal ("" if none), or a constant from above.
+_FILES = (
+    ("apiserver", f"{paths.PKI}/apiserver.crt", "kube-apiserver"),
+    ("apiserver-kubelet-client", f"{paths.PKI}/apiserver-kubelet-client.crt", "kube-apiserver"),
+    ("front-proxy-client", f"{paths.PKI}/front-proxy-client.crt", "kube-apiserver"),
+    ("apiserver-etcd-client", f"{paths.PKI}/apiserver-etcd-client.crt", "kube-apiserver"),
+    ("etcd-server", f"{paths.PKI}/etcd/server.crt", "etcd"),
+    ("etcd-peer", f"{paths.PKI}/etcd/peer.crt", "etcd"),
+    ("etcd-healthcheck-client", f"{paths.PKI}/etcd/healthcheck-client.crt", ""),
+    ("admin.conf", paths.ADMIN_CONF, ""),
+    ("super-admin.conf", paths.SUPER_ADMIN_CONF, ""),
+    ("controller-manager.conf", f"{paths.KUBERNETES}/controller-manager.conf", "kube-controller-manager"),
+    ("scheduler.conf", f"{paths.KUBERNETES}/scheduler.conf", "kube-scheduler"),
+    ("ca", paths.CA_CERTIFICATE, AUTHORITY),
+    ("front-proxy-ca", f"{paths.PKI}/front-proxy-ca.crt", AUTHORITY),
+    ("etcd-ca", f"{paths.PKI}/etcd/ca.crt", AUTHORITY),
+    ("kubelet-client", paths.KUBELET_CERTIFICATE, KUBELET),
+    ("kubelet-server", f"{paths.KUBELET}/pki/kubelet-server-current.pem", KUBELET),
+)
+# The files that the etcd role writes.
+_ETCD_FILES = ("ca.crt", "apiserver.crt", "client.crt", "peer.crt", "server.crt")
+
+
+@dataclass(frozen=True)
+class Certificate:
+    """One certificate. `holder` is the component that uses it, or one of the constants. `written` is its mtime."""
+
+    name: str
+    path: str
+    holder: str
+    not_after: float
+    written: float
+
+    def days_left(self, now: float) -> int:
+        """Whole days until it expires; negative if it has expired."""
+        return int((self.not_after - now) // DAY)
+
+    @property
+    def renewable(self) -> bool:
+        """Whether kubeadm renews it: not CAs, and not those of the kubelet or of external etcd."""
+        return self.holder not in (AUTHORITY, KUBELET, EXTERNAL_ETCD)
+
+    def as_dict(self, now: float) -> Result:
+        """The certificate as the module returns it."""
+        return {**asdict(self), "days_left": self.days_left(now), "renewable": self.renewable}
+
+
+def read(disk: Disk) -> list[Certificate]:
+    """The certificates that matter for a renewal. A corrupt one raises QuorumError, unless it is external etcd's."""
+    found = _read_kubernetes(disk)
+    for name in _ETCD_FILES:
+        with contextlib.suppress(QuorumError):  # kubeadm can renew the others without it
+            found.append(_read_etcd(disk, name))
+    return found
+
+
+def read_all(disk: Disk) -> list[Certificate]:
+    """Every certificate, including unmanaged ones of external etcd. Any corrupt one raises QuorumError."""
+    names = [name for name in disk.names(paths.EXTERNAL_ETCD_PKI) if name.endswith(".crt")]
+    return _read_kubernetes(disk) + [_read_etcd(disk, name) for name in names]
+
+
+def _read_kubernetes(disk: Disk) -> list[Certificate]:
+    return [_read_one(disk, name, path, holder) for name, path, holder in _FILES if disk.read(path)]
+
+
+def _read_etcd(disk: Disk, name: str) -> Certificate:
+    holder = AUTHORITY if name == "ca.crt" else EXTERNAL_ETCD
+    return _read_one(disk, f"etcd's {name}", f"{paths.EXTERNAL_ETCD_PKI}/{name}", holder)
+
+
+def _read_one(disk: Disk, name: str, path: str, holder: str) -> Certificate:
+    text = disk.read(path)
+    try:
+        not_after = x509.not_after(_client_certificate(text) if path.endswith(".conf") else text)
+    except QuorumError as error:
+        fix = "restore the file from a backup, or regenerate it with kubeadm"
+        raise QuorumError("E2540", f"{path}: {error.problem}", fix) from error
+    return Certificate(name, path, holder, not_after, disk.modified(path))
+
+
+def _client_certificate(kubeconfig: str) -> str:
+    """The client certificate inside a kubeconfig."""
+    try:
+        return base64.b64decode(kubeconfigs.certificate_data(kubeconfig), validate=True).decode()
+    except (binascii.Error, UnicodeDecodeError):
+        return ""
+
+
+def to_renew(certificates: Iterable[Certificate], days: int, now: float) -> list[str]:
+    """Names of the certificates that kubeadm has to renew, because they expire within `days`."""
+    return [one.name for one in certificates if one.renewable and one.not_after - now < days * DAY]
+
+
+def issuer(name: str) -> str:
+    """The name of the CA that signs a renewable certificate."""
+    return "etcd-ca" if "etcd" in name else "front-proxy-ca" if name.startswith("front-proxy") else "ca"
+
+
+def expired(certificates: Iterable[Certificate], now: float) -> list[str]:
+    return [one.name for one in certificates if one.not_after <= now]
+
+
+def to_restart(certificates: Sequence[Certificate], started: Mapping[str, float]) -> list[str]:
+    """Static pods that started before their certificate was written, in the order in which to stop them.
+
+    `started`: when the container of each running component was created, in epoch seconds. A stopped component needs no
+    restart, because it reads the new certificate when the kubelet starts it.
+    """
+    last_written: dict[str, float] = {}
+    for cert in certificates:
+        last_written[cert.holder] = max(last_written.get(cert.holder, 0.0), cert.written)
+    return [name for name in COMPONENTS if name in started and last_written.get(name, 0.0) > started[name]]
+
+
+def missing_components(certificates: Sequence[Certificate], started: Mapping[str, float]) -> list[str]:
+    """Components that have certificates on this host but are not running."""
+    components = {one.holder for one in certificates}
+    return [name for name in COMPONENTS if name in components and name not in started]
+
+
+def lines(certificates: Sequence[Certificate], now: float) -> list[str]:
+    """Format the report as aligned lines, sorted by expiry."""
+    width = max((len(one.name) for one in certificates), default=0)
+    ordered = sorted(certificates, key=lambda one: one.not_after)
+    return [f"{one.name:<{width}}  {_format_days_left(one.days_left(now))}  {one.path}" for one in ordered]
+
+
+def _format_days_left(days: int) -> str:
+    return "expired        " if days < 0 else f"{days:>5} days left"

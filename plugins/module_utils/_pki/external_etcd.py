@@ -1,0 +1,206 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Certificates for external etcd. Private keys never leave the host that generated them.
+
+Every host generates its own keys and certificate signing requests (CSRs). The one host with the CA key signs them. The
+SANs and usages of a certificate come from the inventory, not from the CSR. openssl does all the cryptography, and keys
+are never passed on a command line.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import os
+import re
+import secrets
+import tempfile
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from typing import TypedDict
+
+from .._core.addresses import canonical
+from .._core.runner import Runner, run_checked
+from .._host import files as host_files
+
+USAGES: dict[str, str] = {"server": "serverAuth", "client": "clientAuth"}
+_USAGE_NAMES = {"TLS Web Server Authentication": "server", "TLS Web Client Authentication": "client"}
+
+# A minimal openssl configuration, so that the result does not depend on the host's openssl.cnf.
+_OPENSSL_CONFIG = """\
+[req]
+distinguished_name = dn
+[dn]
+[ca]
+basicConstraints = critical, CA:TRUE
+keyUsage = critical, keyCertSign, cRLSign
+subjectKeyIdentifier = hash
+"""
+
+CA_DAYS = 3650
+_DAY = 86400
+
+
+@dataclass(frozen=True)
+class CertificateSpec:
+    """A certificate that a host needs. ``names`` are its SANs, and ``usages`` are keys of USAGES."""
+
+    name: str
+    common_name: str
+    names: tuple[str, ...]
+    usages: tuple[str, ...]
+
+
+class Request(TypedDict, total=False):
+    """A CSR with the SANs and usages to sign it for. The signing plan adds ``host``."""
+
+    name: str
+    csr: str
+    names: list[str]
+    usages: list[str]
+    host: str
+
+
+class Report(TypedDict, total=False):
+    """The part of a host's result of ``state: requested`` that the signing plan needs."""
+
+    ca: str
+    has_ca_key: bool
+    requests: list[Request]
+
+
+class SigningPlan(TypedDict, total=False):
+    """The result of the filter etcd_signing."""
+
+    host: str
+    requests: list[Request]
+    new_ca: bool
+    ca: str
+    problem: str
+
+
+def _san(name: str) -> str:
+    """A name in openssl's subjectAltName syntax: ``DNS:etcd1`` or ``IP:10.0.0.1``."""
+    is_address = ":" in name or re.fullmatch(r"\d+(\.\d+){3}", name)
+    return f"IP:{name}" if is_address else f"DNS:{name}"
+
+
+def extensions(usages: Sequence[str], names: Sequence[str]) -> str:
+    """The extensions of a certificate, as a section of openssl's configuration."""
+    lines = [
+        "[leaf]",
+        "basicConstraints = critical, CA:FALSE",
+        "keyUsage = critical, digitalSignature, keyEncipherment",
+        "extendedKeyUsage = " + ", ".join(USAGES[usage] for usage in usages),
+        "authorityKeyIdentifier = keyid, issuer",  # issuer applies only to a CA without a key ID
+    ]
+    if names:
+        lines.append("subjectAltName = " + ", ".join(map(_san, names)))
+    return "\n".join(lines) + "\n"
+
+
+def parse_extensions(text: str) -> tuple[set[str], set[str]]:
+    """The SANs and usages in the output of ``openssl x509 -ext subjectAltName,extendedKeyUsage``."""
+    names = set(re.findall(r"(?:DNS|IP Address):([^,\s]+)", text))
+    usages = {name for label, name in _USAGE_NAMES.items() if label in text}
+    return {canonical(name) for name in names}, usages
+
+
+def signing_plan(reports: Mapping[str, Report], candidates: Sequence[str]) -> SigningPlan:
+    """Choose the signing host among ``candidates``, and collect the CSRs in the hosts' ``reports``.
+
+    The host with the CA key signs. If no host has a CA certificate yet, the first candidate creates the CA. A second CA
+    is never created, because it would split the cluster.
+    """
+    ca_key_hosts = [host for host in candidates if reports.get(host, {}).get("has_ca_key")]
+    known_cas = {report["ca"] for report in reports.values() if report.get("ca")}
+    requests: list[Request] = [
+        {**request, "host": host} for host, report in reports.items() for request in report.get("requests", ())
+    ]
+    problem = ""
+    if len(ca_key_hosts) > 1:
+        problem = f"{' and '.join(ca_key_hosts)} each have an etcd CA key (ca.key); keep it on one host only"
+    elif len(known_cas) > 1:
+        problem = "the hosts have different etcd CA certificates (ca.crt); copy the one that etcd uses to all hosts"
+    elif not ca_key_hosts and known_cas and requests:
+        problem = "no etcd host has the CA key (ca.key), which is needed to sign certificates; restore it from a backup"
+        if absent := " or ".join(host for host in candidates if host not in reports):
+            problem = f"the etcd CA key (ca.key) may be on {absent}, which is unreachable or excluded from this run"
+    reporters = list(reports) if problem else []  # the signer reports the problem, so it must be reachable
+    signer = next(iter([*ca_key_hosts, *reporters, *candidates]), "")
+    new_ca = not ca_key_hosts and not known_cas
+    return {"host": signer, "requests": requests, "new_ca": new_ca, "ca": next(iter(known_cas), ""), "problem": problem}
+
+
+class Pki:
+    """A directory of PEM files on this host."""
+
+    def __init__(self, runner: Runner, directory: str) -> None:
+        self._runner = runner
+        self.directory = directory
+
+    def path(self, name: str) -> str:
+        return os.path.join(self.directory, name)
+
+    def read(self, name: str) -> str:
+        """The text of a file, "" if it does not exist."""
+        return host_files.read(self.path(name)).content or ""
+
+    def openssl(self, *arguments: str, stdin: str = "") -> str:
+        """Run openssl and return its output."""
+        fix = (
+            "make sure that openssl is installed on this host, "
+            "and that the etcd certificates and keys are valid PEM files"
+        )
+        return run_checked(self._runner, ["openssl", *arguments], "E2320", fix, stdin=stdin, timeout=60).stdout
+
+    def new_key(self) -> str:
+        """A private key, as PEM."""
+        return self.openssl("genpkey", "-algorithm", "EC", "-pkeyopt", "ec_paramgen_curve:P-256")
+
+    def request(self, spec: CertificateSpec) -> str:
+        """A CSR signed with the certificate's private key, as PEM."""
+        with _temporary_file(_OPENSSL_CONFIG) as config:
+            key, subject = self.path(f"{spec.name}.key"), f"/CN={spec.common_name}"
+            return self.openssl("req", "-new", "-config", config, "-key", key, "-subj", subject)
+
+    def renewal_reason(self, spec: CertificateSpec, renew_days: int) -> str:
+        """Why a new certificate is needed. "" if the current one is valid for ``renew_days`` more days."""
+        key, cert, ca = (self.path(name) for name in (f"{spec.name}.key", f"{spec.name}.crt", "ca.crt"))
+        if not os.path.exists(key):
+            return "the private key is missing"
+        if not os.path.exists(cert) or not os.path.exists(ca):
+            return "the certificate is missing"
+        if not self._runner.run(["openssl", "verify", "-partial_chain", "-CAfile", ca, cert], timeout=60).ok:
+            return "it does not verify against the CA"
+        if self.openssl("x509", "-in", cert, "-noout", "-pubkey") != self.openssl("pkey", "-in", key, "-pubout"):
+            return "it does not match the private key"
+        renew_seconds = str(renew_days * _DAY)
+        if not self._runner.run(["openssl", "x509", "-in", cert, "-noout", "-checkend", renew_seconds], timeout=60).ok:
+            return f"it expires within {renew_days} days"
+        text = self.openssl("x509", "-in", cert, "-noout", "-ext", "subjectAltName,extendedKeyUsage")
+        names, usages = parse_extensions(text)
+        if not {canonical(name) for name in spec.names} <= names or set(spec.usages) != usages:
+            return "its SANs or usages differ"
+        return ""
+
+    def new_ca(self, common_name: str) -> str:
+        """A self-signed certificate for the CA key, as PEM."""
+        with _temporary_file(_OPENSSL_CONFIG) as config:
+            arguments = ("req", "-x509", "-new", "-config", config, "-extensions", "ca", "-key", self.path("ca.key"))
+            return self.openssl(*arguments, "-subj", f"/CN={common_name}", "-days", str(CA_DAYS), "-sha256")
+
+    def sign(self, request: str, usages: Sequence[str], names: Sequence[str], days: int) -> str:
+        """A certificate for the key and subject of the request, with the given usages and SANs, as PEM."""
+        with _temporary_file(extensions(usages, names)) as extension_file:
+            arguments = ["x509", "-req", "-CA", self.path("ca.crt"), "-CAkey", self.path("ca.key"), "-sha256"]
+            arguments += ["-set_serial", str(secrets.randbits(127)), "-days", str(days)]
+            return self.openssl(*arguments, "-extfile", extension_file, "-extensions", "leaf", stdin=request)
+
+
+@contextlib.contextmanager
+def _temporary_file(text: str) -> Iterator[str]:
+    """Yield the path of a temporary file with this text, which must not be secret."""
+    with tempfile.NamedTemporaryFile("w", encoding="utf-8") as file:
+        file.write(text)
+        file.flush()
+        yield file.name

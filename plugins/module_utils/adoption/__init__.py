@@ -1,3 +1,0 @@
-# Copyright: (c) 2026, quorum.kubernetes contributors
-# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The adoption of a cluster that kubespray built. No other package imports this one."""

@@ -1,4 +1,0 @@
-# Copyright: (c) 2026, quorum.kubernetes contributors
-# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-
-"""etcd: the quorum rule, membership, data directories, certificates, snapshots and backups."""

@@ -1,0 +1,50 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Base class of the action plugins that run on the controller only."""
+
+from __future__ import annotations
+
+from abc import abstractmethod
+from collections.abc import Iterator, Mapping
+from datetime import date
+from typing import ClassVar
+
+from ansible.plugins.action import ActionBase
+
+from ...module_utils._core.module import Json, Result
+from .._inventory import reading
+from .._inventory.model import Inventory
+from .._sources import inventory_reader, play_variables
+from .._sources.ansible_types import TaskVars
+
+
+class ControllerAction(ActionBase):  # type: ignore[misc]  # ActionBase is untyped
+    """Validates the task's arguments against ARGUMENT_SPEC and calls `execute`. Connects to no host."""
+
+    ARGUMENT_SPEC: ClassVar[Mapping[str, Mapping[str, object]]] = {}
+    _requires_connection = False
+
+    def run(self, tmp: str | None = None, task_vars: TaskVars | None = None) -> Result:
+        """See ActionBase.run."""
+        super().run(tmp, task_vars)
+        _validation, self.arguments = self.validate_argument_spec(self.ARGUMENT_SPEC)
+        return self.execute(task_vars or {})
+
+    @abstractmethod
+    def execute(self, task_vars: TaskVars) -> Result:
+        """Run the action and return the task's result. The validated arguments are in `self.arguments`."""
+
+
+def read_inventory(action: ActionBase, task_vars: TaskVars) -> Inventory:
+    """The whole inventory with typed values, regardless of `--limit`."""
+    variables_of = play_variables.of_task(action._task, task_vars)
+    raw = inventory_reader.read(task_vars, action._templar, action._loader, variables_of=variables_of)
+    return reading.inventory_of(raw, date.today())
+
+
+def registered(task_vars: TaskVars, variable: str, key: str) -> Iterator[tuple[str, Json]]:
+    """A key of a registered result, for each host of the play that has it and is still reachable."""
+    for host in task_vars["ansible_play_hosts"]:
+        result = task_vars["hostvars"].raw_get(host).get(variable)
+        if isinstance(result, dict) and result.get(key):
+            yield host, result[key]

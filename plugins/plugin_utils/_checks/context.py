@@ -1,0 +1,94 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""The input of the checks that need facts: the inventory and the facts of each host."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import dataclass, field
+from functools import cached_property
+
+from ...module_utils._facts.model import HostFacts
+from ...module_utils._kubeadm.host_state import COMPLETE
+from .._inventory.model import Inventory
+from .._plan import cluster
+from .._plan.model import Plan
+
+BUILD = "build"
+UPGRADE = "upgrade"
+MAINTAIN = "maintain"
+RESTORE = "restore"
+
+
+@dataclass(frozen=True)
+class Context:
+    """The inventory, the facts of the reachable hosts, the purpose of the playbook, and the controller's clock.
+
+    `skipped` are hosts that the playbook does not need, such as workers in a backup. `lost` has the hosts whose
+    facts could not be gathered, with the reason. `delegates` are excluded by --limit and only provide their facts.
+    """
+
+    inventory: Inventory
+    facts: Mapping[str, HostFacts]
+    purpose: str = BUILD
+    now: float = 0.0
+    skipped: frozenset[str] = frozenset()
+    lost: Mapping[str, str] = field(default_factory=dict)
+    delegates: frozenset[str] = frozenset()
+
+    @property
+    def operation(self) -> str:
+        """The operation that the inventory was checked for."""
+        return str(self.inventory.deferred.get("operation", ""))
+
+    @property
+    def maintains(self) -> bool:
+        """Whether the playbook only operates on an existing cluster, like backup.yml, and joins no nodes."""
+        return self.purpose in (MAINTAIN, RESTORE)
+
+    @property
+    def patches(self) -> bool:
+        """Whether the playbook is patch.yml. It needs all its hosts: an update may be why one is unreachable."""
+        return self.operation == "patch"
+
+    @cached_property
+    def plan(self) -> Plan:
+        """What cluster.yml would do. Several rules read it, and computing it is expensive."""
+        return cluster.make(self.inventory, self.facts, delegates=self.delegates)
+
+    def found(self, hosts: Iterable[str]) -> Iterator[tuple[str, HostFacts]]:
+        """Yield (host, facts) for each of these hosts whose facts were gathered."""
+        return ((host, self.facts[host]) for host in hosts if host in self.facts)
+
+    def joining(self) -> Iterator[tuple[str, HostFacts]]:
+        """Nodes that join the cluster in this run; none if the playbook only maintains it."""
+        nodes = self.inventory.nodes if self.purpose != MAINTAIN else ()
+        return ((host, facts) for host, facts in self.found(nodes) if facts.state != COMPLETE)
+
+    def addresses(self, host: str) -> list[str]:
+        """The host's node addresses."""
+        return cluster.node_addresses(self.inventory, host, self.facts.get(host))
+
+    def moved(self) -> dict[str, str]:
+        """The original IP address of each node that no longer has it."""
+        nodes = ((host, facts) for host, facts in self.found(self.inventory.nodes) if facts.state == COMPLETE)
+        original_ips = {
+            host: facts.configured_node_ip for host, facts in nodes if facts.configured_node_ip and facts.addresses
+        }
+        return {
+            host: address for host, address in original_ips.items() if self.facts[host].interface_of(address) is None
+        }
+
+    def existing(self) -> list[str]:
+        """Control planes of an existing cluster. Those with a ready API server come first."""
+        return cluster.existing_control_planes(self.inventory, self.facts)
+
+    def first_control_plane(self) -> HostFacts | None:
+        """The facts of the first control plane, None if there is no cluster."""
+        existing = self.existing()
+        return self.facts[existing[0]] if existing else None
+
+    def ignores(self, host: str, check: str) -> bool:
+        """Whether the user lets kubeadm ignore this preflight check on the host."""
+        ignored = {name.lower() for name in self.inventory.strings("kube_ignore_preflight_errors", host)}
+        return bool(ignored & {check.lower(), "all"})

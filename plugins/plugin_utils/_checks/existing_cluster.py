@@ -1,0 +1,435 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Checks of an existing cluster: its members, its immutable settings, and its version."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+
+from ...module_utils._api.nodes import NodeSummary
+from ...module_utils._core import versions
+from ...module_utils._core.addresses import ETCD_CLIENT_PORT
+from ...module_utils._core.paths import API_SERVER, ETCD_DATA
+from ...module_utils._etcd import data_guard
+from ...module_utils._facts.model import HostFacts
+from ...module_utils._host.runtime import RUNTIMES
+from ...module_utils._kubeadm.documents import DUAL_STACK_MASKS, find
+from ...module_utils._kubeadm.drift import flag_value
+from ...module_utils._kubeadm.host_state import COMPLETE, CONTROL_PLANE, NONE, WORKER
+from .._inventory.model import parse_networks
+from .._inventory.values import show
+from .._plan import authorities, changes, cluster, container_runtime, documents, predicates
+from .._plan import images as plan_images
+from .common import Rule, about, flags, nested, socket_path
+from .context import BUILD, MAINTAIN, RESTORE, UPGRADE, Context
+from .findings import Finding
+from .releases import target
+
+_REBUILD_FIX = "build a new cluster and migrate the workloads"
+
+
+def check_api_available(context: Context) -> Iterator[Finding]:
+    """Check that at least one API server of an existing cluster is ready, so that hosts can join."""
+    existing = context.existing()
+    is_ready = any(context.facts[host].api_ready for host in existing)
+    rolls_back = context.purpose == BUILD and any(context.facts[host].running_config.unverified for host in existing)
+    if existing and not (is_ready or rolls_back or context.maintains or context.moved()):
+        problem = f"exists on {', '.join(existing)}, but no API server is ready"
+        fix = "run check.yml to find the cause; if etcd's data is lost, run restore.yml"
+        yield Finding("E1013", "cluster", "", problem, fix)
+
+
+def check_incomplete_control_planes(context: Context) -> Iterator[Finding]:
+    """Report several incomplete control planes, or lost data. An interrupted first build causes neither."""
+    partial = cluster.incomplete_control_planes(context.inventory, context.facts)
+    lost = any(context.facts[host].data_loss for host in partial)
+    if (len(partial) > 1 or lost) and not context.existing() and not context.maintains:
+        problem = f"kubeadm has run, but no control plane is fully set up ({_reasons(context, partial)})"
+        fix = "repair one of these control planes, restore the cluster with restore.yml, or remove it with reset.yml"
+        yield Finding("E1014", ", ".join(partial), "", problem, fix)
+
+
+def _reasons(context: Context, hosts: list[str]) -> str:
+    return "; ".join(f"{host}: {', '.join(context.facts[host].reasons) or 'not finished'}" for host in hosts)
+
+
+def check_single_cluster(context: Context) -> Iterator[Finding]:
+    """Check that all control planes serve the same cluster.
+
+    A control plane that lost its data may have started an empty cluster. Load balancers also send clients there, and a
+    kubelet that connects to it stops its pods.
+    """
+    clusters: dict[str, list[str]] = {}
+    for host, facts in context.found(context.inventory.control_planes):
+        if facts.cluster and facts.cluster.uid:
+            clusters.setdefault(facts.cluster.uid, []).append(host)
+    if len(clusters) < 2:
+        return
+    # Assume that the cluster to keep is the one with the most control planes, or on a tie the most nodes.
+    groups = sorted(clusters.values(), key=lambda hosts: (-len(hosts), -_node_count(context, hosts)))
+    stray_hosts = ",".join(host for hosts in groups[1:] for host in hosts)
+    problem = f"belong to different clusters: {'; '.join(' and '.join(hosts) for hosts in groups)}"
+    fix = f"if nothing on {stray_hosts} is needed, run reset.yml --limit {stray_hosts}, then cluster.yml"
+    yield Finding("E1031", "control planes", "", problem, fix)
+
+
+def _node_count(context: Context, hosts: list[str]) -> int:
+    return max(len(context.facts[host].cluster_nodes) for host in hosts)
+
+
+def check_etcd_data_present(context: Context) -> Iterator[Finding]:
+    """Check that the disk with etcd's data is mounted. A member without its data has to join again."""
+    for host, facts in context.found(context.inventory.etcd_hosts or context.inventory.control_planes):
+        directory = context.inventory.text("kube_etcd_data_directory") if context.inventory.etcd_hosts else ETCD_DATA
+        missing = predicates.missing_mounts(directory, facts.unmounted or ())
+        is_listening = str(ETCD_CLIENT_PORT) in (facts.ports or ())  # a running etcd has its data
+        if missing and not is_listening and context.purpose != MAINTAIN:
+            problem = f"is unavailable: {missing[-1]} is in /etc/fstab or a mount unit, but is not mounted"
+            yield Finding("E1032", "etcd data", "", problem, f"mount {missing[-1]} and run again", host)
+        elif facts.data_loss and context.existing() and context.purpose == BUILD:
+            yield Finding("W1033", "etcd member", "", facts.data_loss, data_guard.REJOIN_FIX, host)
+
+
+def check_postponed_changes(context: Context) -> Iterator[Finding]:
+    """Warn that changed settings are postponed while this run replaces a lost control plane."""
+    replaced = cluster.replaced_control_planes(context.inventory, context.facts) if context.purpose == BUILD else []
+    postponed = cluster.make(context.inventory, context.facts)["postponed"] if replaced else ()
+    if postponed:
+        problem = (
+            f"configuration changes on {', '.join(postponed)} are postponed until {', '.join(replaced)} has rejoined"
+        )
+        yield Finding("W1034", "cluster", "", problem, "run cluster.yml again after this run")
+
+
+def check_cluster_ca(context: Context) -> Iterator[Finding]:
+    """Check that every host with a CA has the CA of this cluster.
+
+    If all control planes are lost, there is nothing to compare with. restore.yml then compares the CA of the backup.
+    """
+    reference = _reference_control_plane(context)
+    if reference is None and context.maintains:
+        return
+    # Hosts differ during a rotation. restore.yml gives them one CA again, also after an interrupted restore.
+    may_differ = context.purpose == RESTORE or any(facts.rotation for facts in context.facts.values())
+    related = authorities.related(context.facts, reference.ca_sha256) if reference and may_differ else []
+    for host, facts in context.found(context.inventory.nodes):
+        if facts.state == NONE or not facts.ca_sha256 or facts.ca_sha256 == (reference.ca_sha256 if reference else ""):
+            continue
+        if facts.ca_sha256 in related:
+            continue
+        if reference is None:
+            problem = (
+                f"belongs to a cluster (CA {_short_digest(facts.ca_sha256)}) that has no control plane in the inventory"
+            )
+            fix = "restore the control planes with restore.yml, or reset this host if that cluster is not needed"
+        else:
+            expected = _short_digest(reference.ca_sha256 or "")
+            problem = f"belongs to another cluster (its CA is {_short_digest(facts.ca_sha256)}, expected {expected})"
+            fix = "run kubeadm reset on this host, if the other cluster no longer needs it"
+        yield Finding("E1007", "", "", problem, fix, host)
+
+
+def _reference_control_plane(context: Context) -> HostFacts | None:
+    """The control plane with the reference CA: the first complete one, or else any that has a CA."""
+    with_ca = [facts for _host, facts in context.found(context.inventory.control_planes) if facts.ca_sha256]
+    return context.first_control_plane() or (with_ca[0] if with_ca else None)
+
+
+def _short_digest(digest: str) -> str:
+    return digest[:15] + "..."
+
+
+def check_role_unchanged(context: Context) -> Iterator[Finding]:
+    """Check that a node keeps its role. kubeadm cannot change it."""
+    for host, facts in context.found(context.inventory.nodes):
+        desired = CONTROL_PLANE if context.inventory.is_control_plane(host) else WORKER
+        if facts.state == COMPLETE and facts.role and facts.role != desired:
+            problem = f"is already a {facts.role.replace('_', ' ')}, and kubeadm cannot change a node's role"
+            fix = f"remove it (remove_node.yml) before adding it as a {desired.replace('_', ' ')}"
+            yield Finding("E1008", "", "", problem, fix, host)
+
+
+def check_name_unchanged(context: Context) -> Iterator[Finding]:
+    """Check that a node keeps its name, which is in its certificates and its Node object."""
+    for host, facts in context.found(context.inventory.nodes):
+        name = context.inventory.node_name(host)
+        if facts.state == COMPLETE and facts.node_name and facts.node_name != name:
+            problem = f"differs from the name of its Node object, '{facts.node_name}'"
+            fix = f"set kube_node_name: {facts.node_name}, or remove the node and add it again"
+            yield Finding("E1024", "node name", show(name), problem, fix, host)
+
+
+def check_runtime_unchanged(context: Context) -> Iterator[Finding]:
+    """Check that a node keeps its container runtime. A new runtime would not find the running pods."""
+    for host, facts in context.found(context.inventory.nodes):
+        desired, socket = container_runtime.desired(context.inventory, host), socket_path(facts.cri_socket)
+        if facts.state == COMPLETE and socket and socket != socket_path(desired.cri_socket):
+            problem = (
+                f"is not {desired.name}'s socket ({desired.cri_socket}), "
+                "and the runtime of an existing node cannot be changed"
+            )
+            names = (name for name, one in RUNTIMES.items() if socket_path(one.cri_socket) == socket)
+            keep = "".join(f"set {container_runtime.VARIABLE}: {name} for this host, or " for name in names)
+            fix = f"{keep}remove the node (remove_node.yml) and add it again"
+            yield Finding("E1028", "container runtime", facts.cri_socket, problem, fix, host)
+
+
+def check_immutable_settings(context: Context) -> Iterator[Finding]:
+    """Check that settings that certificates, nodes and Services depend on do not change."""
+    first = context.first_control_plane()
+    configuration = first.cluster_configuration if first else {}
+    if not configuration or context.maintains:
+        return
+    inventory = context.inventory
+    for code, name, path in (
+        ("E1020", "kube_pod_subnet", ("networking", "podSubnet")),
+        ("E1021", "kube_service_subnet", ("networking", "serviceSubnet")),
+        ("E1022", "kube_dns_domain", ("networking", "dnsDomain")),
+        ("E1023", "kube_cluster_name", ("clusterName",)),
+    ):
+        current, desired = str(nested(configuration, *path) or ""), inventory.text(name)
+        same = parse_networks(current) == parse_networks(desired) if name.endswith("subnet") else current == desired
+        if current and not same:
+            problem = f"differs from the cluster's value ({current}), and this setting is immutable"
+            yield about(inventory, code, name, problem, f"set it back to '{current}', or {_REBUILD_FIX}")
+    yield from _check_node_cidr_masks(context, configuration)
+    yield from _check_etcd_topology(context, configuration)
+
+
+def _check_etcd_topology(context: Context, configuration: Mapping[str, object]) -> Iterator[Finding]:
+    """Check that the etcd topology is unchanged. Unmanaged external etcd is accepted, except on control planes."""
+    inventory = context.inventory
+    external = nested(configuration, "etcd", "external") is not None
+    if external != bool(inventory.etcd_hosts):
+        old, new = ("external", "stacked") if external else ("stacked", "external")
+        problem = f"an existing cluster cannot switch from {old} to {new} etcd"
+        fix = f"{'add the hosts to the etcd group again' if external else 'empty the etcd group'}, or {_REBUILD_FIX}"
+        urls = nested(configuration, "etcd", "external", "endpoints")
+        etcd_addresses = (
+            {url.rpartition(":")[0].rpartition("/")[2].strip("[]") for url in urls} if isinstance(urls, list) else set()
+        )
+        if etcd_addresses & {address for host in inventory.control_planes for address in context.addresses(host)}:
+            problem = "runs on the control planes outside kubeadm; such a cluster cannot be taken over"
+            fix = "keep using the tool that built it, or build a new cluster on other hosts and migrate the workloads"
+        elif changes.has_unmanaged_etcd(inventory, configuration):
+            problem = f"runs on {', '.join(sorted(etcd_addresses))} and is not managed by this collection"
+            fix = "keep maintaining it yourself: no playbook backs it up, upgrades it or renews its certificates"
+            yield Finding("W1056", "etcd", "", problem, fix)
+            return
+        yield Finding("E0605", "etcd", "", problem, fix)
+
+
+def _check_node_cidr_masks(context: Context, configuration: Mapping[str, object]) -> Iterator[Finding]:
+    """Check that the node CIDR mask size does not change, because existing nodes keep their pod CIDRs."""
+    generated = (
+        find(documents.existing_cluster_documents(documents.settings(context.inventory)), "ClusterConfiguration") or {}
+    )
+    current, desired = (
+        dict(flags(nested(one, "controllerManager", "extraArgs"))) for one in (configuration, generated)
+    )
+    for argument, name in {
+        "node-cidr-mask-size": "kube_node_cidr_mask",
+        DUAL_STACK_MASKS[4]: "kube_node_cidr_mask",
+        DUAL_STACK_MASKS[6]: "kube_node_cidr_mask_ipv6",
+    }.items():
+        if argument in current and argument in desired and current[argument] != desired[argument]:
+            problem = f"differs from the cluster's value ({current[argument]}), and this setting is immutable"
+            yield about(
+                context.inventory, "E1029", name, problem, f"set it back to '{current[argument]}', or {_REBUILD_FIX}"
+            )
+
+
+def check_port_unchanged(context: Context) -> Iterator[Finding]:
+    """Check that the API server port does not change. It is in the manifests and kubeconfigs of every control plane."""
+    port = str(context.inventory.number("kube_api_port"))
+    for host in context.existing():
+        settings = context.facts[host].running_config.components.get(API_SERVER, ())
+        if flag_value(settings, "secure-port") not in ("", port):
+            problem = f"differs from the port of the running API server on {host}, which cannot be changed"
+            fix = "set it back to the port that the cluster was created with"
+            yield about(context.inventory, "E1026", "kube_api_port", problem, fix)
+
+
+def check_version_change(context: Context) -> Iterator[Finding]:
+    """Check that cluster.yml keeps the version, and that upgrade.yml goes up at most one minor version."""
+    desired = target(context.inventory)
+    first = context.first_control_plane()
+    current = versions.parse(first.cluster_version) if first else None
+    if desired is None or current is None or context.maintains:
+        return
+    kubelets = _control_plane_versions(context)
+    # An upgrade that was interrupted early may have changed only kubeadm-config. No host may join until it finishes.
+    newest = max([*kubelets.values(), *([current] if context.purpose == BUILD else [])], default=current)
+    lagging = [f"{name} is at {found}" for name, found in predicates.lagging_nodes(kubelets, newest).items()]
+    if lagging and not (context.purpose == UPGRADE and desired == newest):
+        fix = f"finish the earlier upgrade to {newest} first (upgrade.yml with kube_version '{newest}')"
+        yield about(
+            context.inventory,
+            "E0507",
+            "kube_version",
+            f"cannot be applied during an unfinished upgrade: {', '.join(lagging)}",
+            fix,
+        )
+    elif context.purpose == UPGRADE:
+        yield from _check_upgrade(context, current, desired)
+    elif desired != current:
+        yield from _check_version_mismatch(context, current, desired)
+
+
+def _control_plane_versions(context: Context) -> dict[str, versions.Version]:
+    names = {context.inventory.node_name(host) for host in context.existing()}
+    return {name: found for name, found in _kubelet_versions(context).items() if name in names}
+
+
+def _kubelet_versions(context: Context) -> dict[str, versions.Version]:
+    """Versions of the nodes' kubelets, by node name."""
+    parsed = {node["name"]: versions.parse(node["version"]) for node in _cluster_nodes(context)}
+    return {name: found for name, found in parsed.items() if found is not None}
+
+
+def _cluster_nodes(context: Context) -> Sequence[NodeSummary]:
+    first = context.first_control_plane()
+    return first.cluster_nodes if first else ()
+
+
+def _check_version_mismatch(
+    context: Context, current: versions.Version, desired: versions.Version
+) -> Iterator[Finding]:
+    joining = [host for host, _facts in context.joining()]
+    for host in joining:
+        problem = f"would join with Kubernetes {desired}, but the cluster runs {current}"
+        fix = f"set kube_version to '{current}', or upgrade the cluster first with upgrade.yml"
+        yield Finding("E0510", "", "", problem, fix, host, context.inventory.origin("kube_version"))
+    if joining:
+        return
+    if desired < current:
+        problem = f"is older than the cluster ({current}), and downgrades are not supported"
+        yield about(context.inventory, "E0505", "kube_version", problem, f"set it to '{current}'")
+    else:
+        problem = f"is newer than the cluster ({current}), and cluster.yml does not perform upgrades"
+        yield about(context.inventory, "E0511", "kube_version", problem, f"use upgrade.yml, or set it to '{current}'")
+
+
+def _check_upgrade(context: Context, current: versions.Version, desired: versions.Version) -> Iterator[Finding]:
+    reason = versions.upgrade_problem(current, desired)
+    if reason:
+        code = "E0505" if desired < current else "E0504"
+        problem = f"is not a valid upgrade from {current}: {reason}"
+        fix = (
+            f"set it to '{current}'"
+            if code == "E0505"
+            else f"upgrade to the newest {current.major}.{current.minor + 1} patch release first"
+        )
+        yield about(context.inventory, code, "kube_version", problem, fix)
+        return
+    for name, kubelet in _kubelet_versions(context).items():
+        problem = versions.kubelet_problem(desired, kubelet) or ""
+        if problem:
+            fix = f"upgrade the node to {current} first"
+            yield Finding(
+                "E0513",
+                f"node {name}",
+                f"kubelet {kubelet} would violate the version skew policy with API server {desired}:",
+                problem,
+                fix,
+            )
+    if not context.inventory.etcd_hosts:
+        yield from _check_etcd_upgrade(context, desired)
+        if not versions.rolls_back_etcd(desired):
+            problem = "has a kubeadm bug that restores etcd's data to the wrong directory if the etcd upgrade fails"
+            fix = "use a later patch release, or have a backup ready: docs/upgrade.md explains how to restore the data"
+            yield about(context.inventory, "W0516", "kube_version", problem, fix)
+
+
+def _check_etcd_upgrade(context: Context, desired: versions.Version) -> Iterator[Finding]:
+    """Check that kubeadm can upgrade its etcd in one step, by the rules of etcd's upgrade guides."""
+    parts = versions.components(desired)
+    target_etcd = versions.etcd_version(parts.etcd) if parts else None
+    first = context.first_control_plane()
+    for member in first.etcd_members if first else ():
+        running = versions.parse(member["version"] or "")
+        reason = versions.etcd_upgrade_problem(running, target_etcd) if running and target_etcd else None
+        if reason is None or running is None or target_etcd is None:
+            continue
+        is_next_minor = target_etcd[:2] == (running.major, running.minor + 1)
+        problem = f"cannot be upgraded to {target_etcd}, which comes with Kubernetes {desired}: {reason}"
+        fix = "first upgrade to the Kubernetes versions that come with the intermediate etcd versions"
+        if is_next_minor:
+            problem = (
+                f"will be upgraded directly to {target_etcd} with Kubernetes {desired}, "
+                f"contrary to etcd's upgrade guide ({reason})"
+            )
+            fix = "take a snapshot first (backup.yml); kubeadm performs this upgrade anyway"
+        yield Finding(
+            "W0509" if is_next_minor else "E0508", f"etcd member {member['name']}", str(running), problem, fix
+        )
+
+
+def check_nodes_ready(context: Context) -> Iterator[Finding]:
+    """Check that every node is Ready before an upgrade, except workers without facts."""
+    skipped = {context.inventory.node_name(host) for host in context.inventory.workers if host not in context.facts}
+    for node in _cluster_nodes(context) if context.purpose == UPGRADE else ():
+        if not node["ready"] and node["name"] not in skipped:
+            yield Finding("E1010", f"node {node['name']}", "", "is NotReady", "repair it, or run remove_node.yml")
+
+
+def check_hosts_joined(context: Context) -> Iterator[Finding]:
+    """Check that all hosts of an upgrade are nodes of the cluster, because upgrade.yml joins none."""
+    first = context.first_control_plane()
+    if first is None or context.purpose != UPGRADE:
+        return
+    names = {host: context.inventory.node_name(host) for host, _facts in context.found(context.inventory.nodes)}
+    for host in predicates.unregistered_hosts(names, {node["name"] for node in first.cluster_nodes}):
+        current = first.cluster_version.lstrip("v")
+        fix = f"join it first with cluster.yml and kube_version '{current}', or remove it from the inventory"
+        yield Finding("E1030", "", "", "has not joined the cluster, so it cannot be upgraded", fix, host)
+
+
+def nodes_not_in_inventory(context: Context) -> list[str]:
+    """The names of the cluster's nodes that are not in the inventory."""
+    known = {context.inventory.node_name(host) for host in context.inventory.nodes}
+    known |= {facts.node_name for facts in context.facts.values()}
+    return predicates.unknown_nodes((node["name"] for node in _cluster_nodes(context)), known)
+
+
+def check_unknown_nodes(context: Context) -> Iterator[Finding]:
+    """Check that the inventory has all nodes of the cluster. Other nodes are reported but not changed."""
+    extra = nodes_not_in_inventory(context)
+    if extra and not context.maintains:
+        fix = "add these nodes to the inventory, or remove them with remove_node.yml"
+        yield Finding("W1027", "cluster", "", f"has nodes that are not in the inventory: {', '.join(extra)}", fix)
+
+
+def check_image_repository(context: Context) -> Iterator[Finding]:
+    """Warn if the image repository, which cluster.yml does not change, differs from the cluster's."""
+    first = context.first_control_plane()
+    configuration = first.cluster_configuration if first else {}
+    if not configuration or context.purpose != BUILD:
+        return
+    inventory = context.inventory
+    current = configuration.get("imageRepository")
+    if current and current != plan_images.repository(inventory):
+        fix = "set it to the value in the cluster, or edit imageRepository in the kubeadm-config ConfigMap"
+        yield about(
+            inventory, "W1025", "kube_image_repository", f"differs from the cluster's imageRepository, {current}", fix
+        )
+
+
+RULES = (
+    Rule("E1013", check_api_available),
+    Rule("E1014", check_incomplete_control_planes),
+    Rule("E1031", check_single_cluster),
+    Rule("E1032", check_etcd_data_present),
+    Rule("W1034", check_postponed_changes),
+    Rule("E1007", check_cluster_ca),
+    Rule("E1008", check_role_unchanged),
+    Rule("E1024", check_name_unchanged),
+    Rule("E1028", check_runtime_unchanged),
+    Rule("E1020", check_immutable_settings),
+    Rule("E1026", check_port_unchanged),
+    Rule("E0511", check_version_change),
+    Rule("E1010", check_nodes_ready),
+    Rule("E1030", check_hosts_joined),
+    Rule("W1027", check_unknown_nodes),
+    Rule("W1025", check_image_repository),
+)

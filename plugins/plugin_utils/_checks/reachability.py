@@ -1,0 +1,55 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Checks of hosts that are unreachable or excluded by --limit."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from .._plan import cluster
+from .common import Rule
+from .context import BUILD, Context
+from .findings import Finding
+
+
+def check_missing_hosts(context: Context) -> Iterator[Finding]:
+    """Report hosts without facts. Unreachable workers are skipped; any other host must be excluded with --limit."""
+    inventory, exists = context.inventory, bool(context.existing())
+    for host in (host for host in inventory.hosts if host not in context.facts and host not in context.skipped):
+        if inventory.is_control_plane(host) and not exists:
+            if not context.maintains:
+                fix = "make it reachable, or remove it from kube_control_plane; do not exclude it with --limit"
+                yield Finding(
+                    "E1012",
+                    "",
+                    "",
+                    "is unreachable or excluded by --limit, and may already belong to a cluster",
+                    fix,
+                    host,
+                )
+        elif host not in context.lost:
+            yield Finding(
+                "W1011", "", "", "is excluded by --limit and will be skipped", "include it in a later run", host
+            )
+        elif not context.patches and (
+            context.maintains or (host in inventory.workers and host not in inventory.load_balancers)
+        ):
+            fix = "run again when it is reachable, or remove it with remove_node.yml"
+            yield Finding("W1011", "", "", f"{context.lost[host]}; the run continues without it", fix, host)
+        else:
+            fix = f"make it reachable, or continue without it: --limit '!{host}'"
+            yield Finding("E1015", "", "", f"{context.lost[host]}; the playbook cannot continue without it", fix, host)
+
+
+def check_cluster_wide_changes(context: Context) -> Iterator[Finding]:
+    """Warn if cluster-wide changes are postponed because --limit excludes all control planes."""
+    existing = context.existing()
+    if context.purpose != BUILD or not existing or existing[0] not in context.delegates:
+        return
+    parts = cluster.stored_changes(context.facts[existing[0]], context.plan["configuration"])
+    if parts:
+        problem = f"differs from the inventory ({', '.join(parts)}), and --limit excludes all control planes"
+        yield Finding("W1016", "cluster configuration", "", problem, "run cluster.yml without --limit to apply it")
+
+
+RULES = (Rule("E1012", check_missing_hosts), Rule("W1016", check_cluster_wide_changes))

@@ -1,0 +1,293 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Runs all checks and sorts their findings. A check that crashes becomes a finding and does not stop the others."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from dataclasses import asdict, dataclass, replace
+from datetime import date
+from typing import TypeVar
+
+from .._inventory.codes import ERROR, number
+from .._inventory.model import ALWAYS, Deferred, Inventory, RawInventory
+from .._inventory.reading import inventory_of
+from .._plan import control_plane
+from . import (
+    addons,
+    addresses,
+    authorities,
+    backup_repository,
+    bootstrap,
+    components,
+    constraints,
+    containerd,
+    containerd_edits,
+    control_plane_files,
+    dns,
+    docker,
+    documents,
+    encryption,
+    endpoint_move,
+    endpoints,
+    etcd,
+    etcd_data,
+    etcd_space,
+    existing_cluster,
+    firewalls,
+    flags,
+    groups,
+    kubespray,
+    lists,
+    machines,
+    name_servers,
+    names,
+    network_settings,
+    node_settings,
+    other_tools,
+    ownership,
+    packages,
+    patching,
+    pod_network,
+    ranges,
+    reachability,
+    redaction,
+    registries,
+    releases,
+    renewal,
+    rotation,
+    scope,
+    secrets,
+    security,
+    sources,
+    takeover,
+    unknown_facts,
+    users,
+)
+from . import variables as checks_variables
+from .common import Rule
+from .context import BUILD, MAINTAIN, Context
+from .findings import Finding, in_order
+
+SOURCE_RULES: tuple[Rule[RawInventory], ...] = sources.RULES
+RAW_RULES: tuple[Rule[RawInventory], ...] = (
+    *groups.RAW_RULES,
+    *secrets.RAW_RULES,
+    *checks_variables.RAW_RULES,
+    *ownership.RAW_RULES,
+)
+RULES: tuple[Rule[Inventory], ...] = (
+    *groups.RULES,
+    *names.RULES,
+    *ranges.RULES,
+    *endpoints.RULES,
+    *releases.RULES,
+    *etcd.RULES,
+    *etcd_space.RULES,
+    *backup_repository.RULES,
+    *secrets.RULES,
+    *authorities.RULES,
+    *components.RULES,
+    *firewalls.RULES,
+    *documents.RULES,
+    *flags.RULES,
+    *constraints.RULES,
+    *lists.RULES,
+    *containerd.RULES,
+    *docker.RULES,
+    *node_settings.RULES,
+    *registries.RULES,
+    *checks_variables.RULES,
+    *other_tools.RULES,
+    *users.RULES,
+    *renewal.RULES,
+    *rotation.RULES,
+    *patching.RULES,
+    *ownership.RULES,
+    *addons.RULES,
+    *network_settings.RULES,
+    *dns.RULES,
+    *bootstrap.RULES,
+    *control_plane_files.RULES,
+    *security.RULES,
+)
+HOST_RULES: tuple[Rule[Context], ...] = (
+    *machines.RULES,
+    *packages.RULES,
+    *addresses.RULES,
+    *name_servers.RULES,
+    *constraints.HOST_RULES,
+    *lists.HOST_RULES,
+    *secrets.HOST_RULES,
+    *authorities.HOST_RULES,
+    *firewalls.HOST_RULES,
+    *reachability.RULES,
+    *rotation.HOST_RULES,
+    *patching.HOST_RULES,
+    *existing_cluster.RULES,
+    *containerd_edits.RULES,
+    *docker.HOST_RULES,
+    *etcd_data.RULES,
+    *etcd_space.HOST_RULES,
+    *pod_network.RULES,
+    *addons.HOST_RULES,
+    *dns.HOST_RULES,
+    *bootstrap.HOST_RULES,
+    *endpoint_move.RULES,
+    *takeover.RULES,
+    *control_plane_files.HOST_RULES,
+    *encryption.RULES,
+    *unknown_facts.RULES,
+)
+
+Subject = TypeVar("Subject")
+
+_NEEDS_QUOTES_CODE = "E0919"
+
+
+@dataclass(frozen=True)
+class Report:
+    """The sorted findings. `allowed` are those that the user suppressed with a kube_allow_* variable.
+
+    `downgraded` are the errors that do not stop `operation`, one per host. `restore_only` says that restore.yml must
+    finish without applying the settings, because one of them is invalid.
+    """
+
+    findings: tuple[Finding, ...]
+    allowed: tuple[Finding, ...]
+    operation: str = ""
+    downgraded: tuple[Finding, ...] = ()
+    restore_only: bool = False
+    control_plane_files: tuple[str, ...] = ()  # the files whose state `check_hosts` needs
+    note: str = ""  # printed before the findings
+    postponed: tuple[Finding, ...] = ()  # reported only if the hosts turn out not to be kubespray's
+
+    @property
+    def deferred(self) -> Deferred:
+        """The downgraded errors in serialized form, for `check_hosts` to re-evaluate once facts are gathered."""
+        findings = [asdict(finding) for finding in self.downgraded]
+        return {
+            "operation": self.operation,
+            "findings": findings,
+            "postponed": [asdict(finding) for finding in self.postponed],
+            "invalid": scope.invalid_variables(self.downgraded),
+        }
+
+    @property
+    def unrelated(self) -> tuple[Finding, ...]:
+        """Errors that would stop cluster.yml, but are only warnings for this operation."""
+        return tuple(finding for finding in self.findings if finding.downgrade_reason and finding.blocks == ALWAYS)
+
+    @property
+    def errors(self) -> tuple[Finding, ...]:
+        """Findings that stop the run."""
+        return tuple(finding for finding in self.findings if finding.severity == ERROR)
+
+    @property
+    def lines(self) -> list[str]:
+        """A line for each finding."""
+        return [str(finding) for finding in self.findings]
+
+    @property
+    def allowed_lines(self) -> list[str]:
+        """A line for each allowed finding, with the variable that allows it."""
+        return [f"{number(one.code)} {one.place} is allowed by {one.override}" for one in self.allowed]
+
+
+def run_rules(rules: Sequence[Rule[Subject]], subject: Subject) -> list[Finding]:
+    """Run the rules and return their findings."""
+    found: list[Finding] = []
+    for rule in rules:
+        try:
+            found.extend(rule.check(subject))
+        except Exception as error:  # one broken check must not hide what the others find
+            found.append(_crash_finding(rule.code, error))
+    return found
+
+
+def _crash_finding(code: str, error: Exception) -> Finding:
+    problem = f"raised {type(error).__name__}, which is a bug in this collection; the other checks continued"
+    return Finding(
+        "E0999", f"check {number(code)}", "", problem, "report the bug, and attach your inventory without its secrets"
+    )
+
+
+def report(inventory: Inventory, findings: Iterable[Finding], run_scope: scope.Scope, operation: str) -> Report:
+    """Build the report. Errors outside the scope are downgraded to warnings."""
+    redacted = redaction.redact(findings, inventory)
+    allowed = {finding for finding in redacted if finding.override and inventory.flag(finding.override)}
+    scoped = scope.downgrade_errors((finding for finding in redacted if finding not in allowed), run_scope, inventory)
+    downgraded = tuple(finding for finding in scoped if finding.downgrade_reason)
+    sorted_allowed = in_order(finding for finding in redacted if finding in allowed)
+    return Report(tuple(in_order(scoped)), tuple(sorted_allowed), operation, downgraded)
+
+
+def check_inventory(raw: RawInventory, today: date, operation: str = scope.FIRST_BUILD) -> Report:
+    """Check the inventory for an operation, by default the strictest. Stops early if a source is unreadable."""
+    inventory = inventory_of(raw, today)
+    found = run_rules(SOURCE_RULES, raw)
+    if not any(part.is_fatal for part in raw.unread):
+        found += run_rules(RAW_RULES, raw) + run_rules(RULES, inventory)
+    # Advice to quote a value is useless if the value is invalid even when quoted.
+    invalid = {finding.subject for finding in found if finding.code != _NEEDS_QUOTES_CODE and finding.severity == ERROR}
+    found = [one for one in found if one.code != _NEEDS_QUOTES_CODE or one.subject not in invalid]
+    result = report(inventory, found, scope.SCOPES[operation], operation)
+    if kubespray.is_its_inventory(inventory, found):
+        result = _postpone(result, inventory)
+    return replace(result, control_plane_files=tuple(control_plane.paths_to_inspect(inventory)))
+
+
+def _postpone(result: Report, inventory: Inventory) -> Report:
+    """Hold back the findings about a kubespray inventory: their advice is wrong if its cluster is running."""
+    errors = tuple(one for one in result.errors if not kubespray.is_expected(one))
+    if errors and result.operation in kubespray.READ_ONLY:
+        return replace(result, findings=errors)
+    # An inventory that is good enough for a backup is good enough to gather facts.
+    is_unusable = any(scope.SCOPES["backup"].concerns(replace(one, host=""), inventory) for one in errors)
+    if is_unusable or result.operation in kubespray.REPORT_AT_ONCE:
+        return replace(result, note=kubespray.NOTE if result.errors else "")
+    return replace(result, findings=(), postponed=result.findings, downgraded=(*result.downgraded, *result.errors))
+
+
+def postponed(inventory: Inventory) -> Report:
+    """The report that `check_inventory` held back."""
+    return Report(tuple(Finding(**one) for one in inventory.deferred.get("postponed", ())), ())
+
+
+def check_hosts(context: Context) -> Report:
+    """Check the hosts, and what the inventory would change in a running cluster."""
+    inventory, operation, held = context.inventory, context.operation, postponed(context.inventory)
+    if operation == scope.ADOPT:
+        found = run_rules(kubespray.ADOPTION_RULES, replace(context, purpose=BUILD))
+        return report(inventory, found, scope.SCOPES[operation], operation)
+    if not kubespray.hosts(context):
+        result = Report((), ()) if held.errors else _check_all(context)
+        return replace(result, findings=(*held.findings, *result.findings))
+    if operation in kubespray.READ_ONLY and context.purpose == MAINTAIN:
+        return report(inventory, run_rules(kubespray.READ_ONLY_RULES, context), scope.SCOPES[operation], operation)
+    if kubespray.is_allowed(context) and not held.errors:
+        return _check_all(context)
+    # The refusal stands alone, because no other finding's advice can help.
+    return Report(tuple(in_order(kubespray.refusal(context))), (), operation)
+
+
+def _check_all(context: Context) -> Report:
+    """Run all host rules.
+
+    Errors that the inventory check downgraded are reported again if the state of the hosts makes them blocking.
+    """
+    inventory = context.inventory
+    operation = context.operation
+    run_scope = scope.on_hosts(operation, context)
+    deferred = scope.downgrade_errors(
+        (Finding(**one) for one in inventory.deferred.get("findings", ())), run_scope, inventory
+    )
+    # An invalid variable falls back to its default, so findings about it would be misleading.
+    found = [one for one in run_rules(HOST_RULES, context) if one.subject not in inventory.invalid]
+    # The keys and flags of an unfinished rotation would be mistaken for manual changes.
+    found = [one for one in found if one.code == rotation.IN_PROGRESS and run_scope.concerns(one, inventory)] or found
+    result = report(inventory, [*(one for one in deferred if not one.downgrade_reason), *found], run_scope, operation)
+    is_after_restore = operation == scope.AFTER_RESTORE and context.purpose == BUILD
+    return replace(
+        result, restore_only=is_after_restore and scope.prevents_changes([*deferred, *result.downgraded], inventory)
+    )

@@ -1,0 +1,321 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+"""Conditions of individual hosts: reachability, disks, clocks, swap, memory, certificates and services."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from functools import partial
+from itertools import chain
+
+from ...module_utils._core.paths import RENEWAL_UNIT
+from ...module_utils._facts.health_model import HealthFacts
+from ...module_utils._facts.records import Unknown
+from ...module_utils._host import runtime
+from ...module_utils._kubeadm import disk_limits
+from .._plan import predicates
+from .model import WARNING, Cluster, Condition, Fault
+
+DAY = 86400.0
+CERTIFICATE_DAYS = 30
+#: The minimum free space on file systems for which the kubelet has no eviction threshold.
+MIN_DISK_PERCENT = 3
+MIN_INODES_PERCENT = 5
+MIN_MEMORY_PERCENT = 5
+MAX_CONNTRACK_USAGE = 0.95
+
+_CHECK_SSH = "check that the controller can reach the hosts, and that the SSH user and key are correct"
+_CHECK_LOAD = "find the cause of the load (uptime, dmesg, iostat -x 1), or raise kube_check_timeout"
+_ROTATE_CA = "run rotate.yml; if the CA has expired, follow 'Manual Rotation of CA Certificates' on kubernetes.io"
+#: Fixes for the certificates that renew_certs.yml does not renew before they expire, by name prefix.
+_RENEWAL_FIXES = {
+    **dict.fromkeys(("ca", "etcd-ca", "front-proxy-ca", "etcd's ca"), _ROTATE_CA),
+    "etcd's ": "run cluster.yml, which renews the certificates of external etcd; after they expire, renew_certs.yml",
+    "kubelet-server": "approve the kubelet's CSR (kubectl get csr, kubectl certificate approve)",
+    "kubelet-client": "find out why the kubelet has not rotated its certificate (journalctl -u kubelet); if it has"
+    " expired, run renew_certs.yml",
+}
+
+
+def unreachable_hosts(cluster: Cluster) -> Iterator[Fault]:
+    """Hosts that are unreachable, cannot run the module, or are too slow to return all facts."""
+    for host, error in cluster.errors.items():
+        if cluster.is_down(host):
+            yield Fault("unreachable", (host,), detail=error, fix="" if cluster.facts else _CHECK_SSH)
+        else:
+            yield Fault(
+                "gathering facts timed out, so the host's state is unknown", (host,), detail=error, fix=_CHECK_LOAD
+            )
+    for host, facts in cluster.facts_of(cluster.hosts):
+        if facts.timed_out:
+            yield Fault("some health checks timed out", (host,), WARNING, ", ".join(facts.timed_out), fix=_CHECK_LOAD)
+
+
+def full_disks(cluster: Cluster) -> Iterator[Fault]:
+    """File systems that are read-only, or short of space or inodes. Paths on one file system are reported together."""
+    for host, facts in cluster.facts_of(cluster.hosts):
+        disks = facts.disk or {}
+        if read_only := [path for path, disk in disks.items() if disk["read_only"]]:
+            fix = "check dmesg: the kernel remounts a file system read-only after a disk error"
+            yield Fault(f"the file system of {', '.join(read_only)} is read-only", (host,), fix=fix)
+        full_paths: dict[tuple[int, int], list[str]] = {}
+        for path, disk in disks.items():
+            total = disk["total_mib"]
+            threshold = disk_limits.threshold_mib(facts.disk_limits, path, total) or total * MIN_DISK_PERCENT / 100
+            if _is_below(MIN_INODES_PERCENT, disk["free_inodes"], disk["inodes"]) or disk["available_mib"] < threshold:
+                full_paths.setdefault((total, disk["inodes"]), []).append(path)
+        for paths in full_paths.values():
+            disk = disks[paths[0]]
+            free = f"{disk['available_mib']} of {disk['total_mib']} MiB"
+            if _is_below(MIN_INODES_PERCENT, disk["free_inodes"], disk["inodes"]):
+                free = f"{disk['free_inodes']} of {disk['inodes']} inodes"
+            yield Fault(f"the file system of {', '.join(paths)} is full: {free} are left", (host,))
+
+
+def _is_below(percent: int, free: int, total: int) -> bool:
+    return 100 * free < percent * total
+
+
+def unmounted_file_systems(cluster: Cluster) -> Iterator[Fault]:
+    """File systems in /etc/fstab or in a mount unit that are not mounted."""
+    for host, facts in cluster.facts_of(cluster.hosts):
+        if facts.unmounted:
+            yield Fault(f"the file system of {', '.join(facts.unmounted)} is not mounted", (host,))
+
+
+def clock_skew(cluster: Cluster) -> Iterator[Fault]:
+    """Clocks that differ from the majority."""
+    offsets = {
+        host: predicates.clock_offset(facts.sent, facts.started, facts.epoch, facts.received)
+        for host, facts in cluster.facts.items()
+        if facts.sent and facts.received and facts.started
+    }
+    for host, skew in predicates.skewed_clocks(offsets).items():
+        yield Fault(f"the clock is {duration(abs(skew))} {'ahead of' if skew > 0 else 'behind'} other hosts", (host,))
+
+
+def enabled_swap(cluster: Cluster) -> Iterator[Fault]:
+    """Nodes with swap enabled whose kubelet does not allow it."""
+    for host, facts in cluster.facts_of(cluster.nodes):
+        if facts.machine and predicates.swap_blocks_kubelet(devices := facts.machine["swap"], facts.swap_allowed):
+            yield Fault(f"swap is on ({', '.join(devices)}), which prevents the kubelet from starting", (host,))
+
+
+def disabled_forwarding(cluster: Cluster) -> Iterator[Fault]:
+    """Nodes whose kernel does not forward pod traffic."""
+    for host, facts in cluster.facts_of(cluster.nodes):
+        disabled = [f"net.{name.replace('/', '.')}" for name, value in (facts.forwarding or {}).items() if value == "0"]
+        if disabled:
+            yield Fault(f"forwarding of pod traffic is disabled ({', '.join(disabled)})", (host,))
+
+
+def low_memory(cluster: Cluster) -> Iterator[Fault]:
+    for host, facts in cluster.facts_of(cluster.hosts):
+        if (memory := facts.memory) and _is_below(MIN_MEMORY_PERCENT, memory.available_mib, memory.total_mib):
+            yield Fault(f"only {memory.available_mib} of {memory.total_mib} MiB of memory are available", (host,))
+
+
+def full_conntrack(cluster: Cluster) -> Iterator[Fault]:
+    """Nodes that drop new connections because the conntrack table is full."""
+    for host, facts in cluster.facts_of(cluster.nodes):
+        if (table := facts.conntrack) and table.max and table.count > table.max * MAX_CONNTRACK_USAGE:
+            yield Fault(f"the conntrack table is full ({table.count} of {table.max} entries)", (host,))
+
+
+def expiring_certificates(cluster: Cluster) -> Iterator[Fault]:
+    """Certificates that are unreadable, have expired or will expire soon, by the host's own clock."""
+    for host, facts in cluster.facts_of(cluster.hosts):
+        by_fix: dict[str, dict[str, float]] = {}
+        for one in facts.certificates or ():
+            if one.get("error"):
+                fix = "restore the file from a backup, or regenerate it with kubeadm"
+                yield Fault("a certificate cannot be read", (host,), detail=one["error"], fix=fix)
+            else:
+                fix = next((fix for prefix, fix in _RENEWAL_FIXES.items() if one["name"].startswith(prefix)), "")
+                by_fix.setdefault(fix, {})[one["name"]] = one["not_after"] - facts.epoch
+        for fix, remaining in by_fix.items():
+            expired = [name for name, seconds in remaining.items() if seconds <= 0]
+            expiring = {name: seconds for name, seconds in remaining.items() if 0 < seconds < CERTIFICATE_DAYS * DAY}
+            if expired:
+                age = duration(-min(remaining.values()))
+                yield Fault(f"{_describe_certificates(expired)} expired {age} ago", (host,), fix=fix)
+            if expiring:
+                message = f"{_describe_certificates(list(expiring))} will expire in {duration(min(expiring.values()))}"
+                yield Fault(message, (host,), WARNING, fix=fix, harmless=True)
+
+
+def _describe_certificates(names: list[str]) -> str:
+    return f"the certificate{'s' if len(names) > 1 else ''} {', '.join(names)}"
+
+
+def mismatched_signing_keys(cluster: Cluster) -> Iterator[Fault]:
+    """Control planes whose service account key differs from the majority. They reject other hosts' tokens."""
+    keys = {host: facts.signing_key for host, facts in cluster.facts_of(cluster.control_planes) if facts.signing_key}
+    majority_key = max(keys.values(), key=list(keys.values()).count, default="")
+    if not cluster.rotation and (hosts := tuple(host for host, key in keys.items() if key != majority_key)):
+        fix = "copy sa.key and sa.pub from another control plane; restart kube-apiserver and kube-controller-manager"
+        yield Fault("the service account signing key differs from the other control planes", hosts, fix=fix)
+
+
+def stopped_service(name: str, cluster: Cluster) -> Iterator[Fault]:
+    """Hosts on which a required or enabled systemd service is missing, stopped or unhealthy."""
+    required_hosts = {
+        "kubelet": cluster.nodes,
+        "haproxy": cluster.load_balancers,
+        "keepalived": cluster.load_balancers if cluster.vip else (),
+        "etcd": cluster.etcd_hosts,
+    }[name]
+    for host, facts in cluster.facts_of(cluster.hosts):
+        error = facts.kubelet_error if name == "kubelet" else None
+        start = "check journalctl -u etcd, and run systemctl start etcd" if name == "etcd" else ""
+        yield from _service_faults(name, host, facts, host in required_hosts, error, start)
+
+
+def stopped_runtime(cluster: Cluster) -> Iterator[Fault]:
+    """The fault of each host's container runtime. The lowest service that has failed is the cause."""
+    for host, facts in cluster.facts_of(cluster.hosts):
+        found = runtime.by_name(facts.kubeadm.runtime if facts.kubeadm else "")
+        faults: list[Fault] = []
+        for name in found.services:
+            error = (facts.containers or {}).get("error") if name == found.service else None
+            start = f"run systemctl start {name}, and check journalctl -u {name}"
+            faults += _service_faults(name, host, facts, host in cluster.nodes, error, start)
+        yield from sorted(faults, key=lambda fault: fault.harmless)[:1]
+
+
+def _service_faults(
+    name: str, host: str, facts: HealthFacts, is_required: bool, error: object, start: str = ""
+) -> Iterator[Fault]:
+    if isinstance(facts.services, Unknown):
+        return
+    unit = facts.services.get(name)
+    if unit is None:
+        if is_required:
+            yield Fault(f"{name} is not installed", (host,), fix="run cluster.yml to install it")
+    elif not unit.ready and (is_required or unit.enabled):
+        when = f"{duration(facts.epoch - unit.since)} ago" if unit.since else "since boot"
+        detail = f"exited {when}: {unit.last_log}" if unit.last_log else f"stopped {when}"
+        yield Fault(f"{name} is not running", (host,), detail=detail, fix=start)
+    elif error:
+        fix = f"check journalctl -u {name}, resolve the error, and run systemctl restart {name}"
+        yield Fault(f"{name} is running but unhealthy", (host,), detail=str(error), fix=fix)
+    elif is_required and not unit.enabled:
+        fix = f"run systemctl enable {name}"
+        yield Fault(f"{name} would not start after a reboot", (host,), WARNING, fix=fix, harmless=True)
+
+
+def failed_renewals(cluster: Cluster) -> Iterator[Fault]:
+    """Hosts on which the last run of the renewal timer failed."""
+    name = RENEWAL_UNIT
+    fix = f"read journalctl -u {name}, fix the cause, and run systemctl start {name}"
+    for host, facts in cluster.facts_of(cluster.hosts):
+        unit = (facts.services or {}).get(name)
+        if unit and unit.last_log:
+            yield Fault(
+                "the scheduled certificate renewal failed", (host,), WARNING, unit.last_log, fix=fix, harmless=True
+            )
+
+
+def duration(seconds: float) -> str:
+    """A duration in the largest unit that fits at least twice."""
+    for unit, size in (("days", DAY), ("hours", 3600.0), ("minutes", 60.0)):
+        if seconds >= 2 * size:
+            return f"{seconds / size:.0f} {unit}"
+    return f"{seconds:.0f} s"
+
+
+#: Conditions whose failure breaks almost everything on a host.
+MACHINE_CAUSES = ("HostsAnswer", "DisksHaveRoom", "DisksMounted", "MemoryIsLeft", "ConnectionsHaveRoom", "ClocksAgree")
+#: Conditions whose failure breaks almost every Kubernetes component on a host.
+NODE_CAUSES = (*MACHINE_CAUSES, "CertificatesAreValid")
+#: The conditions of the services that start pods and keep them running.
+NODE_SERVICES = ("ContainerdRuns", "KubeletRuns", "SystemPodsRun")
+
+CONDITIONS = (
+    Condition(
+        "HostsAnswer",  # all hosts are reachable
+        "The state of an unreachable host is unknown, and its workloads may be down.",
+        "start the machine, or check its network and sshd; if it is lost, remove it with remove_node.yml",
+        unreachable_hosts,
+    ),
+    Condition(
+        "DisksHaveRoom",  # no file system is full or read-only
+        "etcd stops when it cannot write, the kubelet evicts pods, and containers do not start.",
+        "free up space (du -xh), or enlarge the disk",
+        full_disks,
+    ),
+    Condition(
+        "DisksMounted",
+        "Data is written to the wrong disk, and the existing data appears to be lost.",
+        "mount the file system (mount -a), and find out why it was not mounted at boot",
+        unmounted_file_systems,
+    ),
+    Condition(
+        "ClocksAgree",
+        "Certificates and tokens are rejected as expired or not yet valid, and leases expire early.",
+        "synchronize the clock with NTP (systemd-timesyncd or chrony)",
+        clock_skew,
+    ),
+    Condition(
+        "MemoryIsLeft",  # enough memory is available
+        "The host slows down, and then processes are OOM-killed.",
+        "find what uses the memory (ps aux --sort=-rss), set memory limits on pods, or add memory",
+        low_memory,
+    ),
+    Condition(
+        "ConnectionsHaveRoom",  # the conntrack table is not full
+        "New connections are dropped, so Services, DNS and the API fail intermittently for some clients.",
+        "find the source of the connections (conntrack -L), or raise the conntrack limit in kube_proxy_config",
+        full_conntrack,
+    ),
+    Condition(
+        "SwapIsOff",
+        "With swap on, the kubelet exits at its next start, at the latest after a reboot.",
+        "run cluster.yml with kube_swap_off: true, or run swapoff -a and remove swap from /etc/fstab",
+        enabled_swap,
+    ),
+    Condition(
+        "KernelForwards",  # IP forwarding is enabled
+        "Pods on this node cannot reach other pods or Services.",
+        "run cluster.yml to set the sysctl, and check what overrides it at boot (sysctl --system)",
+        disabled_forwarding,
+    ),
+    Condition(
+        "CertificatesAreValid",
+        "Components reject each other's connections when a certificate has expired or a key does not match.",
+        "run renew_certs.yml, which also works while the API is down",
+        lambda cluster: chain(
+            expiring_certificates(cluster), mismatched_signing_keys(cluster), failed_renewals(cluster)
+        ),
+        ("ClocksAgree",),
+    ),
+    Condition(
+        "ContainerdRuns",
+        "No container starts or restarts on this host.",
+        "run systemctl start containerd, and check journalctl -u containerd",
+        stopped_runtime,
+        MACHINE_CAUSES,
+    ),
+    Condition(
+        "KubeletRuns",
+        "No pod starts or restarts on this node. It becomes NotReady within a minute, and its pods are evicted later.",
+        "run systemctl start kubelet, and check journalctl -u kubelet",
+        partial(stopped_service, "kubelet"),
+        (*MACHINE_CAUSES, "SwapIsOff", "CertificatesAreValid", "HostsAreNodes", "ContainerdRuns"),
+    ),
+    Condition(
+        "HaproxyRuns",
+        "Clients cannot reach the API through this host. Without a second load balancer, the API is down.",
+        "run systemctl start haproxy, and check journalctl -u haproxy",
+        partial(stopped_service, "haproxy"),
+        MACHINE_CAUSES,
+    ),
+    Condition(
+        "KeepalivedRuns",
+        "This host cannot take over the virtual IP when another load balancer fails.",
+        "run systemctl start keepalived, and check journalctl -u keepalived",
+        partial(stopped_service, "keepalived"),
+        MACHINE_CAUSES,
+    ),
+)

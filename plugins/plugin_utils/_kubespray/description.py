@@ -1,0 +1,143 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Describes kubespray's cluster as an inventory of this collection."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import dataclass
+from urllib.parse import urlsplit
+
+from ...module_utils._adoption import layout
+from ...module_utils._adoption.survey import TIMER_ENABLED, Survey
+from ...module_utils._api.nodes import CONTROL_PLANE_TAINT
+from ...module_utils._core import paths
+from ...module_utils._kubeadm import drift
+from .._inventory.model import RawInventory, Source, parse_address, parse_networks
+from .._inventory.variables import VARIABLES, default_of
+from .._plan.sans import endpoint_host
+from . import component_settings, node_settings
+from .cluster import Cluster
+from .component_settings import Variables
+
+#: Where the inventory has its copies of the files in /etc/kubernetes.
+FILES = "{{ inventory_dir }}/files"
+
+
+@dataclass(frozen=True)
+class Description:
+    """`files` has the content of kube_control_plane_files by `src`."""
+
+    groups: dict[str, list[str]]
+    variables: Variables
+    host_variables: dict[str, Variables]
+    files: dict[str, str]
+
+    def raw(self) -> RawInventory:
+        """As the checks would read it."""
+        values = {
+            host: {name: value for name, value in {**self.variables, **own}.items() if name in VARIABLES}
+            for host, own in self.host_variables.items()
+        }
+        sources = {src: Source(text) for src, text in self.files.items()}
+        return RawInventory({"all": list(values), **self.groups}, values, sources=sources)
+
+
+def addresses(host: Survey) -> str:
+    """The value of kube_node_ip."""
+    peer = urlsplit(host.etcd_flags.get("initial-advertise-peer-urls", "")).hostname
+    return dict(host.kubelet_flags).get("node-ip") or peer or ""
+
+
+def describe(cluster: Cluster) -> Description:
+    """The cluster must have no obstacles."""
+    first = cluster.first_control_plane
+    sources = {
+        old: {"path": new, "src": FILES + new.removeprefix(paths.KUBERNETES)}
+        for old, new in component_settings.file_paths(first).items()
+    }
+    kubelet, own_kubelets = node_settings.split_kubelets(cluster.nodes, cluster.api.stored.cluster["networking"])
+    nodes = {name: node_settings.host_variables(host) for name, host in cluster.nodes.items()}
+    shared = {
+        key: node_settings.most_common([one[key] for one in nodes.values()]) for key in next(iter(nodes.values()))
+    }
+    variables = {
+        **_cluster_variables(cluster, first),
+        **component_settings.control_plane(first, cluster.api.stored),
+        "kube_control_plane_files": list(sources.values()),
+        **component_settings.etcd(next(iter(cluster.members.values())), cluster.etcd_version, cluster.is_stacked),
+        **component_settings.kube_proxy(cluster.api.stored),
+        "kube_kubelet_config": kubelet,
+        **shared,
+    }
+    hosts = {
+        name: {
+            **_without_defaults(
+                {
+                    "kube_node_ip": addresses(host),
+                    "kube_node_name": "" if host.node_name == name else host.node_name,
+                    "kube_node_kubelet_config": own_kubelets.get(name, {}),
+                }
+            ),
+            **{key: value for key, value in nodes.get(name, {}).items() if value != shared[key]},
+        }
+        for name, host in cluster.hosts.items()
+    }
+    files = {entry["src"]: component_settings.file_content(first, old) for old, entry in sources.items()}
+    return Description(_groups(cluster), _without_defaults(variables), hosts, files)
+
+
+def _without_defaults(variables: Variables) -> Variables:
+    return {name: value for name, value in variables.items() if name not in VARIABLES or value != default_of(name)}
+
+
+def _groups(cluster: Cluster) -> dict[str, list[str]]:
+    """A control plane is in kube_node if it has no control plane taint."""
+    key = CONTROL_PLANE_TAINT["key"]
+    tainted = {node["name"] for node in cluster.api.nodes if any(taint.get("key") == key for taint in node["taints"])}
+    groups = {
+        "kube_control_plane": list(cluster.control_planes),
+        "kube_node": [name for name, host in cluster.nodes.items() if not (host.running and host.node_name in tainted)],
+        "etcd": [] if cluster.is_stacked else list(cluster.members),
+    }
+    return {name: hosts for name, hosts in groups.items() if hosts}
+
+
+def _cluster_variables(cluster: Cluster, first: Survey) -> Variables:
+    stored = cluster.api.stored.cluster
+    network, endpoint, repository = stored["networking"], stored["controlPlaneEndpoint"], stored["imageRepository"]
+    servers = [ip for host in cluster.control_planes.values() for ip in addresses(host).split(",")]
+    has_load_balancer, sandbox = endpoint_host(endpoint) not in servers, node_settings.sandbox_image(first)
+    return {
+        "adopt_inventory": True,
+        "kube_version": cluster.version,
+        "kube_cluster_name": stored["clusterName"],
+        "kube_dns_domain": network["dnsDomain"],
+        "kube_pod_subnet": network["podSubnet"],
+        "kube_service_subnet": network["serviceSubnet"],
+        "kube_network_plugin": "none",
+        "kube_allow_resolver_in_ranges": _hosts_use_cluster_dns(cluster),
+        "kube_image_repository": repository,
+        "kube_sandbox_image": "" if sandbox.startswith(f"{repository}/pause:") else sandbox,
+        "kube_api_endpoint": endpoint if has_load_balancer else "",
+        "kube_api_on_localhost": bool(cluster.needing(layout.PROXY)) and not has_load_balancer,
+        "kube_cert_extra_sans": _extra_sans(cluster),
+        "kube_renew_schedule": "daily" if TIMER_ENABLED in first.texts else "",
+    }
+
+
+def _hosts_use_cluster_dns(cluster: Cluster) -> bool:
+    services = parse_networks(cluster.api.stored.cluster["networking"]["serviceSubnet"])
+    text = "\n".join(host.texts.get("/etc/resolv.conf", "") for host in cluster.hosts.values())
+    servers = filter(None, map(parse_address, re.findall(r"^nameserver\s+(\S+)", text, re.MULTILINE)))
+    return any(server in network for server in servers for network in services)
+
+
+def _extra_sans(cluster: Cluster) -> list[str]:
+    """The SANs of all API servers, without those that every certificate gets."""
+    stored = cluster.api.stored.cluster
+    service, network = "kubernetes.default.svc", stored["networking"]
+    automatic = {"kubernetes", "kubernetes.default", service, f"{service}.{network['dnsDomain']}"}
+    automatic |= {"localhost", "127.0.0.1", str(parse_networks(network["serviceSubnet"])[0][1])}
+    served = (name for host in cluster.control_planes.values() if host.running for name in host.running.sans)
+    return [name for name in dict.fromkeys([*drift.certificate_names(stored), *served]) if name not in automatic]

@@ -1,0 +1,497 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Builds the plan from the inventory and the facts of all hosts."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import replace
+from typing import cast
+
+from ...module_utils._core import versions
+from ...module_utils._core.addresses import etcd_client_url, etcd_peer_url
+from ...module_utils._etcd.release import default_version
+from ...module_utils._facts.model import HostFacts
+from ...module_utils._kubeadm import drift
+from ...module_utils._kubeadm.host_state import COMPLETE, CONTROL_PLANE, NONE, PARTIAL
+from ...module_utils._runtime.images import missing_images
+from .._inventory import cis, hooks
+from .._inventory.model import Inventory, parse_address
+from . import (
+    addons,
+    api_server_files,
+    authorities,
+    bootstrap,
+    calico,
+    container_runtime,
+    control_plane,
+    dns,
+    encryption,
+    endpoint_move,
+    etcd_settings,
+    flannel,
+    handover,
+    hardening,
+    kubespray,
+    load_balancer,
+    node_settings,
+    packages,
+    proxy,
+    renewal,
+    repair,
+    runtimes,
+    snapshots,
+)
+from . import changes as plan_changes
+from . import documents as plan_documents
+from . import endpoint as plan_endpoint
+from . import images as plan_images
+from .firewall import Firewalls
+from .model import Etcd, EtcdMember, HostPlan, HostRollout, Plan
+from .rollout import Rollout
+from .sans import api_server_sans
+
+INIT = "init"
+JOIN_CONTROL_PLANE = "join_control_plane"
+JOIN_WORKER = "join_worker"
+CHANGE_CONTROL_PLANE = "change_control_plane"
+CHANGE_WORKER = "change_worker"
+NO_ACTION = "none"
+#: The kubeadm command that each action runs.
+_COMMANDS = {INIT: "init", JOIN_CONTROL_PLANE: "join", JOIN_WORKER: "join"}
+UNKNOWN = "unknown"
+
+
+def node_addresses(inventory: Inventory, host: str, facts: HostFacts | None) -> list[str]:
+    """The host's node IPs: from variables, otherwise from DNS, otherwise the host's only address.
+
+    For dual stack, an address of the other IP family is added if the same interface has exactly one. The list is empty
+    if no address is found or the choice is ambiguous.
+    """
+    node_ips = inventory.declared_addresses(host) or _detected_address(inventory, host, facts)
+    families = {network.version for network in inventory.pod_networks()}
+    if facts is None or len(node_ips) != 1 or len(families) != 2:
+        return node_ips
+    primary = facts.interface_of(node_ips[0])
+    other_family = [
+        address.address
+        for address in facts.addresses or ()
+        if primary and address.interface == primary.interface and (":" in address.address) != (":" in node_ips[0])
+    ]
+    other_family = [address for address in other_family if _is_routable(address)]
+    return node_ips + (other_family if len(other_family) == 1 else [])
+
+
+def _detected_address(inventory: Inventory, host: str, facts: HostFacts | None) -> list[str]:
+    if facts is None:
+        return []
+    vip = parse_address(inventory.text("kube_api_vip"))
+    ips = [address.address for address in facts.addresses or () if _is_routable(address.address) and address.ip != vip]
+    for name in (inventory.plain_text(host, "ansible_host"), host):
+        found = [address for address in (facts.resolved or {}).get(name, ()) if address in ips]
+        if found:
+            return found[:1]
+    return ips if len(ips) == 1 else []
+
+
+def _is_routable(address: str) -> bool:
+    parsed = parse_address(address)
+    return parsed is not None and not (parsed.is_loopback or parsed.is_link_local)
+
+
+def first_addresses(inventory: Inventory, facts: Mapping[str, HostFacts]) -> dict[str, str]:
+    """Each host's first node IP, "" if unknown."""
+    return {host: next(iter(node_addresses(inventory, host, facts.get(host))), "") for host in inventory.hosts}
+
+
+def correct_states(inventory: Inventory, facts: Mapping[str, HostFacts]) -> dict[str, HostFacts]:
+    """The facts, with each host's state checked against the cluster.
+
+    A complete host whose Node object or etcd member is gone has to rejoin, and counts as partial. This does not apply
+    if kubeadm was still running on the host (`waited`): it may have joined after the first control plane was queried.
+    """
+    first_cp = next(
+        (facts[host] for host in existing_control_planes(inventory, facts) if facts[host].cluster_nodes), None
+    )
+    if first_cp is None:
+        return dict(facts)
+    registered_nodes = _node_names(first_cp)
+    result = {}
+    for host, host_facts in facts.items():
+        name = host_facts.node_name or inventory.node_name(host)
+        reasons = []
+        if name not in registered_nodes and name not in _node_names(host_facts):
+            reasons.append("its Node object is gone")
+        if host_facts.role == CONTROL_PLANE and _lost_etcd_membership(host_facts, name, first_cp):
+            reasons.append("its etcd member is gone")
+        if (
+            reasons
+            and not host_facts.waited
+            and host_facts.state == COMPLETE
+            and host_facts.ca_sha256 == first_cp.ca_sha256
+        ):
+            host_facts = replace(host_facts, state=PARTIAL, reasons=(*host_facts.reasons, *reasons), leftovers=())
+        result[host] = host_facts
+    return result
+
+
+def _lost_etcd_membership(host_facts: HostFacts, name: str, first_cp: HostFacts) -> bool:
+    """Whether this control plane has been removed from stacked etcd, according to all members.
+
+    `first_cp` must itself be a member. That rules out external etcd, where no control plane is a member.
+    """
+    members_agree = bool(first_cp.cluster and first_cp.cluster.etcd and first_cp.cluster.etcd["agreement"])
+    return (
+        members_agree
+        and _lists_member(first_cp, first_cp.node_name, first_cp)
+        and not (_lists_member(first_cp, name, host_facts) or _lists_member(host_facts, name, host_facts))
+    )
+
+
+def _lists_member(source: HostFacts, name: str, host_facts: HostFacts) -> bool:
+    """Whether the etcd member list in the facts `source` includes the host, by name or by peer URL."""
+    urls = {etcd_peer_url(one.address) for one in host_facts.addresses or ()}
+    return bool(name) and any(one["name"] == name or urls.intersection(one["peer_urls"]) for one in source.etcd_members)
+
+
+def _node_names(facts: HostFacts) -> set[str]:
+    return {node["name"] for node in facts.cluster_nodes}
+
+
+def existing_control_planes(inventory: Inventory, facts: Mapping[str, HostFacts]) -> list[str]:
+    """Control planes of an existing cluster. Those with a ready API server come first."""
+    complete = [
+        host
+        for host in inventory.control_planes
+        if host in facts and facts[host].state == COMPLETE and facts[host].role == CONTROL_PLANE
+    ]
+    return sorted(complete, key=lambda host: not facts[host].api_ready)
+
+
+def replaced_control_planes(inventory: Inventory, facts: Mapping[str, HostFacts]) -> list[str]:
+    """Control planes that rejoin while etcd still lists their old member.
+
+    Until they have joined, no other member may restart, so no other control plane can be changed.
+    """
+    existing = existing_control_planes(inventory, facts)
+    joining = [host for host in inventory.control_planes if host in facts and facts[host].state != COMPLETE]
+    if not existing or inventory.etcd_hosts:
+        return []
+    first = facts[existing[0]]
+    return [host for host in joining if _lists_member(first, inventory.node_name(host), facts[host])]
+
+
+def incomplete_control_planes(inventory: Inventory, facts: Mapping[str, HostFacts]) -> list[str]:
+    """Control planes on which kubeadm init or join did not complete."""
+    return [
+        host
+        for host in inventory.control_planes
+        if host in facts and facts[host].state == PARTIAL and facts[host].role == CONTROL_PLANE
+    ]
+
+
+def first_control_plane(inventory: Inventory, facts: Mapping[str, HostFacts]) -> str:
+    """The control plane from which the playbooks query and change the cluster, "" if there is none.
+
+    A running control plane is preferred, then a partly initialized one (to keep its data), then the first in the group.
+    """
+    existing = existing_control_planes(inventory, facts)
+    candidates = existing or incomplete_control_planes(inventory, facts) or list(inventory.control_planes)
+    return candidates[0] if candidates else ""
+
+
+def etcd_version(inventory: Inventory) -> str:
+    """The version of external etcd and of the etcd tools."""
+    return inventory.text("kube_etcd_version") or default_version(inventory.text("kube_version"))
+
+
+def _etcd_plan(
+    inventory: Inventory, facts: Mapping[str, HostFacts], addresses: Mapping[str, str], stored: Mapping[str, object]
+) -> Etcd:
+    """The etcd topology. `stored` is the cluster's ClusterConfiguration."""
+    members = [
+        EtcdMember(host=host, name=host, address=ip, client_url=etcd_client_url(ip), peer_url=etcd_peer_url(ip))
+        for host, ip in ((host, addresses[host]) for host in inventory.etcd_hosts)
+    ]
+    is_unmanaged = plan_changes.has_unmanaged_etcd(inventory, stored)
+    urls = [member["client_url"] for member in members]
+    return {
+        "external": is_unmanaged or bool(members),
+        "version": etcd_version(inventory),
+        "members": members,
+        "endpoints": plan_changes.etcd_servers(inventory, [], stored) if is_unmanaged else urls,
+        "quota_bytes": etcd_settings.desired_quota(inventory)[1],
+        "expose_metrics": inventory.flag("kube_metrics"),
+        "snapshot_hosts": snapshots.hosts(inventory, facts),
+    }
+
+
+def older_kubelet(inventory: Inventory, host_facts: HostFacts | None) -> str:
+    """The kubelet version if it is older than kube_version, else "". cluster.yml keeps that version installed."""
+    desired = versions.parse(inventory.text("kube_version"))
+    kubelet = (
+        versions.parse((host_facts.versions or {}).get("kubelet", ""))
+        if host_facts and host_facts.state == COMPLETE
+        else None
+    )
+    return str(kubelet) if kubelet and desired and kubelet < desired else ""
+
+
+def stored_changes(first: HostFacts, configuration: Sequence[dict[str, object]]) -> list[str]:
+    """The kubeadm ConfigMaps that differ from the inventory."""
+    return list(drift.stored_changes(first.stored_config, drift.desired_configuration(configuration)))
+
+
+def make(
+    inventory: Inventory, facts: Mapping[str, HostFacts], builds: bool = True, delegates: Collection[str] = ()
+) -> Plan:
+    """The plan. `builds` is true if the playbook initializes, joins and reconfigures hosts.
+
+    `facts` come from `correct_states`. Unreachable hosts have none: their state is `unknown` and they have no action.
+    `delegates` are excluded by --limit: they have facts, but are not changed.
+    """
+    return _Planner(inventory, facts, builds, delegates).plan()
+
+
+class _Planner:
+    """Computes the cluster-wide values once, and builds the plan of the cluster and of each host from them."""
+
+    def __init__(self, inventory: Inventory, facts: Mapping[str, HostFacts], builds: bool, delegates: Collection[str]):
+        self.inventory, self.facts, self.is_build, self.delegates = inventory, facts, builds, delegates
+        self.initialized = initialized = bool(existing_control_planes(inventory, facts))
+        self.is_new = all(facts[host].state == NONE for host in inventory.control_planes if host in facts)
+        self.first_host = first = first_control_plane(inventory, facts)
+        self.replaced = replaced_control_planes(inventory, facts)
+        self.needs_repair = builds and bool(repair.objects(inventory, facts, first))
+        self.images = plan_images.required_images(inventory)
+        self.addresses = addresses = first_addresses(inventory, facts)
+        self.node_subnets = proxy.networks(addresses.values())
+        self.endpoint = endpoint = plan_endpoint.decide(inventory, addresses, next(iter(inventory.control_planes), ""))
+        self.former_endpoints = endpoint_move.old_endpoints(facts, endpoint) if initialized else []
+
+        stored = facts[first].cluster_configuration if initialized else {}
+        self.sans = api_server_sans(
+            [],  # no control planes: kubeadm adds each one's own name, so scaling does not change this list
+            str(endpoint),
+            inventory.text("kube_api_vip"),
+            [{"name": host, "address": addresses[host]} for host in inventory.load_balancers],
+            plan_endpoint.extra_sans(inventory),
+            endpoint_move.old_sans(self.former_endpoints, facts[first]) if initialized else [],
+        )
+        self.etcd = _etcd_plan(inventory, facts, addresses, stored)
+        members = cast("list[Mapping[str, str]]", self.etcd["members"])
+        etcd_servers = plan_changes.etcd_servers(inventory, members, stored)
+        self.encryption = encryption.plan(inventory, facts, first)
+        has_key = bool(self.encryption["source"])
+        self.settings = plan_documents.settings(inventory, str(endpoint), self.sans, etcd_servers, has_key)
+        self.has_files = bool(control_plane.files(inventory))
+        servers = [facts[host] for host in existing_control_planes(inventory, facts)]
+        self.pod_security = control_plane.pod_security(inventory, servers)
+        self.configuration = plan_documents.existing_cluster_documents(self.settings)
+        self.changes = plan_changes.hosts(inventory, facts, first if initialized else "", self.configuration)
+        # Workers read the kubelet configuration from the cluster, and only a control plane can store it there.
+        cannot_store = first in delegates and drift.KUBELET_MAP in stored_changes(facts[first], self.configuration)
+        self.changing: Collection[str] = () if self.replaced or cannot_store else self.changes
+
+        keeps_old = initialized and endpoint_move.keeps_old_listeners(inventory, facts, endpoint)
+        previous_listeners = (
+            endpoint_move.old_listeners(inventory, facts, endpoint.kind) if self.former_endpoints or keeps_old else {}
+        )
+        unneeded_services = endpoint_move.unneeded_services(inventory, facts, endpoint.kind)
+        self.load_balancer = load_balancer.settings(inventory, facts, addresses, previous_listeners, unneeded_services)
+        self.haproxy_hosts = set(self.load_balancer["hosts"])
+        self.rollout = Rollout(inventory, facts, addresses, self.haproxy_hosts, previous_listeners)
+        can_move = initialized and not self.replaced
+        self.stale_kubeconfigs = endpoint_move.kubeconfigs(inventory, facts, self.configuration) if can_move else []
+        self.stale_listeners = set() if self.replaced or keeps_old else {*unneeded_services, *previous_listeners}
+        self.firewalls = Firewalls(inventory, facts, facts[first] if initialized else None, self._node_ips)
+        # Postponed changes and nodes that were not inspected may still use old ports.
+        self.may_close_ports = builds and not (self.replaced or keeps_old or cannot_store)
+
+    def plan(self) -> Plan:
+        inventory, facts, first = self.inventory, self.facts, self.facts.get(self.first_host)
+        admin_host = plan_endpoint.admin_host(inventory, facts)
+        nodes = handover.nodes(inventory, facts.keys() - self.delegates)
+        if self.is_build:  # other playbooks do not install and verify runtimes
+            runtimes.add_labels(nodes, inventory, first)
+        changed_nodes = [inventory.node_name(host) for host in self.changing if host not in self.delegates]
+        # In check mode, the API cannot be queried if kubeadm init did not finish on the first control plane.
+        can_query = first is not None and first.state != PARTIAL and not repair.is_locked_out(first)
+        final_steps = handover.final_steps(nodes, changed_nodes, first, facts.get(admin_host), self.is_new)
+        return {
+            "first_control_plane": self.first_host,
+            "initialized": self.initialized,
+            "is_new": self.is_new,
+            "can_check_cluster": self.is_build and can_query,
+            "restore_only": False,  # the action plugin sets it from the result of the checks
+            "restore_keep_etcd": inventory.flag("kube_restore_keep_etcd"),
+            "upgrade_batch": inventory.text("kube_upgrade_batch"),
+            "own_variables": sorted(
+                {name for host in inventory.values for name in inventory.strings("kube_own_variables", host)}
+            ),
+            "repair": repair.options(inventory, facts),
+            "endpoint": str(self.endpoint),
+            "endpoint_kind": self.endpoint.kind,
+            "former_endpoints": self.former_endpoints,
+            "renewal": renewal.settings(inventory),
+            "admin_endpoint": str(
+                plan_endpoint.admin_kubeconfig_endpoint(inventory, self.endpoint, self.addresses, admin_host)
+            ),
+            "kubeconfig_hints": plan_endpoint.kubeconfig_hints(inventory, self.addresses, admin_host),
+            "admin_host": admin_host,
+            "api_server_sans": self.sans,
+            "configuration": self.configuration,
+            "ca_cert_hash": (first.ca_sha256 or None) if first and self.initialized else None,
+            "related_ca_hashes": authorities.of_cluster(facts, self.first_host),
+            "images": self.images,
+            "load_balancer": self.load_balancer,
+            "firewall_sources": self.firewalls.sources,
+            "flannel_interface": flannel.interface(inventory, self.addresses, first),
+            "flannel_selector": dict(installed.selector) if (installed := flannel.installed(first)) else {},
+            "calico_autodetection": calico.autodetection(inventory, first),
+            "has_pod_network": handover.has_pod_network(first),
+            "kubespray": kubespray.backup(inventory, first, self.etcd["version"]),
+            "dns": dns.settings(inventory),
+            "manifests": inventory.strings("kube_manifests"),
+            "cloud_provider": bool(bootstrap.cloud_flags(inventory)),
+            "etcd": self.etcd,
+            "versions": plan_images.component_versions(inventory),
+            "nodes": nodes,
+            "runtime_classes": runtimes.classes(inventory, first) if self.is_build else None,
+            "left_to_hand_over": final_steps if self.is_build else {},
+            "kubelets": addons.allowed_kubelet_ips(inventory, first, self._node_ips),
+            "control_planes_take_pods": any(map(inventory.takes_pods, inventory.control_planes)),
+            "hosts": {host: self._host_plan(host) for host in inventory.hosts},
+            "rollout_order": self.rollout.order(),
+            "changes": self.changes,
+            "change_order": plan_changes.control_plane_order(inventory, facts),
+            "kubelet_canary": plan_changes.kubelet_canary(inventory, facts, self.changes, self.configuration),
+            "files": [dict(file) for file in api_server_files.by_flag(inventory).values()],
+            "encryption": self.encryption,
+            "pod_security": self.pod_security,
+            "postponed": sorted(self.changes.keys() - self.changing),
+        }
+
+    def _node_ips(self, host: str) -> list[str]:
+        return node_addresses(self.inventory, host, self.facts.get(host))
+
+    def _host_plan(self, host: str) -> HostPlan:
+        inventory, host_facts = self.inventory, self.facts.get(host)
+        addresses, action, is_node = self._node_ips(host), self._action(host), host in inventory.nodes
+        interfaces = [host_facts.interface_of(address) for address in addresses] if host_facts else []
+        images = self.images["control_plane" if inventory.is_control_plane(host) else "worker"] if is_node else []
+        # A host with `leftovers` has joined and only has temporary files left, so it must not be reset.
+        clean = host_facts is not None and host_facts.state == PARTIAL and not host_facts.leftovers and is_node
+        roles = {
+            "control_plane": inventory.is_control_plane(host),
+            "worker": host in inventory.workers,
+            "load_balancer": host in inventory.load_balancers,
+            "etcd": host in inventory.etcd_hosts,
+        }
+        return {
+            "node_name": inventory.node_name(host),
+            "node_ip": self.addresses[host],
+            "node_ips": addresses,
+            "roles": [role for role, has_role in roles.items() if has_role],
+            "is_node": is_node,
+            "has_load_balancer": host in self.haproxy_hosts,
+            "localhost_port": load_balancer.localhost_port(inventory, host, host_facts),
+            "state": host_facts.state if host_facts else UNKNOWN,
+            "action": action,
+            "groups": self._groups(host, action),
+            "clean": clean,
+            "forget_member": self.initialized and host_facts is not None and (clean or host_facts.state == NONE),
+            "schedulable": inventory.takes_pods(host),
+            "version": older_kubelet(inventory, host_facts) if self.is_build else "",
+            "os": packages.operating_system(host_facts) if host_facts else {},
+            "router_interfaces": list(host_facts.router_interfaces or ()) if host_facts else [],
+            "packages": packages.extra_packages(inventory, self.haproxy_hosts, host),
+            "containerd_version": packages.containerd_line(inventory, self.facts, host),
+            "allow_downgrade": packages.allows_downgrade(host_facts),
+            "sysctls": packages.sysctls(inventory, self.facts, host),
+            "baseline": node_settings.baseline_steps(inventory, host, host_facts),
+            "firewall": self.firewalls.options(host),
+            "runtimes": runtimes.handlers(inventory, host),
+            "kubelet_patch": node_settings.patch(inventory, host, host_facts),
+            "kubelet_files": node_settings.kubelet_files(inventory, host, host_facts),
+            "images": images,
+            "missing_images": missing_images(images, container_runtime.present_images(inventory, host, host_facts)),
+            "rollout": cast(HostRollout, self.rollout.host(host)),
+            "documents": self._documents(host, addresses, action),
+            "added_kubelet_args": bootstrap.added_kubelet_args(inventory, host),
+            "file_permissions": hardening.is_enabled(inventory, cis.FILE_PERMISSIONS),
+            "no_proxy": proxy.no_proxy(inventory, host, interfaces, self.node_subnets, self.endpoint.host),
+        }
+
+    def _action(self, host: str) -> str:
+        if host not in self.facts or host not in self.inventory.nodes:
+            return NO_ACTION
+        is_control_plane = self.inventory.is_control_plane(host)
+        if self.facts[host].state == COMPLETE:
+            change = CHANGE_CONTROL_PLANE if is_control_plane else CHANGE_WORKER
+            return change if host in self.changing else NO_ACTION
+        if not is_control_plane:
+            return JOIN_WORKER
+        return INIT if host == self.first_host and not self.initialized else JOIN_CONTROL_PLANE
+
+    def _documents(self, host: str, addresses: Sequence[str], action: str) -> list[dict[str, object]]:
+        if action in _COMMANDS:
+            return plan_documents.host_documents(self.inventory, self.settings, host, addresses, _COMMANDS[action])
+        return self.configuration if host in self.changing else []
+
+    def _groups(self, host: str, action: str) -> list[str]:
+        host_facts = self.facts.get(host)
+        has_drained_backends = bool(host_facts and host_facts.load_balancer and host_facts.load_balancer["drained"])
+        may_have_drained = not self.is_build or has_drained_backends
+        is_first = host == self.first_host
+        applies_manifests = is_first and self.is_build and bootstrap.has_pending_manifests(self.inventory, host_facts)
+        groups = {
+            action: self.is_build,
+            "planned": True,
+            "first": is_first,
+            "manifests": applies_manifests,
+            "dns": is_first and dns.is_pending(self.inventory, host_facts, applies_manifests or not self.is_build),
+            "baseline": bool(node_settings.baseline_steps(self.inventory, host, host_facts)),
+            **self.firewalls.groups(host, self.may_close_ports),
+            "keepalived": self._starts_keepalived_last(host),
+            "load_balancer": self.initialized and host in self.haproxy_hosts and may_have_drained,
+            "etcd_snapshot": snapshots.timer_differs(self.inventory, self.facts, host, self.etcd),
+            **addons.groups(self.inventory, host, host_facts, host == self.first_host),
+            "move_control_plane": self.is_build and host in self.stale_kubeconfigs,
+            "old_endpoint": self.is_build and host in self.stale_listeners,
+            "renewal_timer": self.is_build and renewal.timer_differs(self.inventory, host, host_facts),
+            "replaced": self.is_build and host in self.replaced,
+            "join_together": self.is_build and self._joins_in_parallel(action),
+            "join_hooks": self.is_build and self._has_pending_join_hooks(host, action),
+            "repair": self.needs_repair and host_facts is not None,
+            **(self._security_groups(host, action) if self.is_build and self.inventory.is_control_plane(host) else {}),
+        }
+        return [f"quorum_{name}" for name, is_member in groups.items() if is_member]
+
+    def _security_groups(self, host: str, action: str) -> dict[str, bool]:
+        """The dynamic host groups that select this control plane for the file, Pod Security and encryption plays."""
+        steps = self.encryption
+        is_source = host == steps["source"] and (steps["generate"] or bool(steps["copy_to"]))
+        has_postponed_changes = any(name not in self.changing for name in self.changes)
+        return {
+            "control_plane_files": self.has_files and action in _COMMANDS,
+            "pod_security": host == self.first_host and bool(self.pod_security["level"]),
+            "encryption_key": is_source or host in steps["copy_to"],
+            "encryption": bool(steps["finish"]) and not has_postponed_changes,
+        }
+
+    def _has_pending_join_hooks(self, host: str, action: str) -> bool:
+        is_pending = action in _COMMANDS or (host in self.facts and self.facts[host].join_hook_pending)
+        return is_pending and bool(self.inventory.mapping(hooks.VARIABLE, host).get(hooks.AFTER_JOIN))
+
+    def _joins_in_parallel(self, action: str) -> bool:
+        """Whether the host joins at the same time as the control planes of a new cluster."""
+        peers = [host for host in self.inventory.control_planes if host in self.facts and host != self.first_host]
+        return self.is_new and bool(peers) and action in (JOIN_CONTROL_PLANE, JOIN_WORKER)
+
+    def _starts_keepalived_last(self, host: str) -> bool:
+        """Whether to delay keepalived until its peers are configured, so that only one host holds the virtual IP."""
+        if host not in self.haproxy_hosts or not self.load_balancer["vip"] or self.rollout.step(host) == "stage":
+            return False
+        peer_steps = map(self.rollout.step, self.inventory.load_balancers)
+        return load_balancer.has_vip_on_nodes(self.inventory) or "stage" in peer_steps

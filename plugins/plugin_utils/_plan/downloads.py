@@ -1,0 +1,95 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""The images and files that hosts download for an inventory."""
+
+from __future__ import annotations
+
+import re
+from collections import defaultdict
+from collections.abc import Iterable
+from typing import Callable, NamedTuple, cast
+
+from ...module_utils._addons import charts
+from ...module_utils._core.errors import QuorumError
+from ...module_utils._etcd import release
+from ...module_utils._runtime.images import Image, parse_reference
+from .._inventory.model import Inventory
+from . import addons, cluster, container_runtime
+from . import images as plan_images
+
+_IMAGE = re.compile(r"""^[ -]*image: *["']?([^\s"'#]+)""", re.MULTILINE)
+_ARCHITECTURES = ("amd64", "arm64")
+_TOOL_VARIABLES = {"helm": "kube_helm_archive", "kompose": "kube_kompose", "kustomize": "kube_kustomize_archive"}
+
+
+class File(NamedTuple):
+    """A file and its SHA-256 in hex, which is "" if it is not known before the download."""
+
+    url: str
+    sha256: str
+
+
+def images(inventory: Inventory, manifests: Iterable[str]) -> list[Image]:
+    """All container images that the cluster uses. `manifests` are the contents of the user's manifests."""
+    found = [
+        *plan_images.all_images(inventory),
+        *(name for text in manifests for name in _IMAGE.findall(text)),
+        *(
+            str(name)
+            for addon in addons.enabled_addons(inventory).values()
+            for name in cast("list[object]", addon["images"])
+        ),
+    ]
+    return list(dict.fromkeys(map(parse_reference, found)))
+
+
+def files(inventory: Inventory) -> list[File]:
+    """All archives, charts and manifests that hosts download."""
+    plugin = inventory.text("kube_network_plugin")
+    found = _etcd_archives(inventory)
+    for tool in _TOOL_VARIABLES:
+        if tool in inventory.strings("kube_tools") or (tool, plugin) == ("helm", "cilium"):
+            found += _tool_files(inventory, tool)
+    variable_prefix = {"cilium": "kube_cilium_chart", "calico": "kube_calico_manifest"}.get(plugin)
+    if variable_prefix:
+        url = inventory.text(f"{variable_prefix}_url").replace("{version}", inventory.text(f"kube_{plugin}_version"))
+        found.append(File(url, _sha256(url, inventory.text(f"{variable_prefix}_checksum"))))
+    for addon in addons.enabled_addons(inventory).values():
+        if "manifest" in addon:
+            url = f"{inventory.text('kube_addons_mirror') or 'https:/'}/{addon['manifest']}"
+            found.append(File(url, _sha256(url, str(addon["checksum"]))))
+    for url, checksum, known in container_runtime.archives(inventory):
+        found += _archives_per_architecture(url, checksum, defaultdict(str, known).__getitem__)
+    return found
+
+
+def _tool_files(inventory: Inventory, tool: str) -> list[File]:
+    url = inventory.text(f"{_TOOL_VARIABLES[tool]}_url").replace("{version}", inventory.text(f"kube_{tool}_version"))
+    checksum = inventory.text(f"{_TOOL_VARIABLES[tool]}_checksum")
+    return _archives_per_architecture(url, checksum, lambda arch: _sha256(url.replace("{arch}", arch), ""))
+
+
+def _etcd_archives(inventory: Inventory) -> list[File]:
+    version = cluster.etcd_version(inventory)
+    url = release.archive_url(inventory.text("kube_etcd_archive_url"), version, "{arch}")
+    checksum = inventory.text("kube_etcd_archive_checksum")
+    return _archives_per_architecture(url, checksum, lambda arch: release.KNOWN_DIGESTS.get((version, arch), ""))
+
+
+def _archives_per_architecture(url: str, checksum: str, known_digest: Callable[[str], str]) -> list[File]:
+    """An archive for each architecture, because the hosts' architectures are not known here.
+
+    There is only one archive if the inventory sets a checksum, or a URL without `{arch}`.
+    """
+    found = [File(url.replace("{arch}", arch), known_digest(arch)) for arch in _ARCHITECTURES]
+    if not checksum and "{arch}" in url:
+        return found
+    pinned = _sha256(url, checksum) if checksum else ""
+    return [file for file in found if file.sha256 == pinned][:1] or [File(found[0].url, pinned)]
+
+
+def _sha256(url: str, checksum: str) -> str:
+    try:
+        return charts.digest(charts.Archive(url, checksum))
+    except QuorumError:  # a missing checksum is reported later, when the file is downloaded
+        return ""

@@ -1,0 +1,36 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Selects the interface that flannel uses for traffic between nodes."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from ...module_utils._facts.model import Flannel, HostFacts
+from .._inventory.model import Inventory
+
+NODE_IP = "$(NODE_IP)"
+"""Selects the interface with the node IP. The network role sets this variable in each flannel pod."""
+
+
+def installed(first_cp: HostFacts | None) -> Flannel | None:
+    """The flannel installation that a control plane reports, if any."""
+    return (first_cp.cluster.flannel or None) if first_cp and first_cp.cluster else None
+
+
+def interface(inventory: Inventory, addresses: Mapping[str, str], first_cp: HostFacts | None) -> str:
+    """The value of flannel's --iface, "" for the interface with the default route.
+
+    New clusters use the node IP, because the default route's interface may have the same address on all hosts (NAT).
+    An installed flannel without --iface is left unchanged to avoid restarting its pods, unless nodes share an address.
+    `addresses` are the hosts' primary node IPs.
+    """
+    configured = inventory.text("kube_flannel_interface")
+    # With dual stack, --iface accepts only an IPv4 address, so an IPv6 node IP cannot be used.
+    has_ipv6_primary = len(inventory.pod_networks()) > 1 and any(":" in addresses[host] for host in inventory.nodes)
+    if configured or has_ipv6_primary:
+        return configured
+    running = installed(first_cp)
+    public_ips = [node["flannel_ip"] for node in (first_cp.cluster_nodes if first_cp else ()) if node["flannel_ip"]]
+    uses_default_route = running is not None and not any(flag.startswith("--iface") for flag in running.arguments)
+    return "" if uses_default_route and len(public_ips) == len(set(public_ips)) else NODE_IP

@@ -1,0 +1,64 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""What differs between nodes: their kubelet settings, and what their operating system lacks."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from ...module_utils._facts.model import HostFacts
+from ...module_utils._host import baseline
+from ...module_utils._kubeadm import defaults, kubelet_patch, kubelet_shutdown
+from ...module_utils._kubeadm.documents import merge
+from ...module_utils._kubeadm.host_state import COMPLETE
+from .._inventory.model import Inventory
+from . import container_runtime
+from .model import KubeletFiles
+
+KUBELET_VARIABLE = "kube_node_kubelet_config"
+
+
+def kubelet_config(inventory: Inventory, host: str) -> dict[str, object]:
+    """The inventory's kubelet settings for a host."""
+    return dict(merge(inventory.mapping("kube_kubelet_config"), inventory.mapping(KUBELET_VARIABLE, host)))
+
+
+def patch(inventory: Inventory, host: str, facts: HostFacts | None = None) -> dict[str, object]:
+    """A node's own kubelet settings. As for the cluster, evictionHard keeps the default thresholds that it omits."""
+    own = _without_empty(inventory.mapping(KUBELET_VARIABLE, host))
+    if "evictionHard" in own and (omitted := defaults.omitted_thresholds(kubelet_config(inventory, host))):
+        own["evictionHard"] = merge(omitted, own["evictionHard"])
+    for gate in container_runtime.disabled_gates(inventory, host, facts):
+        configured = kubelet_config(inventory, host).get("featureGates")
+        if not (isinstance(configured, dict) and gate in configured):
+            own["featureGates"] = merge(own.get("featureGates"), {gate: False})
+    return own
+
+
+def _without_empty(settings: Mapping[str, object]) -> dict[str, object]:
+    """In a merge patch null would delete the cluster's value, but YAML yields it for commented-out children."""
+    cleaned = {str(key): _without_empty(value) if isinstance(value, dict) else value for key, value in settings.items()}
+    return {key: value for key, value in cleaned.items() if value not in (None, {})}
+
+
+def kubelet_files(inventory: Inventory, host: str, facts: HostFacts | None) -> KubeletFiles:
+    """The files that the node role manages for the kubelet. On a running node, kubeadm_config manages the patch."""
+    result = KubeletFiles(files=[], absent=[], restart_on=[])
+    if kubelet_shutdown.grace_period(kubelet_config(inventory, host)) > kubelet_shutdown.VENDOR_SECONDS:
+        content = "# Ansible managed (quorum.kubernetes): the kubelet sets InhibitDelayMaxSec.\n"
+        result["files"].append({"path": kubelet_shutdown.MASK, "content": content})
+        result["restart_on"].append(kubelet_shutdown.MASK)  # the kubelet asks logind only when it starts
+    else:
+        result["absent"].append(kubelet_shutdown.MASK)
+    if facts and facts.state != COMPLETE:
+        if content := kubelet_patch.text(patch(inventory, host)):
+            result["files"].append({"path": kubelet_patch.PATH, "content": content, "mode": "0600"})
+        else:
+            result["absent"].append(kubelet_patch.PATH)
+    return result
+
+
+def baseline_steps(inventory: Inventory, host: str, facts: HostFacts | None) -> list[str]:
+    """The steps of host_baseline that a host needs."""
+    desired = {baseline.INOTIFY: host in inventory.nodes, baseline.TIME_SYNC: inventory.flag("kube_time_sync", host)}
+    return [step for step in (facts and facts.missing_baseline) or () if desired.get(step)]

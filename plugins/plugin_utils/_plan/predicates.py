@@ -1,0 +1,78 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+"""Predicates that preflight checks and check.yml share. Each caller has its own codes, severities and messages."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Mapping
+from typing import NamedTuple
+
+from ...module_utils._core.versions import Version
+from ...module_utils._distro.kubespray import API_PROXIES
+from ...module_utils._facts.model import KubeadmState
+
+MAX_CLOCK_SKEW_SECONDS = 2.0
+
+
+class ClockOffset(NamedTuple):
+    """Lower and upper bound of the seconds by which a host's clock is ahead of the controller's."""
+
+    lower: float = 0.0
+    upper: float = 0.0
+
+    def ahead_of(self, other: ClockOffset) -> float:
+        """The minimum number of seconds by which this clock is ahead of the other; 0 if it may not be ahead."""
+        return max(self.lower - other.upper, 0.0)
+
+
+def clock_offset(sent: float, first_reading: float, last_reading: float, received: float) -> ClockOffset:
+    """The offset of a host that read its clock between the controller's times `sent` and `received`."""
+    return ClockOffset(last_reading - received, first_reading - sent)
+
+
+def largest_clock_skew(offsets: Mapping[str, ClockOffset]) -> tuple[str, str, float]:
+    """The host that is furthest ahead, the host that is furthest behind, and the minimum skew between them."""
+    if len(offsets) < 2:
+        return "", "", 0.0
+    ahead = max(offsets, key=lambda host: offsets[host].lower)
+    behind = min(offsets, key=lambda host: offsets[host].upper)
+    return ahead, behind, offsets[ahead].ahead_of(offsets[behind])
+
+
+def skewed_clocks(offsets: Mapping[str, ClockOffset]) -> dict[str, float]:
+    """Hosts that are too far ahead of (positive) or behind (negative) the median clock. The controller is included."""
+    median = sorted([*offsets.values(), ClockOffset()], key=sum)[(len(offsets) + 1) // 2]
+    skews = {host: offset.ahead_of(median) or -median.ahead_of(offset) for host, offset in offsets.items()}
+    return {host: skew for host, skew in skews.items() if abs(skew) > MAX_CLOCK_SKEW_SECONDS}
+
+
+def swap_blocks_kubelet(devices: Collection[str], swap_allowed: bool) -> bool:
+    """Whether the kubelet refuses to start. `swap_allowed` means failSwapOn: false."""
+    return bool(devices) and not swap_allowed
+
+
+def missing_mounts(directory: str, unmounted: Iterable[str]) -> list[str]:
+    """The `unmounted` mount points that are `directory` or one of its parents."""
+    return [path for path in unmounted if f"{directory}/".startswith(f"{path.rstrip('/')}/")]
+
+
+def unknown_nodes(registered: Iterable[str], inventory_names: Collection[str]) -> list[str]:
+    """Names of Node objects that are not in the inventory."""
+    return [name for name in registered if name not in inventory_names]
+
+
+def unregistered_hosts(node_names: Mapping[str, str], registered: Collection[str]) -> list[str]:
+    """Hosts (the keys of `node_names`) without a Node object. Returns [] if `registered` is empty, i.e. unknown."""
+    return [host for host, name in node_names.items() if registered and name not in registered]
+
+
+def lagging_nodes(kubelet_versions: Mapping[str, Version], newest: Version) -> dict[str, Version]:
+    """Nodes that an unfinished upgrade to `newest` has left on an older version."""
+    return {name: version for name, version in kubelet_versions.items() if version < newest}
+
+
+def stray_manifests(kubeadm: KubeadmState, is_kubesprays: bool) -> list[str]:
+    """Static pod manifests that kubeadm did not write, except a proxy through which the node reaches the API."""
+    needs_proxy = is_kubesprays or kubeadm.server.startswith(("https://localhost:", "https://127.0.0.1:6443"))
+    return [name for name in kubeadm.unknown_manifests if not (needs_proxy and name in API_PROXIES)]

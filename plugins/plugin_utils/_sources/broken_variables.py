@@ -1,0 +1,63 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Finds files in group_vars and host_vars that Ansible cannot parse. Ansible's error omits the file and line."""
+
+from __future__ import annotations
+
+import os
+import re
+from collections.abc import Iterator, Mapping
+
+import yaml
+from ansible.errors import AnsibleError
+from ansible.parsing.dataloader import DataLoader
+
+from .._inventory.model import UNLESS_CLUSTER_EXISTS, SkippedSource
+from . import inventory_parser
+from .ansible_types import TaskVars
+
+_SPACE = r"[\s\u200b-\u200d\u2060\ufeff]"
+_INDENT_AND_KEY = re.compile(rf"{_SPACE}*(-{_SPACE}+)?([\w./-]+{_SPACE}*[:\uff1a]{_SPACE}?)?")
+
+
+def find(task_vars: TaskVars, loader: DataLoader) -> Iterator[SkippedSource]:
+    """The variable files that Ansible would fail to load."""
+    for path, name in _variable_files(task_vars, loader):
+        try:
+            content = loader.load_from_file(path, cache="none")
+        except AnsibleError as error:
+            if isinstance(error.__cause__, (yaml.YAMLError, UnicodeError)):
+                yield inventory_parser.describe(name, error)
+            else:
+                yield SkippedSource(name, 0, "cannot be opened", "make it readable, or provide the vault password")
+        else:
+            if content and not isinstance(content, Mapping):
+                yield SkippedSource(name, 0, "is not a dictionary of variables", "use NAME: VALUE lines without a dash")
+
+
+def invisible_characters(task_vars: TaskVars, loader: DataLoader) -> Iterator[SkippedSource]:
+    """Lines on which a Unicode space, used in place of an ASCII one, has become part of a variable's name."""
+    for path, name in _variable_files(task_vars, loader):
+        try:
+            content = loader.load_from_file(path, unsafe=True, trusted_as_template=True)  # from Ansible's cache
+        except AnsibleError:  # only possible for a group without hosts, whose files Ansible does not load
+            continue
+        if not isinstance(content, Mapping) or all(str(key).isprintable() for key in content):
+            continue
+        for number, line in enumerate(loader.get_text_file_contents(path).removeprefix("\ufeff").splitlines(), 1):
+            start = _INDENT_AND_KEY.match(line)
+            if unexpected := [char for char in (start[0] if start else "") if not (char.isascii() or char.isalnum())]:
+                message = f"has the character U+{ord(unexpected[0]):04X} where YAML needs an ASCII space or colon"
+                yield SkippedSource(name, number, message, "retype this line", blocks=UNLESS_CLUSTER_EXISTS)
+
+
+def _variable_files(task_vars: TaskVars, loader: DataLoader) -> Iterator[tuple[str, str]]:
+    """Each variable file that applies to a group or host: its path, and its name for messages."""
+    sources = [str(source) for source in task_vars.get("ansible_inventory_sources") or () if os.path.exists(source)]
+    directories = [source if os.path.isdir(source) else os.path.dirname(source) for source in sources]
+    groups = task_vars.get("groups", {})
+    for directory in dict.fromkeys(map(os.path.realpath, [*directories, task_vars["playbook_dir"]])):
+        for kind, owners in (("group_vars", groups), ("host_vars", groups.get("all", ()))):
+            root = os.path.join(directory, kind)
+            for owner in owners if os.path.isdir(root) else ():
+                yield from ((path, os.path.relpath(path, directory)) for path in loader.find_vars_files(root, owner))

@@ -1,0 +1,41 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""An earlier release of the collection. Its clusters and backups must work with every later one."""
+
+from __future__ import annotations
+
+import os
+import subprocess
+import sys
+from collections.abc import Mapping
+from pathlib import Path
+from types import MappingProxyType
+
+from lab.sources import CONTAINERD_BEFORE
+from tests.support.hosts.inventory import Inventory
+from tests.support.hosts.nodes import ROOT
+from tests.support.runs.playbook import PlaybookRun
+from tests.support.sites.restoring import RestoreSite
+
+
+class ReleasedSite(RestoreSite):
+    """A cluster on which the playbooks of a released commit run."""
+
+    def __init__(self, commit: str, inventory: Inventory, folder: Path) -> None:
+        super().__init__(commit, inventory, folder)
+        self._collections = folder / "released"
+        self._tree = self._collections / "ansible_collections" / "quorum" / "kubernetes"
+        self._tree.mkdir(parents=True)
+        files = subprocess.run(["git", "archive", commit], cwd=ROOT, check=True, stdout=subprocess.PIPE).stdout
+        subprocess.run(["tar", "--extract", "--directory", str(self._tree)], input=files, check=True)
+        # The released commits install containerd 2.3 by default.
+        subprocess.run([sys.executable, "-m", "lab", "mirror", "--containerd", CONTAINERD_BEFORE], cwd=ROOT, check=True)
+
+    def playbook(self, name: str) -> str:
+        """The path of a playbook of that commit, which anybody may have copied, for a run with today's roles."""
+        return str(self._tree / "playbooks" / name)
+
+    def start(self, playbook: str, *arguments: str, more: Mapping[str, str] = MappingProxyType({})) -> PlaybookRun:
+        """Start a playbook of that commit."""
+        found = {**more, "ANSIBLE_COLLECTIONS_PATH": os.fspath(self._collections)}
+        return super().start(self.playbook(playbook), *arguments, more=found)
