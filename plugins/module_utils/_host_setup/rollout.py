@@ -14,10 +14,12 @@ from dataclasses import dataclass
 from functools import partial
 from typing import NamedTuple
 
+from .._core.change import Advice, Change
 from .._core.errors import QuorumError
 from .._core.waiter import wait_until
 from .probes import Probe
 
+ROLLBACK_FAILED = Advice("E2442", "repair this host, then run again to retry the rollback")
 INTERVAL = 1.0
 BASELINE_ATTEMPTS = 2
 """A probe is retried, because it may hit an endpoint that was just removed, or the kubelet may delete its sandbox."""
@@ -49,15 +51,6 @@ class Baseline(NamedTuple):
 
 
 @dataclass(frozen=True)
-class Change:
-    """What a step does to the host. `commit` discards the checkpoint that `apply` has saved."""
-
-    apply: Callable[[], None]
-    roll_back: Callable[[], None]
-    commit: Callable[[], None]
-
-
-@dataclass(frozen=True)
 class Rollout:
     """Applies a change to one host and verifies it with `probes`. `timeout` is in seconds.
 
@@ -77,23 +70,24 @@ class Rollout:
         passing = [probe for probe in self.probes if probe.name not in failed]
         return Baseline(passing, [probe for probe in self.probes if probe in passing or probe.name in passed_earlier])
 
-    def run(self, change: Change, baseline: Baseline | None = None) -> list[str]:
-        """Apply and verify the change, and return warnings. On failure, roll back and raise QuorumError."""
+    def run(
+        self,
+        apply: Callable[[], None],
+        restore: Callable[[], None],
+        discard: Callable[[], None],
+        baseline: Baseline | None = None,
+    ) -> list[str]:
+        """Apply and verify a change, and return warnings. `restore` and `discard` use the checkpoint of `apply`."""
         passing, required = baseline or self.baseline()
         self.require_peers(passing)
-        try:
-            change.apply()
+
+        def verify_restored(_cause: QuorumError) -> None:
+            # Wait longer than usual, because a failed rollback needs manual repair.
+            self._verify(required, self.timeout * 4)
+
+        with Change(restore, ROLLBACK_FAILED, verify_restored, discard=discard):
+            apply()
             self._verify(required, self.timeout)
-        except QuorumError as error:
-            raise self._roll_back(change, required, error) from error
-        except OSError as error:  # a full disk, or a read-only or immutable file
-            cause = QuorumError(
-                "E2440",
-                f"the change could not be applied: {error}",
-                "make the file writable or free up disk space, then run again",
-            )
-            raise self._roll_back(change, required, cause) from error
-        change.commit()
         return self.await_recovery([probe for probe in self.probes if probe.vital and probe not in required])
 
     def require_peers(self, passing: Sequence[Probe]) -> None:
@@ -136,22 +130,6 @@ class Rollout:
             self.sleep,
             summary,
         )
-
-    def _roll_back(self, change: Change, required: Sequence[Probe], cause: QuorumError) -> QuorumError:
-        problem = cause.problem.rstrip(".")
-        try:
-            change.roll_back()
-            # Wait longer than usual, because a failed rollback needs manual repair.
-            self._verify(required, self.timeout * 4)
-        except QuorumError as error:
-            return QuorumError(
-                "E2442",
-                f"the change failed ({cause.code} {problem}), and the rollback failed too: {error.problem}",
-                "repair this host, then run again to retry the rollback",
-            )
-        change.commit()
-        fix = cause.fix or "correct the changed variable and run again"
-        return QuorumError(cause.code, f"{problem}. The change was rolled back, and the host works as before", fix)
 
     def await_recovery(self, probes: Sequence[Probe]) -> list[str]:
         """Wait for an unhealthy host to recover, because the next host may depend on it. Returns warnings."""

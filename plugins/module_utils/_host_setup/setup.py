@@ -133,7 +133,7 @@ class Setup:
             if self._to_install or self._kernel.disk.path(CONTAINERD.config) in planned.touched_paths:
                 self._verify_runtimes()
 
-        self._warnings += step.run(rollout.Change(change, self._roll_back, partial(checkpoint.discard, disk)), baseline)
+        self._warnings += step.run(change, self._roll_back, partial(checkpoint.discard, disk), baseline)
         self._pull()
 
     def _roll_back_interrupted_run(self) -> None:

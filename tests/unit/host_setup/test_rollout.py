@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils._host_setup.probes import Probe
-from ansible_collections.quorum.kubernetes.plugins.module_utils._host_setup.rollout import Change, Rollout, is_broken
+from ansible_collections.quorum.kubernetes.plugins.module_utils._host_setup.rollout import Rollout, is_broken
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeClock
 
 
@@ -25,8 +25,8 @@ class Host:
         return run
 
     def roll_out(self, *probes, apply=None):
-        change = Change(apply or self.step("apply", "new"), self.step("undo", "restored"), self.step("commit", ""))
-        return Rollout([self.probe, *probes], self.peers, 15, self.clock, self.clock, self.clock.sleep).run(change)
+        steps = (apply or self.step("apply", "new"), self.step("undo", "restored"), self.step("commit", ""))
+        return Rollout([self.probe, *probes], self.peers, 15, self.clock, self.clock, self.clock.sleep).run(*steps)
 
     def error(self, *probes, **more):
         with pytest.raises(QuorumError) as raised:
