@@ -14,12 +14,14 @@ from .._addons import canary
 from .._api import rollout
 from .._api.kubectl import Kubectl
 from .._api.schema import Strategy, WorkloadSpec
-from .._core.errors import QuorumError
+from .._core.change import Advice, Change
 from .._kubeadm.drift import PROXY_MAP
 from .._kubeadm.journal import Journal
 
 NAMESPACE, NAME = "kube-system", "kube-proxy"
 RESTARTED_AT = "kubectl.kubernetes.io/restartedAt"
+ROLLBACK_FAILED = Advice("E2579", "run cluster.yml again to retry the rollback")
+FIX = "correct the kube-proxy settings and run again"
 
 
 class Previous(TypedDict, total=False):
@@ -64,7 +66,7 @@ class KubeProxy:
         }
         self._journal.begin(PROXY_MAP, json.dumps(previous))
         now = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
-        try:
+        with Change(self.roll_back, ROLLBACK_FAILED, rolled_back=lambda cause: Advice(cause.code, FIX)):
             if not rollout.is_on_delete(daemon_set):
                 canary_rollout = canary.Canary(
                     self._kubectl, NAMESPACE, NAME, self._timeout, False, self._clock, self._sleep
@@ -73,14 +75,6 @@ class KubeProxy:
                     lambda: self._write(data, now, {**canary.PAUSED_ROLLOUT, "minReadySeconds": self._min_ready()})
                 )
             self._roll_out(data, now)
-        except QuorumError as error:
-            try:
-                self.roll_back()
-            except QuorumError as rollback_error:
-                message = f"{error.problem}; the rollback of kube-proxy failed too: {rollback_error.problem}"
-                raise QuorumError("E2579", message, "run cluster.yml again to retry the rollback") from error
-            fix = "correct the kube-proxy settings and run again (the previous configuration was restored)"
-            raise QuorumError(error.code, error.problem, fix) from error
         self._finish()
 
     def roll_back(self) -> None:
