@@ -22,6 +22,7 @@ from .._api.kubectl import Kubectl
 from .._components import kubelet, manifests, static_pods
 from .._components.verification import KUBELET_UNIT, Verifier
 from .._core import paths
+from .._core.change import Advice, Change
 from .._core.disk import Disk
 from .._core.errors import QuorumError
 from .._core.long_command import LongCommand, failure
@@ -51,6 +52,9 @@ KUBEADM_SECONDS = 300
 ENDPOINT_SECONDS = 60.0  # the virtual IP and its load balancers may have just started
 METRICS_SECONDS = 30
 KUBELET_FIX = "check the kubelet's log: journalctl -u kubelet"
+ROLLBACK_FAILED = Advice(
+    "E2579", "check the logs on this host (crictl ps -a, crictl logs ID, journalctl -u kubelet), and run again"
+)
 
 UPLOAD_PHASES = {
     drift.KUBEADM_MAP: ["upload-config", "kubeadm"],
@@ -125,7 +129,7 @@ class Host:
                 self._restart_kubelet()  # the kubelet may not have read the changed file yet
                 self._verifier.kubelet(ready=False)
         except QuorumError as error:
-            self._roll_back(part, error)
+            self._change_of(part).roll_back(error)
             return f"rolled back: {error.problem}"
         self._commit(part)
         return "verified"
@@ -258,14 +262,14 @@ class Host:
     def _transaction(self, part: str, path: str, files: Sequence[File] = ()) -> Iterator[None]:
         """Back up the file at `path`, if given, and write `files`. Roll everything back if the `with` block fails."""
         self._journal.begin(part, self._disk.read(path) if path else "")
-        try:
+        with self._change_of(part):
             self._files_of(part).begin(files)
             yield
             self._restart_other_readers(part)
-        except QuorumError as error:
-            self._roll_back(part, error)
-            raise with_rollback_note(error) from error
         self._commit(part)
+
+    def _change_of(self, part: str) -> Change:
+        return Change(partial(self._restore, part), ROLLBACK_FAILED)
 
     def _commit(self, part: str) -> None:
         self._files_of(part).commit()
@@ -301,7 +305,7 @@ class Host:
         self._manifests.replace(name, write)
         self._verifier.static_pod(name)
 
-    def _roll_back(self, part: str, cause: QuorumError) -> None:
+    def _restore(self, part: str) -> None:
         """Restore the previous files of a part, and wait until the component is healthy."""
         path = KUBELET_FILES.get(part) or paths.manifest(part)
         restore = partial(self._journal.restore, part, path)
@@ -324,10 +328,6 @@ class Host:
             else:
                 self._verifier.static_pod(part)
             self._restart_other_readers(part)
-        except QuorumError as error:
-            message = f"{cause.problem}; the rollback failed too: {error.problem}"
-            fix = "check the logs on this host (crictl ps -a, crictl logs ID, journalctl -u kubelet), and run again"
-            raise QuorumError("E2579", message, fix) from error
         finally:
             if part == RELOAD or self._disk.read(path) == self._journal.previous(part):
                 files.discard_backup()
@@ -437,8 +437,3 @@ class Host:
 
     def _restart_kubelet(self) -> None:
         run_checked(self._runner, ["systemctl", "restart", KUBELET_UNIT], "E2573", KUBELET_FIX, timeout=120)
-
-
-def with_rollback_note(error: QuorumError) -> QuorumError:
-    """Add to an error that the change was rolled back."""
-    return QuorumError(error.code, f"{error.problem}; the previous file was restored and verified", error.fix)

@@ -284,7 +284,7 @@ def test_a_canary_whose_kubelet_crashes_is_rolled_back(fake: Fake) -> None:
 
 def test_unhealthy_component_is_rolled_back(fake: Fake) -> None:
     before, fake.broken = fake.host.disk.read(f"{paths.MANIFESTS}/kube-scheduler.yaml"), "kube-scheduler"
-    with pytest.raises(QuorumError, match=r"E2572 .*kube-scheduler is not ready with its new settings.*restored"):
+    with pytest.raises(QuorumError, match=r"E2572 .*kube-scheduler is not ready with its new settings.*rolled back"):
         fake.change(SCHEDULER)
     assert fake.host.disk.read(f"{paths.MANIFESTS}/kube-scheduler.yaml") == before
 
@@ -310,14 +310,14 @@ def test_crash_looping_component_fails_early(fake: Fake) -> None:
         "container",
         3,
     )
-    with pytest.raises(QuorumError, match=r"E2574 kube-scheduler is in CrashLoopBackOff.*restored"):
+    with pytest.raises(QuorumError, match=r"E2574 kube-scheduler is in CrashLoopBackOff.*rolled back"):
         fake.change(SCHEDULER)
     assert fake.host.disk.read(f"{paths.MANIFESTS}/kube-scheduler.yaml") == before
 
 
 def test_unhealthy_kubelet_is_rolled_back_and_restarted(fake: Fake) -> None:
     fake.broken = "kubelet"
-    with pytest.raises(QuorumError, match=r"E2572 .*the kubelet is not healthy: status 500.*restored"):
+    with pytest.raises(QuorumError, match=r"E2572 .*the kubelet is not healthy: status 500.*rolled back"):
         fake.change({}, {"maxPods": 50})
     assert json.loads(fake.host.disk.read(paths.KUBELET_CONFIG)) == KUBELET
     assert fake.stored["kubelet-config"] == KUBELET
@@ -337,7 +337,7 @@ def test_kubelet_flags_are_written_idempotently(fake: Fake) -> None:
 
 def test_invalid_kubelet_flag_is_rolled_back(fake: Fake) -> None:
     fake.broken = "kubelet"
-    with pytest.raises(QuorumError, match=r"E2572 .*the kubelet is not healthy: status 500.*restored"):
+    with pytest.raises(QuorumError, match=r"E2572 .*the kubelet is not healthy: status 500.*rolled back"):
         fake.change(flags={"v": "x"})
     assert fake.host.disk.read(paths.KUBELET_FLAGS) == FLAGS
     assert sum("restart kubelet.service" in line for line in fake.runner.lines()) == 1
