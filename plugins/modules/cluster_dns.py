@@ -84,7 +84,7 @@ from ..module_utils._api import apply, pods, rollout
 from ..module_utils._api.direct import DirectKubectl
 from ..module_utils._api.health import COREDNS
 from ..module_utils._api.kubectl import Kubectl
-from ..module_utils._core.errors import QuorumError
+from ..module_utils._core.change import Advice, Change
 from ..module_utils._core.module import Result, finish
 from ..module_utils._core.runner import SubprocessRunner
 from ..module_utils._dns import coredns, dns_canary
@@ -117,17 +117,14 @@ def roll_out(kubectl: Kubectl, current: Snapshot, new: Settings, timeout: int) -
         if is_serving:
             rollout.await_rollout(kubectl, rollout.DEPLOYMENT, NAMESPACE, COREDNS, timeout)
 
+    def restore() -> None:
+        switch_to(previous)
+        coredns.save_record(kubectl, current.state.applied, {})
+
+    fix = "correct the kube_dns_* variables, then run again"
     coredns.save_record(kubectl, current.state.applied, previous)
-    try:
+    with Change(restore, Advice("E2862", fix), rolled_back=lambda _cause: Advice("E2861", fix)):
         switch_to(new)
-    except QuorumError as cause:
-        problem, fix = cause.problem.rstrip("."), "correct the kube_dns_* variables, then run again"
-        try:
-            switch_to(previous)
-            coredns.save_record(kubectl, current.state.applied, {})
-        except QuorumError as error:
-            raise QuorumError("E2862", f"{problem}. The rollback failed too: {error.problem}", fix) from error
-        raise QuorumError("E2861", f"{problem}. The change was rolled back", fix) from cause
 
 
 def converge(params: Params, check_mode: bool, kubectl: Kubectl) -> Result:
