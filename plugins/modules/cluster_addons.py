@@ -100,11 +100,12 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils._addons import addons, charts
 from ..module_utils._addons.addons import Addon
-from ..module_utils._addons.transaction import Transaction, exclusive
+from ..module_utils._addons.transaction import Transaction
 from ..module_utils._api import apply
 from ..module_utils._api.direct import DirectKubectl
 from ..module_utils._api.kubectl import Kubectl
 from ..module_utils._api.objects import Reference, delete, obsolete, reference
+from ..module_utils._core.change import exclusive
 from ..module_utils._core.module import Json, Result, finish
 from ..module_utils._core.runner import SubprocessRunner
 from ..module_utils._core.waiter import wait_until

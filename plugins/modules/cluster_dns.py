@@ -79,12 +79,11 @@ from typing import cast
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils._addons.transaction import exclusive
 from ..module_utils._api import apply, pods, rollout
 from ..module_utils._api.direct import DirectKubectl
 from ..module_utils._api.health import COREDNS
 from ..module_utils._api.kubectl import Kubectl
-from ..module_utils._core.change import Advice, Change
+from ..module_utils._core.change import Advice, Change, exclusive
 from ..module_utils._core.module import Result, finish
 from ..module_utils._core.runner import SubprocessRunner
 from ..module_utils._dns import coredns, dns_canary

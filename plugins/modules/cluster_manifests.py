@@ -73,11 +73,11 @@ from typing import TypedDict, cast
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils._addons import user_manifests
-from ..module_utils._addons.transaction import exclusive
 from ..module_utils._addons.user_manifests import DEFINITIONS, SECRET
 from ..module_utils._api import objects
 from ..module_utils._api.kubectl import Kubectl
 from ..module_utils._api.schema import Object
+from ..module_utils._core.change import exclusive
 from ..module_utils._core.module import Result, changed, finish
 from ..module_utils._core.runner import SubprocessRunner
 

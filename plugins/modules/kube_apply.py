@@ -100,12 +100,13 @@ import os
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils._addons import charts
-from ..module_utils._addons.transaction import Transaction, exclusive
+from ..module_utils._addons.transaction import Transaction
 from ..module_utils._api import apply
 from ..module_utils._api.direct import DirectKubectl
 from ..module_utils._api.kubectl import Kubectl
 from ..module_utils._core import paths
 from ..module_utils._core.addresses import server_url
+from ..module_utils._core.change import exclusive
 from ..module_utils._core.disk import Disk
 from ..module_utils._core.module import Json, Result, finish
 from ..module_utils._core.runner import SubprocessRunner

@@ -9,10 +9,8 @@ normal rolling update follows. A first installation, or a change that replaces n
 
 from __future__ import annotations
 
-import contextlib
-import fcntl
 import time
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from functools import partial
 from typing import TypedDict, cast
@@ -21,12 +19,15 @@ from .._api import apply, objects, rollout
 from .._api.kubectl import Kubectl
 from .._api.objects import Reference
 from .._api.schema import Workload, WorkloadSpec, of_kind
+from .._core.change import Advice, Change
 from .._core.errors import QuorumError
 from . import canary, journal
 from .journal import Journal
 
 TIMEOUT_SECONDS = 300
 _CANARY_FIELDS = ("minReadySeconds", "updateStrategy")
+_FIX = "correct the changed variable or manifest, then run again"
+_NOT_RECOVERED = Advice("E2767", "run check.yml, and repair the pod or node that did not recover")
 
 
 class Outcome(TypedDict, total=False):
@@ -36,18 +37,6 @@ class Outcome(TypedDict, total=False):
     diff: dict[str, str]
     applied: list[str]
     warnings: list[str]
-
-
-@contextlib.contextmanager
-def exclusive(kubeconfig: str) -> Iterator[None]:
-    """Allow one transaction at a time on this host, using the kubeconfig as the lock file.
-
-    If ansible-playbook was killed, its module may still be applying or rolling back.
-    """
-    with contextlib.ExitStack() as stack:
-        with contextlib.suppress(OSError):  # kubectl reports a file that cannot be read
-            fcntl.flock(stack.enter_context(open(kubeconfig, "rb")), fcntl.LOCK_EX)
-        yield
 
 
 def _with_canary_settings(desired: Workload, dry_run: Workload) -> Workload:
@@ -104,10 +93,8 @@ class Transaction:
             named = [item for item in desired if item["metadata"].get("name")]
             record.add(named, objects.existing(self.kubectl, [objects.reference(item) for item in named]))
             is_journal_saved = journal.save(self.kubectl, self.name, record) or is_journal_saved
-            try:
+            with self._change_of(record, is_journal_saved):
                 applied = self._roll_out(cast("list[Workload]", named), dry_runs, record.workloads)
-            except QuorumError as cause:
-                raise self._roll_back(record, is_journal_saved, cause) from cause
         else:
             applied = apply.apply(self.kubectl, manifest, self.clock, self.sleep, self.retry_seconds)
         if is_journal_saved:
@@ -174,30 +161,22 @@ class Transaction:
             self.verify(workloads)
         return applied
 
-    def _roll_back(self, record: Journal, is_journal_saved: bool, cause: QuorumError) -> QuorumError:
-        """Restore the previous objects and wait for their pods; return the error to report."""
-        try:
+    def _change_of(self, record: Journal, is_journal_saved: bool) -> Change:
+        def restore() -> None:
             journal.restore(self.kubectl, record)
-        except QuorumError as error:
-            message = f"{cause.problem.rstrip('.')}. The rollback failed too: {error.problem}"
-            return QuorumError("E2764", message, "correct the changed variable or manifest, then run again")
-        if is_journal_saved:
-            journal.discard(self.kubectl, self.name)
-        try:
+            if is_journal_saved:
+                journal.discard(self.kubectl, self.name)
+
+        def verify_restored(cause: QuorumError) -> None:
             for one in record.workloads:
                 self._await_rollout(one, ignored=record.unready[str(one)])
             if isinstance(cause, canary.NetworkLostError):
                 cause.require_recovery()
-        except QuorumError as error:
-            message = f"{cause.problem.rstrip('.')}. The previous objects were restored, but {error.problem}"
-            return QuorumError("E2767", message, "run check.yml, and repair the pod or node that did not recover")
-        message = f"{cause.problem.rstrip('.')}. The change was rolled back"
-        fix = (
-            cause.fix
-            if isinstance(cause, canary.NetworkLostError)
-            else "correct the changed variable or manifest, then run again"
-        )
-        return QuorumError("E2763", message, fix)
+
+        def rolled_back(cause: QuorumError) -> Advice:
+            return Advice("E2763", cause.fix if isinstance(cause, canary.NetworkLostError) else _FIX)
+
+        return Change(restore, Advice("E2764", _FIX), verify_restored, _NOT_RECOVERED, rolled_back=rolled_back)
 
     def _apply(self, items: Sequence[Workload]) -> list[str]:
         text = apply.stream(items, [])

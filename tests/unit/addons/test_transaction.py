@@ -12,8 +12,9 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils._addons.transaction import Transaction, exclusive
+from ansible_collections.quorum.kubernetes.plugins.module_utils._addons.transaction import Transaction
 from ansible_collections.quorum.kubernetes.plugins.module_utils._api import apply
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.change import exclusive
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.workloads import (
     Cluster,
