@@ -4,12 +4,12 @@
 
 from __future__ import annotations
 
-import contextlib
 import time
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Sequence
 
 from .._components.static_pods import Containers
 from .._components.verification import Verifier
+from .._core.change import Advice, Change
 from .._core.disk import Disk
 from .._core.errors import QuorumError
 from .._core.long_command import LongCommand
@@ -19,6 +19,7 @@ from .._lifecycle.reconfiguration import Host
 from .transaction import Transaction
 
 _FIX = "correct the cause, then run adopt.yml again"
+_ROLLBACK_FAILED = Advice("E2971", "read this host's journal, then run adopt.yml again to retry the rollback")
 
 
 class Machine:
@@ -45,24 +46,19 @@ class Machine:
     def wait(self, problems: Callable[[], list[str]]) -> None:
         wait_until(problems, list, self.timeout, "E2970", _FIX)
 
-    @contextlib.contextmanager
-    def changing(self, step: str, paths: Sequence[str], roll_back: Callable[[Machine], None]) -> Iterator[None]:
+    def changing(self, step: str, paths: Sequence[str], roll_back: Callable[[Machine], None]) -> Change:
         """Commit the changes of the `with` block to these files, or roll them back if it fails."""
         self.transaction.begin(step, paths)
-        try:
-            yield
-        except (QuorumError, OSError) as error:
-            cause = error.problem if isinstance(error, QuorumError) else str(error)
-            self.undo(roll_back, cause)
-            raise QuorumError("E2970", f"{cause}; kubespray's files were restored and verified", _FIX) from error
-        self.transaction.end()
+        return self._change(roll_back)
 
     def undo(self, roll_back: Callable[[Machine], None], cause: str) -> None:
         """Roll the open transaction back. If that fails, it stays open for the next run."""
-        try:
-            roll_back(self)
-        except (QuorumError, OSError) as error:
-            reason = error.problem if isinstance(error, QuorumError) else str(error)
-            fix = "read this host's journal, then run adopt.yml again to retry the rollback"
-            raise QuorumError("E2971", f"{cause}; the rollback failed: {reason}", fix) from error
-        self.transaction.end()
+        self._change(roll_back).roll_back(QuorumError("E2970", cause))
+
+    def _change(self, roll_back: Callable[[Machine], None]) -> Change:
+        return Change(
+            lambda: roll_back(self),
+            _ROLLBACK_FAILED,
+            discard=self.transaction.end,
+            rolled_back=lambda _cause: Advice("E2970", _FIX),
+        )
