@@ -7,14 +7,17 @@ from __future__ import annotations
 import hashlib
 import time
 from collections.abc import Collection, Mapping, Sequence
+from contextlib import nullcontext
 from dataclasses import dataclass, field, replace
+from functools import partial
 
+from .._core.change import Change
 from .._core.disk import Disk
 from .._core.errors import QuorumError
 from .._encryption import secret_encryption
 from .._pki import authorities, x509
 from . import layout, proof, stages
-from .components import Components
+from .components import UNHEALTHY, Components
 from .layout import ISSUERS, Pair
 from .openssl import OpenSsl
 from .store import NEW, OLD, Store
@@ -114,15 +117,9 @@ class Host:
         is_untouched = not files and not journal.interrupted and stage not in (stages.SWITCH, stages.SERVE)
         restarts = [] if is_untouched else stages.restarts(journal.names, stage, layout.components(self.disk))
         self._store.record(replace(journal, interrupted=True))
-        self._store.write(files)
-        try:
+        with Change(partial(self._restore, journal, previous, restarts), UNHEALTHY) if previous else nullcontext():
+            self._store.write(files)
             self._activate(restarts)
-        except QuorumError as error:
-            if not previous:
-                raise
-            raise QuorumError(
-                error.code, f"{error.problem}; {self._roll_back(journal, previous, restarts)}", error.fix
-            ) from error
         self._store.finish(stage)
         return [*(f"write {path}" for path in files), *(f"restart {name}" for name in restarts)]
 
@@ -147,14 +144,10 @@ class Host:
         self.components.restart(restarts)
         self.components.wait_until_reloaded(self._store.journal.names)
 
-    def _roll_back(self, journal: stages.Journal, previous: Mapping[str, str], restarts: Sequence[str]) -> str:
-        try:
-            self._store.write(previous)
-            self._activate(restarts)
-        except QuorumError as error:
-            return f"rolling back to the previous stage did not help ({error.problem})"
+    def _restore(self, journal: stages.Journal, previous: Mapping[str, str], restarts: Sequence[str]) -> None:
+        self._store.write({path: text for path, text in previous.items() if text != self.disk.read(path)})
+        self._activate(restarts)
         self._store.record(journal)  # if no other host has started the stage, the rotation can still be abandoned
-        return "the host was rolled back to the previous stage and is healthy"
 
     def _with_kubelet_renewals(self, kept: Mapping[str, Pair]) -> dict[str, Pair]:
         """A kubelet renews its own certificates. Prefer those of the kept CA, because the stored ones are older."""
