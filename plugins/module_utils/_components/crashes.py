@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import contextlib
 import json
+import re
 from collections.abc import Iterator, Sequence
 from typing import TypedDict
 
@@ -28,6 +29,14 @@ MAX_BACKOFF_SECONDS = 360.0
 MAX_INSPECTED = 12
 SYSTEM = "kube-system"
 TERMINATION_LOG = "/dev/termination-log"  # mounted from the pod's directory
+FIX = "correct the changed variable and run again"
+
+# A component also exits if the old container still holds the port, or while etcd or the API server is restarting.
+_TRANSIENT = re.compile(
+    r"address already in use|connection refused|deadline exceeded|timed out|leader ?election lost", re.IGNORECASE
+)
+_SIGNAL_EXIT_CODES = (137, 143)
+TRANSIENT_RESTARTS = 3
 
 
 class Exited(TypedDict):
@@ -110,6 +119,52 @@ def last_exits(containers: Sequence[CriContainer], now: float) -> Iterator[Exite
             restarts=attempt,
             crash_loop=is_looping,
         )
+
+
+def is_crash_loop(restarts: int, exit_code: int, reason: str) -> bool:
+    """Whether an exited container is in a crash loop. One restart is allowed, or more after a transient error."""
+    transient = exit_code in (0, *_SIGNAL_EXIT_CODES) or bool(_TRANSIENT.search(reason))
+    return restarts >= (TRANSIENT_RESTARTS if transient else 1)
+
+
+def newest_containers(runner: Runner, disk: Disk, names: Sequence[str]) -> dict[str, CriContainer]:
+    """The newest container of each of these components, running or not. Empty if the runtime does not respond."""
+    runtime = disk_facts.runtime(disk)
+    result = runner.run([*runtime.crictl, "ps", "--all", "--output", "json"], timeout=30)
+    containers = static_pods.parse(result.stdout, runtime) if result.ok else []
+    containers.sort(key=lambda one: int(one.get("createdAt") or 0))
+    return {name: one for name in names for one in static_pods.component_containers(containers, name)}
+
+
+def restart_count(container: CriContainer) -> int:
+    return int((container.get("metadata") or {}).get("attempt") or 0)
+
+
+def require_no_crash_loop(runner: Runner, disk: Disk, container: CriContainer, excused_restarts: int = 0) -> None:
+    """Raise QuorumError with the container's error if it has exited and is in a crash loop."""
+    restarts = restart_count(container) - excused_restarts
+    if container.get("state") == "CONTAINER_EXITED" and restarts > 0:
+        exit_code, reason = _exit_details(runner, disk, container)
+        if is_crash_loop(restarts, exit_code, reason):
+            problem = f"{_name(container)} is in CrashLoopBackOff (exit code {exit_code}): {reason}"
+            raise QuorumError("E2574", problem, FIX)
+
+
+def with_last_log(runner: Runner, disk: Disk, error: QuorumError, container: CriContainer | None) -> QuorumError:
+    """Add the most relevant log line of a container to the timeout of a wait for it."""
+    last_log = _exit_details(runner, disk, container)[1] if container and error.code == "E2572" else ""
+    return QuorumError(error.code, f"{error.problem}; the component logged: {last_log}", FIX) if last_log else error
+
+
+def _exit_details(runner: Runner, disk: Disk, container: CriContainer) -> tuple[int, str]:
+    """A container's exit code, and the most relevant line of its log, else the runtime's message."""
+    result = runner.run([*disk_facts.runtime(disk).crictl, "inspect", "--output", "json", container["id"]], timeout=30)
+    try:
+        status = json.loads(result.stdout)["status"]
+    except (ValueError, KeyError):
+        return 0, ""  # the kubelet has removed it
+    last_log = log_lines.exit_reason(parse_log(disk.tail(str(status.get("logPath") or ""))))
+    return int(status.get("exitCode") or 0), last_log or log_lines.sanitized(str(status.get("message") or ""))
 
 
 def _name(container: CriContainer) -> str:

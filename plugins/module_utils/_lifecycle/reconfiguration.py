@@ -20,6 +20,7 @@ from urllib.parse import urlsplit
 from .._api import config_reload, kubelet_tls
 from .._api.kubectl import Kubectl
 from .._components import kubelet, manifests, static_pods
+from .._components.restart import KUBELET_FIX, Restart, restart_kubelet
 from .._components.verification import KUBELET_UNIT, Verifier
 from .._core import paths
 from .._core.change import Advice, Change
@@ -51,7 +52,6 @@ from .kube_proxy import KubeProxy
 KUBEADM_SECONDS = 300
 ENDPOINT_SECONDS = 60.0  # the virtual IP and its load balancers may have just started
 METRICS_SECONDS = 30
-KUBELET_FIX = "check the kubelet's log: journalctl -u kubelet"
 ROLLBACK_FAILED = Advice(
     "E2579", "check the logs on this host (crictl ps -a, crictl logs ID, journalctl -u kubelet), and run again"
 )
@@ -99,8 +99,7 @@ class Host:
         self._clock = clock
         self._journal = Journal(disk)
         self._verifier = Verifier(runner, disk, timeout, sleep, clock)
-        self._containers = static_pods.Containers(runner, sleep)
-        self._manifests = manifests.Manifests(disk, self._containers, sleep, clock)
+        self._manifests = manifests.Manifests(disk, static_pods.Containers(runner, sleep), sleep, clock)
         self._kube_proxy = KubeProxy(Kubectl(runner), self._journal, timeout, sleep, clock)
 
     def running(self) -> drift.Running:
@@ -126,7 +125,7 @@ class Host:
             elif part in POD_PHASES:
                 self._verifier.static_pod(part)
             else:
-                self._restart_kubelet()  # the kubelet may not have read the changed file yet
+                restart_kubelet(self._runner)  # the kubelet may not have read the changed file yet
                 self._verifier.kubelet(ready=False)
         except QuorumError as error:
             self._change_of(part).roll_back(error)
@@ -280,9 +279,11 @@ class Host:
 
     def _restart_pod(self, name: str) -> None:
         """Restart a component with its current manifest, and wait until it is ready."""
-        stopped_at = time.time()
-        self._containers.stop([name], static_pods.api_server_grace(self._disk))
-        self._verifier.static_pod(name, stopped_at)
+        manifest = self._verifier.manifest(name)
+        restart = Restart(self._runner, self._disk, self._timeout, self._sleep, self._clock)
+        restart.stop([name])
+        # The pod's status may still describe the old container.
+        restart.wait([name], lambda: [] if kubelet.passes_probe(manifest, name) else [f"{name} is not ready"])
 
     def _restart_other_readers(self, part: str) -> None:
         """Restart the components that share a changed file with this one."""
@@ -316,7 +317,7 @@ class Host:
                 self._await_reload()
             elif part in KUBELET_FILES:
                 restore()
-                self._restart_kubelet()
+                restart_kubelet(self._runner)
                 self._verifier.kubelet(ready=False)
             elif self._disk.read(path) != self._journal.previous(part):
                 self._replace_manifest(part, restore)
@@ -434,6 +435,3 @@ class Host:
     def _missing_sans(self, desired: Configuration) -> list[str]:
         missing = config_facts.missing_sans(disk_facts.read(self._disk).api or ("", ""), desired)
         return [f"the certificate that the API server presents lacks the SAN {name}" for name in missing]
-
-    def _restart_kubelet(self) -> None:
-        run_checked(self._runner, ["systemctl", "restart", KUBELET_UNIT], "E2573", KUBELET_FIX, timeout=120)

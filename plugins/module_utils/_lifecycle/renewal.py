@@ -13,16 +13,19 @@ from typing import NamedTuple
 from urllib.parse import urlsplit
 
 from .._api.kubectl import Kubectl
-from .._components import kubelet, static_pods
+from .._components import static_pods
+from .._components.restart import Restart
 from .._core import paths
+from .._core.change import Advice, reported_as
 from .._core.disk import Disk
 from .._core.errors import QuorumError
 from .._core.runner import Runner
-from .._core.waiter import wait_until
 from .._kubeadm import cluster_facts, disk_facts, documents, pod_manifest
 from .._pki import authorities, certificates, x509
 
-STOP_TIMEOUT_SECONDS = 30  # etcd can take this long to transfer leadership when it stops
+NOT_RESTARTED = Advice(
+    "E2543", "check the kubelet and its containers (journalctl -u kubelet, crictl ps -a), and run again"
+)
 RENEW_TIMEOUT_SECONDS = 300
 
 
@@ -109,21 +112,10 @@ class Certs:
         not_running = certificates.missing_components(host_certs, started)
         if not (stale or not_running):
             return
-        for name in stale:
-            grace = static_pods.api_server_grace(self._disk) if name == paths.API_SERVER else STOP_TIMEOUT_SECONDS
-            self._containers.stop([name], grace)
-        if not_running:
-            kubelet.restart(self._runner)
-
-        def pending(running: dict[str, float]) -> list[str]:
-            names = [
-                *certificates.to_restart(read_at_start, running),
-                *certificates.missing_components(host_certs, running),
-            ]
-            return [f"{name} is not running with its new certificate" for name in names]
-
-        fix = "check the kubelet and its containers (journalctl -u kubelet, crictl ps -a), and run again"
-        wait_until(self.start_times, pending, timeout, "E2543", fix, interval=1.0, clock=self._clock, sleep=self._sleep)
+        restart = Restart(self._runner, self._disk, timeout, self._sleep, self._clock)
+        with reported_as(NOT_RESTARTED):
+            restart.stop([*stale, *not_running])
+            restart.wait([name for name in certificates.COMPONENTS if name in started or name in not_running])
 
     def has_reloaded(self, component: str) -> bool:
         """Whether the API server or etcd serves the certificate that is on disk."""

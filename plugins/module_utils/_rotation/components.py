@@ -11,8 +11,9 @@ from dataclasses import dataclass
 
 from .._api import config_reload
 from .._components import kubelet, static_pods
+from .._components.restart import Restart, restart_kubelet
 from .._core import paths
-from .._core.change import Advice
+from .._core.change import Advice, reported_as
 from .._core.disk import Disk
 from .._core.runner import Runner, run_checked
 from .._core.waiter import wait_until
@@ -40,25 +41,21 @@ class Components:
 
     def restart(self, names: Sequence[str]) -> None:
         """Restart these components. The caller has checked that the cluster can do without them."""
-        since, containers = time.time(), static_pods.Containers(self.runner)
         pods = [name for name in names if name in self._static_pods]
-        if pods and static_pods.start_times(containers.running(), pods).keys() != set(pods):
-            kubelet.restart(self.runner)  # resets a CrashLoopBackOff, which could outlast the timeout
-        for name in pods:
-            grace = renewal.STOP_TIMEOUT_SECONDS if name == ETCD else static_pods.api_server_grace(self.disk)
-            containers.stop([name], grace)
-        if ETCD in names and ETCD not in pods:
-            run_checked(self.runner, ["systemctl", "restart", "etcd.service"], "E2913", _FIX, timeout=self.timeout)
-        if pods:
-            self._wait(
-                lambda: self._not_restarted({API_SERVER, ETCD}.intersection(pods), since) or self._api_problems()
-            )
-        if KUBELET in names:
-            run_checked(self.runner, ["systemctl", "restart", "kubelet.service"], "E2913", _FIX, timeout=self.timeout)
-            node, restarted = disk_facts.read(self.disk).node_name, time.time()
-            self._wait(lambda: _named(KUBELET, probes.lease(self.runner, node, restarted)))
-        if pods:
-            self._wait(lambda: self._not_restarted(pods, since) or self._static_pod_problems())
+        restart = Restart(self.runner, self.disk, self.timeout)
+        with reported_as(UNHEALTHY):
+            if pods:
+                restart.stop(pods)
+            if ETCD in names and ETCD not in pods:
+                run_checked(self.runner, ["systemctl", "restart", "etcd.service"], "E2913", timeout=self.timeout)
+            if pods:
+                restart.wait([name for name in pods if name in static_pods.API_COMPONENTS], self._api_problems)
+            if KUBELET in names:
+                restart_kubelet(self.runner)
+                node, restarted = disk_facts.read(self.disk).node_name, time.time()
+                self._wait(lambda: _named(KUBELET, probes.lease(self.runner, node, restarted)))
+            if pods:
+                restart.wait(pods, self._static_pod_problems)
 
     def wait_until_reloaded(self, keys: Collection[str]) -> None:
         """Wait for the files that components reload without a restart."""
@@ -78,10 +75,6 @@ class Components:
     @property
     def _static_pods(self) -> list[str]:
         return host_state.static_pods(self.disk.has_content)
-
-    def _not_restarted(self, names: Collection[str], since: float) -> list[str]:
-        started = renewal.Certs(self.runner, self.disk).start_times()
-        return [f"{name} has not restarted" for name in names if started.get(name, 0.0) < since]
 
     def _api_problems(self) -> list[str]:
         address = disk_facts.read(self.disk).api or ("", "")

@@ -104,3 +104,18 @@ def test_a_container_that_was_killed_because_its_pod_was_deleted_did_not_crash(t
         {"containerPath": "/dev/termination-log", "hostPath": path},
     ]
     assert bool(crashes.read(answers(exitCode=137, mounts=mounts), host.disk, NOW)["exited"]) == pod_exists
+
+
+@pytest.mark.parametrize(
+    ("restarts", "exit_code", "reason", "expected"),
+    [
+        (0, 1, "unknown flag: --nonsense", False),
+        (1, 1, "unknown flag: --nonsense", True),
+        (2, 1, "listen tcp 0.0.0.0:6443: bind: address already in use", False),
+        (2, 255, "Error creating leases: context deadline exceeded", False),
+        (2, 137, "", False),
+        (3, 1, "connection refused", True),
+    ],
+)
+def test_a_crash_loop(restarts: int, exit_code: int, reason: str, expected: bool) -> None:
+    assert crashes.is_crash_loop(restarts, exit_code, reason) is expected

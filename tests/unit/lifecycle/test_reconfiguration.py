@@ -34,6 +34,7 @@ class ControlPlane(Fake):
         )
         self.runner.on("crictl ps --output", self._containers).on("crictl stop", self._stop)
         self.runner.on("get --raw /metrics", self._metrics)
+        monkeypatch.setattr(kubelet, "restart", self._end_backoff)
         monkeypatch.setattr(kubelet, "passes_probe", lambda *_unused: True)
         self.apply(part="files")
 
@@ -51,15 +52,21 @@ class ControlPlane(Fake):
         self.starts.append(self.disk.read(CONFIG))
         return Result(0)
 
-    def _containers(self, _argv, _stdin):
+    def _containers(self, argv, _stdin):
+        # A new manifest also starts a container, which reads the file.
+        config = self.disk.read(CONFIG) if self.ran else ["old", *self.starts][-1]
         container = {
-            "id": "c1",
-            "metadata": {"name": "kube-scheduler", "attempt": 1},
+            "id": f"c{len(self.starts)}",
+            "metadata": {"name": "kube-scheduler", "attempt": 1 + len(self.starts)},
             "labels": {"io.kubernetes.pod.namespace": "kube-system"},
-            "state": "CONTAINER_EXITED" if self.disk.read(CONFIG) == "bad" else "CONTAINER_RUNNING",
+            "state": "CONTAINER_EXITED" if config == "bad" else "CONTAINER_RUNNING",
             "createdAt": str(time.time_ns()),
         }
-        return Result(0, json.dumps({"containers": [container]}))
+        return Result(0, json.dumps({"containers": [container] if config != "bad" or "--all" in argv else []}))
+
+    def _end_backoff(self, _runner):
+        if self.starts[-1:] == ["bad"]:
+            self.starts.append(self.disk.read(CONFIG))
 
     def _metrics(self, _argv, _stdin):
         digest = hashlib.sha256(self.disk.read(AUTHENTICATION).replace("bad", "old").encode()).hexdigest()

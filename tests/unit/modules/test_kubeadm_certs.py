@@ -74,8 +74,9 @@ class FakeHost:
         return Result(0)
 
     def _stop(self, argv: list[str], _stdin: str | None) -> Result:
-        self.stopped.append(argv[-1])
-        self.created[argv[-1]] = self.clock() + 2
+        name = argv[-1].partition("@")[0]
+        self.stopped.append(name)
+        self.created[name] = self.clock() + 2
         return Result(0)
 
     def _kubelet(self, _argv: list[str], _stdin: str | None) -> Result:
@@ -86,7 +87,7 @@ class FakeHost:
     def _ps(self, _argv: list[str], _stdin: str | None) -> Result:
         containers = [
             {
-                "id": name,
+                "id": f"{name}@{created}",
                 "metadata": {"name": name},
                 "labels": {"io.kubernetes.pod.namespace": "kube-system"},
                 "createdAt": str(int(created * 1e9)),
@@ -143,7 +144,7 @@ def test_worker_has_nothing_to_renew(tmp_path: Path) -> None:
 
 def test_pod_that_does_not_restart_is_reported(tmp_path: Path) -> None:
     host = FakeHost(tmp_path)
-    host.runner.on("crictl stop --timeout 30 etcd", Result(0))
+    host.runner.on("crictl stop --timeout 30", Result(0))
     with pytest.raises(QuorumError, match=r"E2543 .*60 s: etcd "):
         host.run()
 
