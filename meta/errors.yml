@@ -1728,7 +1728,7 @@ Rollouts of host settings:
     explanation: Repair the host. The next run starts by repeating the rollback.
   E2444:
     title: The host checkpoint is corrupt
-    explanation: Delete /var/lib/quorum/host-checkpoint.json. The next run then applies the inventory without a rollback.
+    explanation: Delete the file that the message names. The next run then applies the inventory without a rollback.
 
 Drains and maintenance:
   E2501:
@@ -1849,7 +1849,9 @@ Changing settings:
     explanation: systemctl failed. Read `journalctl -u kubelet`.
   E2574:
     title: A component crashed with its new settings
-    explanation: The kubelet exited, or a container is in CrashLoopBackOff. Correct the setting that its log names, and run again.
+    explanation: >-
+      The kubelet or external etcd exited, or a container is in CrashLoopBackOff. Correct the setting that its log names, and run
+      again.
   E2575:
     title: The new API endpoint is unreachable or belongs to another cluster
     explanation: The old endpoint still works. Point the new one at the API servers, or correct it, and run again.
@@ -1865,8 +1867,8 @@ Changing settings:
   E2579:
     title: A change and its rollback both failed
     explanation: >-
-      Read the component's log on that host with `crictl logs` or `journalctl -u kubelet`. Running cluster.yml again repeats the
-      rollback.
+      Read the component's log on that host with `crictl logs` or `journalctl -u kubelet -u etcd`. Running cluster.yml again
+      repeats the rollback.
   E2580:
     title: The last ready API server is not restarted
     explanation: No other API server became ready in time. Repair another control plane node first; check.yml shows what is wrong.

@@ -1,4 +1,4 @@
-# Two control planes, three external etcd members, a load balancer and a worker are backed up, restored and reset.
+# A cluster with three external etcd members gets wrong and valid etcd settings, and is backed up, restored and reset.
 ---
 ansible:
   env:
@@ -18,6 +18,7 @@ scenario:
     - side_effect
     - idempotence
     - verify
+    - verify ../../tests/clusters/etcd_settings
     - verify ../../tests/clusters/restore
     - side_effect ../../playbooks/reset.yml
     - verify ../../tests/clusters/clean

@@ -71,7 +71,15 @@ from ansible.module_utils.basic import AnsibleModule
 from ..module_utils._core.disk import Disk
 from ..module_utils._core.errors import QuorumError
 from ..module_utils._core.module import Result, finish
-from ..module_utils._core.paths import ETCD_DATA, EXTERNAL_ETCD, KUBERNETES, PKI, RETIRED_AUTHORITIES, ROTATION
+from ..module_utils._core.paths import (
+    ETCD_CHECKPOINT_NAME,
+    ETCD_DATA,
+    EXTERNAL_ETCD,
+    KUBERNETES,
+    PKI,
+    RETIRED_AUTHORITIES,
+    ROTATION,
+)
 from ..module_utils._core.runner import Runner, SubprocessRunner, run_checked
 from ..module_utils._etcd import client as etcd_client
 from ..module_utils._etcd import data_directory
@@ -81,7 +89,7 @@ from ..module_utils._etcd.options import LOCAL_ENDPOINT
 
 UNIT_DIRECTORY = "/etc/systemd/system"
 SETTINGS_FILE = "etcd.env"
-CONFIG_ENTRIES = ("pki", SETTINGS_FILE, "bootstrap.env")
+CONFIG_ENTRIES = ("pki", SETTINGS_FILE, "bootstrap.env", ETCD_CHECKPOINT_NAME)
 
 
 def managed_paths(disk: Disk, config_dir: str, data_dir: str, bin_dir: str) -> list[str]:

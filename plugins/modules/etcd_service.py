@@ -16,6 +16,7 @@ description:
     data, its old entry is first removed from the member list.
   - With V(restarted), a member whose files changed after it started transfers leadership and restarts as soon as that
     is safe for quorum. The module then waits until all members are healthy and consistent.
+  - If a member with data fails with new O(files), the previous ones are restored, and the task fails with the cause.
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 extends_documentation_fragment:
   - quorum.kubernetes.etcd
@@ -64,6 +65,23 @@ options:
     type: list
     elements: path
     default: []
+  files:
+    description:
+      - The member's environment file and systemd unit. The unit is also enabled.
+      - V(started) writes them only if the member is down or has no data. Otherwise V(restarted) writes them.
+    type: list
+    elements: dict
+    default: []
+    version_added: 1.1.0
+    suboptions:
+      path:
+        description: Path of the file.
+        type: path
+        required: true
+      content:
+        description: Its content.
+        type: str
+        required: true
   ignore_nospace:
     description: Whether members with a NOSPACE alarm count as healthy. Use it to restart them with a larger quota.
     type: bool
@@ -78,7 +96,7 @@ attributes:
     description: Reports what would be done.
   diff_mode:
     support: full
-    description: Shows the steps.
+    description: Shows the steps and the changed files.
 """
 
 EXAMPLES = r"""
@@ -97,6 +115,12 @@ needs:
   description: The action that this member still needs, V(join), V(restart) or empty. Do it on one member at a time.
   returned: success
   type: str
+pending_files:
+  description: The entries of O(files) that have not been written. Pass them to V(restarted).
+  returned: when O(files) is given
+  type: list
+  elements: dict
+  version_added: 1.1.0
 steps:
   description: The steps that were taken, or would be taken in check mode.
   returned: success
@@ -108,11 +132,12 @@ import os
 
 from ansible.module_utils.basic import AnsibleModule
 
+from ..module_utils._core.change import exclusive
 from ..module_utils._core.disk import Disk
 from ..module_utils._core.errors import QuorumError
 from ..module_utils._core.module import Result, changed, finish
-from ..module_utils._core.paths import ETCD_DATA, EXTERNAL_ETCD
-from ..module_utils._core.runner import Runner, SubprocessRunner, run_checked
+from ..module_utils._core.paths import ETCD_CHECKPOINT_NAME, ETCD_DATA, EXTERNAL_ETCD
+from ..module_utils._core.runner import Runner, SubprocessRunner
 from ..module_utils._core.waiter import wait_until
 from ..module_utils._etcd import bootstrap as etcd_bootstrap
 from ..module_utils._etcd import data_directory, data_guard
@@ -120,42 +145,11 @@ from ..module_utils._etcd import options as etcd_options
 from ..module_utils._etcd import release as etcd_release
 from ..module_utils._etcd.members import ClusterView, disagreements
 from ..module_utils._etcd.membership import Membership
+from ..module_utils._etcd.service import Service
+from ..module_utils._etcd.settings import Settings, pending
 from ..module_utils._host import files as host_files
-from ..module_utils._host import services
-from ..module_utils._host.services import DesiredService
-
-
-class Service:
-    """The systemd service of the member."""
-
-    def __init__(self, runner: Runner, name: str) -> None:
-        self._runner = runner
-        self.name = name
-        self.state = services.parse_show(self._systemctl(*services.SHOW, name), services.boot_time())
-
-    def is_older_than(self, paths: list[str]) -> bool:
-        """Whether the running process started before one of the files was written."""
-        desired = DesiredService(self.name, restart_on=tuple(paths))
-        return "restart" in services.actions(desired, self.state, (), services.file_times(desired))
-
-    def control(self, verb: str) -> None:
-        """Start, stop or restart the service without waiting, because etcd is not ready until it has quorum."""
-        self._systemctl("--no-block", verb, self.name)
-
-    def log(self, since: float) -> str:
-        """The last lines of the service's journal since this time (seconds since the epoch), newest first."""
-        # Without --reverse, older versions of journalctl return the first lines after --since instead of the last.
-        filters = [f"--since=@{int(since)}", "--reverse", "--lines=100"]
-        argv = ["journalctl", f"--unit={self.name}", *filters, "--output=cat", "--no-pager"]
-        return self._runner.run(argv, timeout=30).stdout
-
-    def _systemctl(self, *arguments: str) -> str:
-        argv = ["systemctl", *arguments]
-        return run_checked(self._runner, argv, "E2333", "check that systemd is running", timeout=60).stdout
-
-
-def _still_running(service: Service) -> list[str]:
-    return [f"{service.name} is still running"] if service.state.running else []
+from ..module_utils._host.configuration import HostConfig
+from ..module_utils._host.kernel import KernelView
 
 
 class LocalMember:
@@ -166,11 +160,16 @@ class LocalMember:
         self._membership = membership
         self._runner = runner
         self._service = Service(runner, params["service"])
-        self.steps: list[str] = []
+        self.host = HostConfig(runner, KernelView(), membership.dry_run)
+        self.steps = self.host.changes
+        self.files = [host_files.DesiredFile(**entry) for entry in params["files"]]
         self.warnings: list[str] = []
         self._name = params["name"]
         self._peer_url = etcd_bootstrap.peer_url(etcd_bootstrap.member_named(params["members"], self._name))
         self._identifiers = (self._name, self._peer_url)
+        checkpoint = os.path.join(os.path.dirname(params["bootstrap_file"]), ETCD_CHECKPOINT_NAME)
+        has_peers = len(params["members"]) > 1
+        self._settings = Settings(self.host, self._service, membership, self._peer_url, has_peers, checkpoint)
         # Stale data lacks Raft entries that the member has acknowledged, for example after a VM was rolled back.
         self._has_stale_data = not self._service.state.ready and self._crashed_on_stale_data()
 
@@ -189,17 +188,20 @@ class LocalMember:
 
     @property
     def _needs_restart(self) -> bool:
-        return self._service.is_older_than(self._params["restart_on"])
+        return bool(pending(self.files)) or self._service.is_older_than(self._params["restart_on"])
+
+    def recover(self) -> None:
+        """Roll back the change that a killed run has left."""
+        if self.files and self._settings.recover():
+            self.steps.append("roll back the change of an interrupted run")
+            self._service = self._service.refreshed()
 
     def start(self) -> str:
         """Start the member, unless it must join first. Return the pending action: "join", "restart" or ""."""
         if self._has_data:
-            if not self._service.state.running:
-                self._control_service("start the member", "start")
-            elif self._service.state.ready:
-                self._remove_bootstrap_file()
-            return "restart" if self._needs_restart else ""
+            return self._start_with_data()
         start = self._decide_start()
+        self._settings.write(self.files)
         if start.action == "join":
             if start.lost:
                 problem = (
@@ -215,6 +217,21 @@ class LocalMember:
             "bootstrap a new cluster" if start.action == "form" else "finish bootstrapping the cluster", "start"
         )
         return ""
+
+    def _start_with_data(self) -> str:
+        new_files = pending(self.files)
+        if new_files and not self._service.state.ready:
+            # A member that is down goes first: the new settings may repair it, and no other can restart without it.
+            self._settings.apply(new_files)
+            self.steps.append("start the member")
+            return ""
+        if not new_files:
+            self._settings.write(self.files)  # their owner and mode may differ, or the unit may be disabled
+        if not self._service.state.running:
+            self._control_service("start the member", "start")
+        elif self._service.state.ready:
+            self._remove_bootstrap_file()
+        return "restart" if self._needs_restart else ""
 
     def join(self) -> None:
         """Add a member without data to the cluster, start it and promote it."""
@@ -253,20 +270,22 @@ class LocalMember:
     def _set_data_aside(self) -> None:
         self.steps.append("move the stale data aside")
         if not self._membership.dry_run:
-            wait_until(
-                lambda: Service(self._runner, self._service.name), _still_running, self._params["timeout"], "E2305"
-            )
+            self._service.wait_until_stopped(self._params["timeout"])
             data_directory.set_aside(Disk(), self._params["data_directory"])
 
     def restart(self) -> None:
         """Restart the member as soon as that is safe for quorum. Then wait until the cluster is healthy."""
         if not self._needs_restart:
             return
-        self._check_version()
-        self._membership.wait_until_restart_is_safe(self._peer_url)
-        if len(self._params["members"]) > 1:
-            self.steps += self._membership.follow(*self._identifiers).steps
-        self._control_service("restart the member", "restart")
+        new_files = pending(self.files)
+        # In check mode, the members that a real run would have started or added by now are still missing.
+        if not (new_files and self._membership.dry_run):
+            self._check_version()
+            self._membership.wait_until_restart_is_safe(self._peer_url)
+            if len(self._params["members"]) > 1:
+                self.steps += self._membership.follow(*self._identifiers).steps
+        self._settings.apply(new_files)
+        self.steps.append("restart the member")
         self._wait_until_healthy()
 
     def _decide_start(self) -> etcd_bootstrap.Start:
@@ -310,7 +329,7 @@ class LocalMember:
             return
 
         def observe() -> tuple[Service, ClusterView]:
-            return Service(self._runner, self._service.name), self._membership.observe()
+            return self._service.refreshed(), self._membership.observe()
 
         def blockers(observed: tuple[Service, ClusterView]) -> list[str]:
             service, view = observed
@@ -323,14 +342,21 @@ class LocalMember:
 
 def run(module: AnsibleModule, membership: Membership, runner: Runner) -> Result:
     member, needs = LocalMember(module, membership, runner), ""
+    member.recover()
     if module.params["state"] == "started":
         needs = member.start()
     elif module.params["state"] == "joined":
         member.join()
     else:
         member.restart()
-    warnings = {"warnings": member.warnings} if member.warnings else {}
-    return {**changed(member.steps), "steps": member.steps, "needs": needs, **warnings}
+    result: Result = {**changed(member.steps), "steps": member.steps, "needs": needs}
+    if member.host.diff:
+        result["diff"] = [*member.host.diff, result["diff"]]
+    if member.files:
+        result["pending_files"] = [{"path": file.path, "content": file.content} for file in pending(member.files)]
+    if member.warnings:
+        result["warnings"] = member.warnings
+    return result
 
 
 def peer_endpoints(members: list[etcd_bootstrap.MemberSpec], local_name: str) -> list[str]:
@@ -353,6 +379,12 @@ def main() -> None:
             "bootstrap_file": {"type": "path", "default": f"{EXTERNAL_ETCD}/bootstrap.env"},
             "service": {"type": "str", "default": "etcd"},
             "restart_on": {"type": "list", "elements": "path", "default": []},
+            "files": {
+                "type": "list",
+                "elements": "dict",
+                "default": [],
+                "options": {"path": {"type": "path", "required": True}, "content": {"type": "str", "required": True}},
+            },
             "ignore_nospace": {"type": "bool", "default": False},
             "timeout": {"type": "float", "default": 120},
         },
@@ -361,7 +393,8 @@ def main() -> None:
     endpoints = peer_endpoints(module.params["members"], module.params["name"])
     membership = etcd_options.membership_of(module.params, endpoints, module.check_mode)
     membership.ignore_nospace = module.params["ignore_nospace"]
-    finish(module, lambda: run(module, membership, SubprocessRunner()))
+    with exclusive(os.path.dirname(module.params["bootstrap_file"])):
+        finish(module, lambda: run(module, membership, SubprocessRunner()))
 
 
 if __name__ == "__main__":

@@ -40,6 +40,7 @@ KUBELET_PERMISSIONS = "/etc/systemd/system/kubelet.service.d/file-permissions.co
 TOOLS = "/usr/local/lib/quorum-tools"
 RENEWAL_UNIT = "quorum-renew-certs"
 RENEWAL_TIMER = f"/etc/systemd/system/{RENEWAL_UNIT}.timer"
+ETCD_CHECKPOINT_NAME = "checkpoint.json"  # beside the settings of an external member
 HOST_CHECKPOINT = "/var/lib/quorum/host-checkpoint.json"
 PATCH_PROGRESS = "/var/lib/quorum/patch-progress.json"
 ADOPTION_UNFINISHED = "/var/lib/quorum/adoption/unfinished"

@@ -51,18 +51,17 @@ def take(manager: PackageManager, kernel: KernelView, planned: HostConfig, packa
     )
 
 
-def save(disk: Disk, checkpoint: Checkpoint) -> None:
+def save(disk: Disk, checkpoint: Checkpoint, path: str = HOST_CHECKPOINT) -> None:
     """Write the checkpoint with mode 0600, since the saved files may contain passwords."""
-    path = disk.path(HOST_CHECKPOINT)
-    files.replace(path, json.dumps(asdict(checkpoint)).encode(), lambda _new: None)
+    files.replace(disk.path(path), json.dumps(asdict(checkpoint)).encode(), lambda _new: None)
 
 
-def load(disk: Disk) -> Checkpoint | None:
+def load(disk: Disk, path: str = HOST_CHECKPOINT) -> Checkpoint | None:
     """The checkpoint that an interrupted or failed run has left, if any."""
-    if not disk.exists(HOST_CHECKPOINT):
+    if not disk.exists(path):
         return None
     try:
-        stored = json.loads(disk.read(HOST_CHECKPOINT))
+        stored = json.loads(disk.read(path))
         return Checkpoint(
             [CurrentFile(**entry) for entry in stored["files"]],
             stored["sysctls"],
@@ -73,7 +72,7 @@ def load(disk: Disk) -> Checkpoint | None:
         )
     except (ValueError, KeyError, TypeError) as error:
         fix = "delete the file; the next run then applies the inventory without a rollback"
-        raise QuorumError("E2444", f"the rollback checkpoint {HOST_CHECKPOINT} is corrupt: {error}", fix) from error
+        raise QuorumError("E2444", f"the rollback checkpoint {path} is corrupt: {error}", fix) from error
 
 
 def discard(disk: Disk) -> None:

@@ -7,6 +7,12 @@
 
 - name: Configure the host
   ansible.builtin.include_tasks: configure.yml
+  when: not etcd_start | bool
+
+- name: Write the certificates
+  quorum.kubernetes.host_config:
+    files: "{{ __etcd_certificate_files }}"
+  when: etcd_start | bool
 
 - name: Start the member
   ansible.builtin.include_tasks: start.yml

@@ -5,7 +5,7 @@
 
 - name: Renew | Write the certificates
   quorum.kubernetes.host_config:
-    files: "{{ __etcd_files | selectattr('path', 'match', __etcd_pki) }}"
+    files: "{{ __etcd_certificate_files }}"
 
 - name: Renew | Restart the kubelet, which ends the CrashLoopBackOff of its API server
   ansible.builtin.systemd_service:

@@ -5,6 +5,8 @@
     name: "{{ etcd_name }}"
     members: "{{ etcd_members }}"
     data_directory: "{{ etcd_data_directory }}"
+    # The role's main entry point may have been called with other variables.
+    files: "{{ [] if __etcd_is_full | default(false) else __etcd_start.pending_files | default(__etcd_setting_files) }}"
     restart_on: "{{ __etcd_restart_on }}"
     ignore_nospace: "{{ __etcd_is_full | default(false) }}"
     ca_cert: "{{ __etcd_pki }}/ca.crt"

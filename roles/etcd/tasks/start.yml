@@ -8,6 +8,7 @@
     members: "{{ etcd_members }}"
     token: "{{ etcd_token }}"
     data_directory: "{{ etcd_data_directory }}"
+    files: "{{ __etcd_setting_files }}"
     restart_on: "{{ __etcd_restart_on }}"
     ca_cert: "{{ __etcd_pki }}/ca.crt"
     client_cert: "{{ __etcd_pki }}/client.crt"

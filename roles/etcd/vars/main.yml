@@ -75,8 +75,9 @@ __etcd_member_files:
     content: "{{ __etcd_certificates.peer | default('') }}"
   - path: "{{ __etcd_pki }}/client.crt"
     content: "{{ __etcd_certificates.client | default('') }}"
+__etcd_certificate_files: "{{ __etcd_common_files + (__etcd_member_files if etcd_is_member | bool else __etcd_client_files) }}"
+__etcd_setting_files:
   - path: /etc/etcd/etcd.env
     content: "{{ lookup('ansible.builtin.template', 'etcd.env.j2') }}"
   - path: "{{ __etcd_unit_path | default('/etc/systemd/system/etcd.service') }}"
     content: "{{ lookup('ansible.builtin.template', 'etcd.service.j2') }}"
-__etcd_files: "{{ __etcd_common_files + (__etcd_member_files if etcd_is_member | bool else __etcd_client_files) }}"

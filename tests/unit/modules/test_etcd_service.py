@@ -88,6 +88,7 @@ class Host:
             "bootstrap_file": str(self.bootstrap_file),
             "service": "etcd",
             "restart_on": [str(self.config), "/proc/nonexistent"],
+            "files": [],
             "timeout": 0,
             "control_planes": None,
             **overrides,
@@ -227,7 +228,7 @@ def test_stopping_process_is_not_mistaken_for_the_new_one(host: Host) -> None:
     host.give_data()
     host.running = True
     host.runner.on("systemctl --no-block restart etcd")  # and nothing happens yet
-    with pytest.raises(QuorumError, match=r"E2305 timed out after 0 s: etcd3 has not started yet.*journalctl -u etcd"):
+    with pytest.raises(QuorumError, match=r"E2305 timed out after 5 s: etcd has not restarted yet.*journalctl -u etcd"):
         host.apply("restarted")
 
 
@@ -247,7 +248,7 @@ def test_waits_for_a_single_member_that_is_briefly_unreachable(tmp_path: Path) -
 
     shown = Result(0, host._show())
     host.runner.on("systemctl --no-block restart etcd", restart)
-    host.runner.on("systemctl show etcd", shown, lambda argv, stdin: Result(0, host._show()), recover)
+    host.runner.on("systemctl show etcd", shown, shown, lambda argv, stdin: Result(0, host._show()), recover)
     only = [{"name": "etcd3", "peer_url": member.peer_url, "client_url": member.client_url}]
     assert host.apply("restarted", members=only, timeout=5)["steps"] == ["restart the member"]
 

@@ -89,6 +89,7 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
         "module_utils/_distro/apt_sandbox.py sources: write_text",
     ),
     "Files that a role names and that the change has created; and the checkpoint itself.": (
+        "module_utils/_etcd/settings.py Settings._discard: remove",
         "module_utils/_host_setup/checkpoint.py discard: remove",
         "module_utils/_host_setup/checkpoint.py restore: remove_files",
     ),
@@ -272,6 +273,9 @@ IN_TASKS: dict[str, tuple[str, ...]] = {
         "reset/main.yml: Remove the credentials of private registries",
     ),
     "Refused, or left alone, where the program serves others.": (
+        "etcd/main.yml: Write the certificates",
+        "etcd/restart.yml: Restart | Restart the member as soon as etcd can keep its quorum without it",
+        "etcd/start.yml: Start | Start the member without waiting for the others",
         "etcd/configure.yml: Configure | Write the certificates, the configuration and the systemd unit",
         "load_balancer/absent.yml: Remove | Stop load balancer services that are no longer needed",
         "load_balancer/main.yml: Configure the API server load balancer",
