@@ -1,4 +1,4 @@
-# The current playbooks run on a cluster and a backup of commit 70bc996. The tests run both versions.
+# The current playbooks run on a cluster and a backup of commit 73046c7b, then on those of 70bc996.
 ---
 ansible:
   env:
@@ -6,6 +6,9 @@ ansible:
     QUORUM_RELEASED_COMMIT: 70bc996
 scenario:
   test_sequence:
+    - destroy
+    - create
+    - verify ../../tests/clusters/released_unchanged
     - destroy
     - create
     - verify

@@ -8,6 +8,8 @@ The tests run in order on one cluster.
 from __future__ import annotations
 
 import os
+import subprocess
+import sys
 from collections.abc import Iterator
 from functools import partial
 from pathlib import Path
@@ -22,7 +24,7 @@ from tests.support.figures import Figure
 from tests.support.hosts import remote
 from tests.support.hosts.cpu_priority import prioritize_servers
 from tests.support.hosts.inventory import Inventory
-from tests.support.hosts.nodes import Lab
+from tests.support.hosts.nodes import ROOT, Lab
 from tests.support.sites.released import ReleasedSite
 from tests.support.sites.restoring import RestoreSite, passphrase
 
@@ -41,6 +43,8 @@ def containerd_versions(site: RestoreSite) -> set[str]:
 @pytest.fixture(scope="module")
 def released(inventory: Inventory, scenario_directory: Path) -> Iterator[ReleasedSite]:
     """The cluster, built by the earlier release."""
+    # These commits install containerd 2.3 by default.
+    subprocess.run([sys.executable, "-m", "lab", "mirror", "--containerd", CONTAINERD_BEFORE], cwd=ROOT, check=True)
     with passphrase():
         site = ReleasedSite(os.environ["QUORUM_RELEASED_COMMIT"], inventory, scenario_directory)
         site.succeed("cluster.yml")

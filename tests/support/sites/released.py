@@ -6,12 +6,10 @@ from __future__ import annotations
 
 import os
 import subprocess
-import sys
 from collections.abc import Mapping
 from pathlib import Path
 from types import MappingProxyType
 
-from lab.sources import CONTAINERD_BEFORE
 from tests.support.hosts.inventory import Inventory
 from tests.support.hosts.nodes import ROOT
 from tests.support.runs.playbook import PlaybookRun
@@ -23,13 +21,11 @@ class ReleasedSite(RestoreSite):
 
     def __init__(self, commit: str, inventory: Inventory, folder: Path) -> None:
         super().__init__(commit, inventory, folder)
-        self._collections = folder / "released"
+        self._collections = folder / commit
         self._tree = self._collections / "ansible_collections" / "quorum" / "kubernetes"
         self._tree.mkdir(parents=True)
         files = subprocess.run(["git", "archive", commit], cwd=ROOT, check=True, stdout=subprocess.PIPE).stdout
         subprocess.run(["tar", "--extract", "--directory", str(self._tree)], input=files, check=True)
-        # The released commits install containerd 2.3 by default.
-        subprocess.run([sys.executable, "-m", "lab", "mirror", "--containerd", CONTAINERD_BEFORE], cwd=ROOT, check=True)
 
     def playbook(self, name: str) -> str:
         """The path of a playbook of that commit, which anybody may have copied, for a run with today's roles."""
