@@ -3,6 +3,8 @@
 ansible:
   env:
     LAB_TOPOLOGY: ha
+    ANSIBLE_CALLBACKS_ENABLED: quorum.kubernetes.cost
+    QUORUM_COST_FILE: ${MOLECULE_EPHEMERAL_DIRECTORY}/cost.json
 scenario:
   test_sequence:
     - destroy
@@ -10,6 +12,7 @@ scenario:
     - create
     - prepare
     - converge
+    - verify ../../tests/clusters/round_trips
     - side_effect
     - idempotence
     - verify

@@ -21,6 +21,7 @@ from tests.support.hosts import remote
 from tests.support.hosts.cpu_priority import prioritize_servers
 from tests.support.hosts.inventory import Host, Inventory, node_ip, node_name
 from tests.support.hosts.nodes import Lab
+from tests.support.runs import budget
 from tests.support.runs.playbook import changed_tasks
 from tests.support.servers.oidc import Issuer
 from tests.support.sites import users
@@ -33,7 +34,6 @@ KEY_FILE = "/etc/kubernetes/quorum/encryption.yaml"
 AUDIT_LOG = "/var/log/kubernetes/audit/audit.log"
 USER_FILE = {"path": "/etc/kubernetes/site/password", "content": "the-content-of-a-secret-file\n"}
 INTERVAL = 0.25  # seconds between the requests of each client
-MAX_ROUND_TRIPS = 8
 
 _COUNT_IN_SNAPSHOT = """python3 - <<'PYTHON'
 import base64, json, ssl, urllib.request
@@ -140,7 +140,7 @@ class HardenedSite(Site):
         round_trips = max(json.loads(counts.read_text())["round_trips"].values())
         figure(f"unchanged run of a hardened cluster: {round_trips} round trips on the busiest host")
         assert changed_tasks(self.last_log()) == []
-        assert round_trips <= MAX_ROUND_TRIPS
+        assert round_trips <= budget.UNCHANGED
 
     def assert_no_leaks(self, *more: str) -> None:
         """No secret is in the -vvvv logs so far, or in the journal or the audit log of a control plane."""

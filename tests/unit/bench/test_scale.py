@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 
 from bench import scale, simulation
+from tests.support.runs import budget
 
 HOSTS = 8
 
@@ -17,7 +18,7 @@ def test_a_finished_cluster_is_left_as_it_is(tmp_path: Path) -> None:
     seen = scale.measure(tmp_path, HOSTS)
     assert seen.good, seen.cost.output
     assert "W1" not in seen.cost.output, "the simulated hosts differ from the inventory"
-    assert 0 < max(seen.calls) <= 25  # the budget of docs/architecture.md
+    assert 0 < max(seen.calls) <= budget.UNCHANGED
     assert seen.cost.mib > 0
     assert scale.alone(tmp_path, seen).calls == [seen.tasks] * HOSTS
 
