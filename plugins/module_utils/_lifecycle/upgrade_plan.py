@@ -171,7 +171,7 @@ def lines(
     for step in pending:
         if step.drain and pods.get(step.host):
             count = len(pods[step.host])
-            output.append(f"{step.host:<{width}}  will be drained first: {count} pod{'s' * (count != 1)} to evict")
+            output.append(f"{step.host:<{width}}  will be drained: {count} pod{'s' * (count != 1)} to evict")
         output += [f"{step.host:<{width}}  drain is currently blocked by {one}" for one in blockers.get(step.host, ())]
     if pending:
         duration = f"estimated duration: {estimated_minutes(pending, batch)} minutes"

@@ -102,7 +102,7 @@ def test_the_upgrade_has_no_downtime_despite_killed_runs_and_a_blocked_drain(lif
         assert life.node(first_worker)["spec"]["unschedulable"]
         workload.allow(may_miss=1)
         last = life.succeed("upgrade.yml")
-        assert f"{second_worker.name}  will be drained first" in life.last_log()
+        assert f"{second_worker.name}  will be drained:" in life.last_log()
         seen = watch.seen()
     figure(
         f"upgrade.yml killed in the first control plane after {upgraded:.0f} s, {blocked.seconds:.0f} s to the blocked "

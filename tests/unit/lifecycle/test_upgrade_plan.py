@@ -175,7 +175,7 @@ def test_the_plan_is_shown_per_host() -> None:
     assert found == [
         "blocked: cannot drain w1",
         "w1  kubelet 1.36.3 -> 1.37.1",
-        "w1  will be drained first: 2 pods to evict",
+        "w1  will be drained: 2 pods to evict",
         "w1  drain is currently blocked by default/web-1: kept by PodDisruptionBudget default/web",
         "cluster  coredns 1.14.2 -> 1.14.6",
         "cluster  estimated duration: 2 minutes",
