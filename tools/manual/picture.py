@@ -9,7 +9,7 @@ from pathlib import Path
 
 COLUMN, ROW, MARGIN = 8, 17, 16  # pixels
 STYLE = (
-    "text{font:13px Menlo,Consolas,'DejaVu Sans Mono',monospace;white-space:pre;fill:#c4c9d1}"
+    "text{font:13px Menlo,Consolas,'DejaVu Sans Mono',monospace;white-space:pre}"
     ".phase{fill:#fff;font-weight:bold}.summary{fill:#7fd88f}"
 )
 
@@ -20,15 +20,17 @@ def main() -> int:
     run = re.search(r"^(\[ 0:00\] .*?)^(  cluster .*?)\n+Next steps", log, re.MULTILINE | re.DOTALL)
     if not run:
         sys.exit("Standard input is not the output of a successful cluster.yml")
-    lines = [(line, "phase" if line.startswith("[") else "task") for line in run[1].splitlines()]
-    lines += [(line, "summary") for line in run[2].splitlines()]
-    width = max(len(line) for line, _style in lines) * COLUMN + 2 * MARGIN
-    height = len(lines) * ROW + 2 * MARGIN
+    # Side by side and without the tasks, so that the picture and the quick start fit on one screen.
+    phases, summary = [line for line in run[1].splitlines() if line.startswith("[")], run[2].splitlines()
+    middle = MARGIN + max(map(len, phases)) * COLUMN
+    width = middle + max(map(len, summary)) * COLUMN + MARGIN
+    height = max(len(phases), len(summary)) * ROW + 2 * MARGIN
     print(f'<svg xmlns="http://www.w3.org/2000/svg" width="{width}" height="{height}" viewBox="0 0 {width} {height}">')
     print(f'<style>{STYLE}</style>\n<rect width="100%" height="100%" rx="8" fill="#1c2028"/>')
-    for number, (line, style) in enumerate(lines):
-        if line:
-            print(f'<text x="{MARGIN}" y="{MARGIN + 13 + number * ROW}" class="{style}">{html.escape(line)}</text>')
+    for left, style, lines in ((MARGIN, "phase", phases), (middle, "summary", summary)):
+        for number, line in enumerate(lines):
+            if line:
+                print(f'<text x="{left}" y="{MARGIN + 13 + number * ROW}" class="{style}">{html.escape(line)}</text>')
     print("</svg>")
     return 0
 
