@@ -77,7 +77,7 @@ releases:
         - Certificates - ``renew_certs.yml`` or a timer renews them. ``rotate.yml``
           replaces CAs and keys, optionally with your own CAs.
         - Configuration - ``cluster.yml`` verifies each change on one host first,
-          and rolls it back on failure. Interrupted runs resume.
+          and rolls it back on failure, except on external etcd. Interrupted runs resume.
         - Diagnosis - ``check.yml`` names the root cause of a fault, even while the
           API is down, as text, HTML, JSON or Prometheus metrics.
         - Hosts - Debian, Ubuntu and the RHEL family, with containerd or Docker Engine,

@@ -15,7 +15,7 @@ from tools.variables import table
 
 TARGET = ROOT / "docs" / "coming-from.md"
 
-HEAD = """# Coming from kubespray, k3s-ansible or kubeadm
+HEAD = """# Variable mapping for kubespray, k3s-ansible and kubeadm
 
 <!-- Written by `make docs`; do not edit. -->
 
