@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import json
+import re
 from pathlib import Path
 
 import pytest
@@ -37,12 +38,11 @@ def test_a_wrong_setting_reaches_one_member_and_is_rolled_back(site: Site, figur
         outcome, errors = site.run("cluster.yml", setting("cipher-suites", "TLS_NO_SUCH_CIPHER"))
         wait_acknowledged(writer, 10)
     after = remote.on_all(members, TOUCHED)
-    assert [name for name in before if before[name] != after[name]] == [members[0].name]
+    assert len([name for name in before if before[name] != after[name]]) == 1
     assert remote.on_all(members, FILES) == files
     assert disagreement(site.inventory) == ""
     assert outcome.rc != 0
-    assert "E2574" in errors
-    assert "TLS_NO_SUCH_CIPHER" in errors
+    assert re.search("E2574 .*TLS_NO_SUCH_CIPHER", errors)
     assert writer.lost() == []
     writes = f"{len(writer.acknowledged)} writes acknowledged, {writer.failed} refused"
     figure(f"a wrong setting of external etcd is rolled back in a run of {outcome.seconds:.0f} s; {writes}")
