@@ -7,13 +7,12 @@ The API server starts even if an issuer is unreachable, but then rejects all tok
 
 from __future__ import annotations
 
-import contextlib
-import http.client
 import json
 import ssl
 from urllib.parse import urlsplit
 
 from .._core import log_lines
+from .._host import web
 
 TIMEOUT_SECONDS = 5.0
 MAX_BYTES = 1 << 20
@@ -33,14 +32,12 @@ def _discovery_error(url: str, ca: str | None) -> str:
         parts = urlsplit(url)
         context = ssl.create_default_context(cadata=ca and ca.encode("ascii", "ignore").decode())
         context.verify_flags &= ~ssl.VERIFY_X509_STRICT  # the API server is less strict than Python 3.13
-        connection = http.client.HTTPSConnection(parts.netloc, timeout=TIMEOUT_SECONDS, context=context)
-        with contextlib.closing(connection):
-            connection.request("GET", f"{parts.path.removesuffix('/')}/.well-known/openid-configuration")
-            response = connection.getresponse()
-            if response.status != http.client.OK:
+        path = f"{parts.path.removesuffix('/')}/.well-known/openid-configuration"
+        with web.get(parts.netloc, None, path, TIMEOUT_SECONDS, context) as response:
+            if response.status != 200:
                 return f"HTTP status {response.status}"
             announced = json.loads(response.read(MAX_BYTES))["issuer"]
-    except (OSError, http.client.HTTPException) as error:
+    except web.ERRORS as error:
         return str(error) or type(error).__name__
     except (ValueError, KeyError, TypeError):
         return "the response is not an OIDC discovery document"

@@ -5,8 +5,6 @@
 
 from __future__ import annotations
 
-import contextlib
-import http.client
 import re
 import tarfile
 from typing import TypedDict
@@ -16,7 +14,7 @@ from .._core.addresses import ETCD_METRICS_PORT
 from .._core.disk import Disk
 from .._core.errors import QuorumError
 from .._core.runner import Runner
-from .._host import services
+from .._host import services, web
 from . import backups, remote_backups, restic
 
 UNIT = "quorum-etcd-snapshot"
@@ -90,9 +88,8 @@ def newest_upload(runner: Runner, disk: Disk, repository: str, cluster: str, tim
 
 def slow_fsyncs() -> float:
     """The fraction of WAL fsyncs since etcd started that were slow enough to cause a leader election."""
-    with contextlib.closing(http.client.HTTPConnection(*METRICS_ADDRESS, timeout=3)) as connection:
-        connection.request("GET", "/metrics")
-        return slow_fsync_ratio(connection.getresponse().read().decode())
+    with web.get(*METRICS_ADDRESS, "/metrics", timeout=3) as response:
+        return slow_fsync_ratio(response.read().decode())
 
 
 def slow_fsync_ratio(metrics: str) -> float:

@@ -14,30 +14,20 @@ exits. So a component counts as restarted only when the old one is gone.
 
 from __future__ import annotations
 
-import contextlib
-import http.client
 import ipaddress
 import json
-import ssl
 from collections.abc import Sequence
 
 from .._api.schema import Container, ContainerStatus, Pod
 from .._core import paths
 from .._core.disk import Disk
 from .._core.runner import Runner
+from .._host import tls, web
 from .._kubeadm import cluster_facts, drift, kubelet_config, pod_manifest
 from . import static_pods
 
 CLIENT_CREDENTIALS = f"{paths.PKI}/apiserver-kubelet-client"
 REQUEST_SECONDS = 10.0
-
-
-def insecure_context() -> ssl.SSLContext:
-    """A TLS context without verification, only for servers on this host."""
-    context = ssl.create_default_context()
-    context.check_hostname = False
-    context.verify_mode = ssl.CERT_NONE
-    return context
 
 
 def address(config: kubelet_config.KubeletConfig) -> tuple[str, int]:
@@ -47,14 +37,8 @@ def address(config: kubelet_config.KubeletConfig) -> tuple[str, int]:
 
 def pods(disk: Disk) -> list[Pod]:
     """The pods of this host's kubelet. Raises OSError, ValueError or HTTPException with the reason."""
-    context = insecure_context()
-    context.load_cert_chain(disk.path(f"{CLIENT_CREDENTIALS}.crt"), disk.path(f"{CLIENT_CREDENTIALS}.key"))
-    host, port = address(kubelet_config.read(disk))
-    with contextlib.closing(
-        http.client.HTTPSConnection(host, port, timeout=REQUEST_SECONDS, context=context)
-    ) as connection:
-        connection.request("GET", "/pods")
-        response = connection.getresponse()
+    context = tls.unverified(disk.path(CLIENT_CREDENTIALS))
+    with web.get(*address(kubelet_config.read(disk)), "/pods", REQUEST_SECONDS, context) as response:
         text = response.read().decode(errors="replace")
     if response.status != 200:
         raise ValueError(f"status {response.status}: {text[:200]}")
@@ -69,12 +53,10 @@ def health_error(disk: Disk) -> str:
     if port == 0:
         return ""
     try:
-        with contextlib.closing(http.client.HTTPConnection(host, port, timeout=REQUEST_SECONDS)) as connection:
-            connection.request("GET", "/healthz")
-            status = connection.getresponse().status
-    except (OSError, http.client.HTTPException) as error:
+        with web.get(host, port, "/healthz", REQUEST_SECONDS) as response:
+            return "" if response.status == 200 else f"status {response.status}"
+    except web.ERRORS as error:
         return str(error) or type(error).__name__
-    return "" if status == 200 else f"status {status}"
 
 
 def restart(runner: Runner) -> None:
@@ -130,14 +112,11 @@ def passes_probe(pod: Pod, name: str, address: str = "127.0.0.1", timeout: float
     host, port = probe.get("host") or address, probe.get("port") and next(named_ports, probe.get("port"))
     if not port:
         return False
-    connection = http.client.HTTPConnection(host, int(port), timeout=timeout)
-    if probe.get("scheme") == "HTTPS":
-        connection = http.client.HTTPSConnection(host, int(port), timeout=timeout, context=insecure_context())
+    context = tls.unverified() if probe.get("scheme") == "HTTPS" else None
     try:
-        with contextlib.closing(connection):
-            connection.request("GET", probe.get("path") or "/")
-            return connection.getresponse().status == 200
-    except (OSError, http.client.HTTPException):
+        with web.get(host, int(port), probe.get("path") or "/", timeout, context) as response:
+            return response.status == 200
+    except web.ERRORS:
         return False
 
 

@@ -4,10 +4,7 @@
 
 from __future__ import annotations
 
-import contextlib
-import http.client
 import json
-import ssl
 import tempfile
 import time
 import uuid
@@ -20,7 +17,7 @@ from .._core import log_lines, paths
 from .._core.addresses import join_host_port
 from .._core.disk import Disk
 from .._core.runner import Runner
-from .._host import services, tcp
+from .._host import services, tcp, tls, web
 from .._host.runtime import by_socket
 from .._network import balancer_files, pod_probe
 from .._runtime import images, registry_credentials
@@ -223,13 +220,8 @@ def keepalived(runner: Runner) -> str:
 
 def api_ready(address: str) -> str:
     """Check /readyz at ``host:port``. TLS is not verified: load balancers lack the CA, and no secret is sent."""
-    context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
-    context.check_hostname = False
-    context.verify_mode = ssl.CERT_NONE
     try:
-        with contextlib.closing(http.client.HTTPSConnection(address, timeout=REQUEST_SECONDS, context=context)) as api:
-            api.request("GET", "/readyz")
-            status = api.getresponse().status
-    except (OSError, http.client.HTTPException) as error:
+        with web.get(address, None, "/readyz", REQUEST_SECONDS, tls.unverified()) as response:
+            return "" if response.status == 200 else f"{address}: /readyz returned status {response.status}"
+    except web.ERRORS as error:
         return f"{address}: {str(error) or type(error).__name__}"
-    return "" if status == http.client.OK else f"{address}: /readyz returned status {status}"

@@ -6,7 +6,6 @@
 from __future__ import annotations
 
 import contextlib
-import http.client
 import re
 import time
 from collections.abc import Callable, Sequence
@@ -19,7 +18,7 @@ from .._core.errors import QuorumError
 from .._core.runner import Runner
 from .._etcd import client as etcd_client
 from .._etcd.members import ClusterStatus, MemberStatus
-from .._host import tls
+from .._host import tls, web
 from . import host_state, pod_manifest
 
 REQUEST_SECONDS = 5
@@ -40,12 +39,9 @@ def readyz(
     kubeadm's default rules allow anonymous requests to ``/readyz`` (system:public-info-viewer).
     """
     try:
-        context = tls.trusting(cafile=ca_path)
-        with contextlib.closing(http.client.HTTPSConnection(host, int(port), timeout=timeout, context=context)) as api:
-            api.request("GET", path)
-            response = api.getresponse()
+        with web.get(host, int(port), path, timeout, tls.trusting(cafile=ca_path)) as response:
             text = response.read(4096).decode(errors="replace")
-    except (OSError, ValueError, http.client.HTTPException) as error:
+    except (*web.ERRORS, ValueError) as error:
         return str(error) or type(error).__name__
     if response.status == 200:
         return ""

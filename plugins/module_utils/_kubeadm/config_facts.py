@@ -6,7 +6,6 @@
 from __future__ import annotations
 
 import re
-import socket
 import ssl
 from collections.abc import Sequence
 from typing import cast
@@ -19,6 +18,7 @@ from .._core.addresses import server_url
 from .._core.disk import Disk
 from .._core.errors import QuorumError
 from .._etcd import data_guard
+from .._host import tls
 from .._pki import kubeconfigs, x509
 from . import control_plane_files, host_state, kubelet_patch, pod_manifest
 from .drift import (
@@ -136,17 +136,8 @@ def _server_urls(disk: Disk) -> dict[str, str]:
 def missing_sans(api: tuple[str, str], desired: Configuration) -> list[str]:
     """The desired SANs that the certificate of this API server lacks; all of them if it is unreachable."""
     try:
-        served_sans = x509.alternative_names(_served_certificate(*api))
+        served = tls.served_certificate(api[0], int(api[1]), CONNECT_SECONDS)
+        served_sans = x509.alternative_names(ssl.DER_cert_to_PEM_cert(served))
     except (OSError, ValueError, QuorumError):
         served_sans = []
     return [name for name in certificate_names(desired.cluster) if name not in served_sans]
-
-
-def _served_certificate(host: str, port: str) -> str:
-    """Fetch a server's certificate. TLS verification is off, because nothing is sent over the connection."""
-    context = ssl.create_default_context()
-    context.check_hostname = False
-    context.verify_mode = ssl.CERT_NONE
-    tcp_socket = socket.create_connection((host, int(port)), timeout=CONNECT_SECONDS)
-    with tcp_socket, context.wrap_socket(tcp_socket) as connection:
-        return ssl.DER_cert_to_PEM_cert(connection.getpeercert(binary_form=True) or b"")

@@ -7,8 +7,6 @@ Each server must also accept the same request with the kept key. Otherwise a ser
 
 from __future__ import annotations
 
-import contextlib
-import http.client
 import ssl
 from collections.abc import Iterator, Mapping
 from typing import NamedTuple
@@ -22,6 +20,7 @@ from .._encryption import secret_encryption
 from .._encryption.secret_store import SecretStore
 from .._etcd.client import split_endpoint
 from .._etcd.options import LOCAL_ENDPOINT
+from .._host import tls, web
 from .._kubeadm import cluster_facts, disk_facts, kubelet_config
 from . import layout, stages
 from .layout import Pair
@@ -42,21 +41,18 @@ class Login(NamedTuple):
 
     def outcome(self, scratch: str) -> str:
         """ACCEPTED, REFUSED, or why neither is certain."""
-        context = kubelet.insecure_context()
+        context = tls.unverified()
         # With TLS 1.3 a refusal arrives after the handshake, and may appear as a mere connection reset.
         refusals = (ssl.SSLError, ConnectionResetError, BrokenPipeError)
         if self.certificate:
             with private_file(scratch, "login", "".join(self.certificate)) as path:
                 context.load_cert_chain(path)
-        connection = http.client.HTTPSConnection(*self.address, timeout=TIMEOUT_SECONDS, context=context)
         try:
-            with contextlib.closing(connection):
-                connection.request("GET", self.path, headers=dict(self.headers))
-                response = connection.getresponse()
+            with web.get(*self.address, self.path, TIMEOUT_SECONDS, context, self.headers) as response:
                 status, is_anonymous = response.status, b"system:anonymous" in response.read(4096)
         except refusals:
             return REFUSED
-        except (OSError, http.client.HTTPException) as error:
+        except web.ERRORS as error:
             return str(error) or type(error).__name__
         # 403 means that the user is authenticated, but not authorized.
         return {200: ACCEPTED, 401: REFUSED, 403: REFUSED if is_anonymous else ACCEPTED}.get(status, f"status {status}")
