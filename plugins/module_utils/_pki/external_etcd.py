@@ -21,9 +21,9 @@ from typing import TypedDict
 from .._core.addresses import canonical
 from .._core.runner import Runner, run_checked
 from .._host import files as host_files
+from . import x509
 
 USAGES: dict[str, str] = {"server": "serverAuth", "client": "clientAuth"}
-_USAGE_NAMES = {"TLS Web Server Authentication": "server", "TLS Web Client Authentication": "client"}
 
 # A minimal openssl configuration, so that the result does not depend on the host's openssl.cnf.
 _OPENSSL_CONFIG = """\
@@ -98,13 +98,6 @@ def extensions(usages: Sequence[str], names: Sequence[str]) -> str:
     return "\n".join(lines) + "\n"
 
 
-def parse_extensions(text: str) -> tuple[set[str], set[str]]:
-    """The SANs and usages in the output of ``openssl x509 -ext subjectAltName,extendedKeyUsage``."""
-    names = set(re.findall(r"(?:DNS|IP Address):([^,\s]+)", text))
-    usages = {name for label, name in _USAGE_NAMES.items() if label in text}
-    return {canonical(name) for name in names}, usages
-
-
 def signing_plan(reports: Mapping[str, Report], candidates: Sequence[str]) -> SigningPlan:
     """Choose the signing host among ``candidates``, and collect the CSRs in the hosts' ``reports``.
 
@@ -177,8 +170,8 @@ class Pki:
         renew_seconds = str(renew_days * _DAY)
         if not self._runner.run(["openssl", "x509", "-in", cert, "-noout", "-checkend", renew_seconds], timeout=60).ok:
             return f"it expires within {renew_days} days"
-        text = self.openssl("x509", "-in", cert, "-noout", "-ext", "subjectAltName,extendedKeyUsage")
-        names, usages = parse_extensions(text)
+        pem = self.read(f"{spec.name}.crt")
+        names, usages = set(map(canonical, x509.alternative_names(pem))), set(x509.usages(pem, explicit=True))
         if not {canonical(name) for name in spec.names} <= names or set(spec.usages) != usages:
             return "its SANs or usages differ"
         return ""

@@ -122,11 +122,15 @@ def alternative_names(pem: str) -> list[str]:
     return [_general_name(name) for name in names if name.tag in (_DNS_NAME, _IP_ADDRESS)]
 
 
-def usages(pem: str) -> list[str]:
-    """Which of "server" and "client" authentication the extended key usage permits (RFC 5280, section 4.2.1.12)."""
+def usages(pem: str, explicit: bool = False) -> list[str]:
+    """Which of "server" and "client" authentication the extended key usage permits (RFC 5280, section 4.2.1.12).
+
+    With `explicit`, only those that it lists: a missing extension and anyExtendedKeyUsage do not count.
+    """
     value = _extension(pem, _EXTENDED_KEY_USAGE)
     listed = {one.content for one in _child_elements(value)} if value else {_ANY_USAGE}
-    return [name for name, identifier in _USAGES.items() if listed & {identifier, _ANY_USAGE}]
+    permits_any = _ANY_USAGE in listed and not explicit
+    return [name for name, identifier in _USAGES.items() if permits_any or identifier in listed]
 
 
 def can_sign(pem: str) -> bool:
