@@ -88,24 +88,12 @@ from ..module_utils._etcd import data_directory, data_guard
 from ..module_utils._etcd import release as etcd_release
 from ..module_utils._host import files as host_files
 from ..module_utils._host import proxy
-from ..module_utils._host.download import fetch_digest
+from ..module_utils._host.download import fetch_verified
 from ..module_utils._kubeadm import disk_facts
 
 USER = "etcd"
 # Lines that occur in other etcd units, but never in the unit that the etcd role writes.
 _UNMANAGED_UNIT_LINE = r"ExecStart=(?!/usr/local/bin/etcd$)|EnvironmentFile=(?!-?/etc/etcd/)"
-
-
-def download(url: str, digest: str, path: str) -> None:
-    """Download ``url`` to ``path``; raise QuorumError unless it has this SHA-256 digest."""
-    try:
-        actual = fetch_digest(url, path)
-    except OSError as error:
-        fix = "check kube_etcd_archive_url and this host's proxy settings"
-        raise QuorumError("E2314", f"{url} cannot be downloaded: {error}", fix) from error
-    if actual != digest:
-        problem = f"{url} has the digest sha256:{actual}, but sha256:{digest} is expected"
-        raise QuorumError("E2315", problem, "check the URL and the checksum; do not use this archive until they match")
 
 
 def etcd_uid() -> int | None:
@@ -136,7 +124,8 @@ def install(module: AnsibleModule) -> list[str]:
         host_files.make_directory(directory)
         with tempfile.TemporaryDirectory(dir=directory) as scratch:
             archive = os.path.join(scratch, "etcd.tar.gz")
-            download(etcd_release.archive_url(params["url"], version, arch), digest, archive)
+            url = etcd_release.archive_url(params["url"], version, arch)
+            fetch_verified(url, digest, archive, setting="kube_etcd_archive_url", unreachable="E2314", mismatch="E2315")
             etcd_release.unpack(archive, params["programs"], directory)
     return [f"install etcd {version} in {directory}"]
 

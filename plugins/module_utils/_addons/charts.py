@@ -22,7 +22,7 @@ from .._core.errors import QuorumError
 from .._core.module import Json
 from .._core.runner import Runner
 from .._distro.system import ARCHITECTURES
-from .._host.download import fetch_digest
+from .._host.download import fetch_verified
 
 CACHE_DIR = "/var/cache/quorum.kubernetes"
 """The download cache, which lets later runs compute a diff without downloading again."""
@@ -99,14 +99,8 @@ def obtain(archive: Archive, directories: Sequence[str]) -> str:
     os.makedirs(directories[-1], mode=0o700, exist_ok=True)
     with tempfile.TemporaryDirectory(dir=directories[-1]) as scratch:
         download = os.path.join(scratch, "archive")
-        try:
-            actual = fetch_digest(archive.url, download)
-        except OSError as error:
-            fix = "check the URL in the inventory and this host's proxy settings"
-            raise QuorumError("E2751", f"{archive.url} cannot be downloaded: {error}", fix) from error
-        if actual != expected:
-            message = f"{archive.url} has the digest sha256:{actual}, but sha256:{expected} is expected"
-            raise QuorumError("E2752", message, "check the URL and the checksum; do not use the file until they match")
+        setting = "the URL in the inventory"
+        fetch_verified(archive.url, expected, download, setting=setting, unreachable="E2751", mismatch="E2752")
         os.replace(_extract(download, archive.program, scratch) if archive.program else download, target)
     return target
 

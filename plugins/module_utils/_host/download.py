@@ -43,6 +43,18 @@ def download(url: str, retry: bool = True) -> bytes:
     return content.getvalue()
 
 
+def fetch_verified(url: str, sha256: str, path: str, *, setting: str, unreachable: str, mismatch: str) -> None:
+    """Download `url`, which comes from `setting`, to `path`. `unreachable` and `mismatch` are the error codes."""
+    try:
+        actual = fetch_digest(url, path)
+    except OSError as error:
+        fix = f"check {setting} and this host's proxy settings"
+        raise QuorumError(unreachable, f"{url} cannot be downloaded: {error}", fix) from error
+    if actual != sha256:
+        problem = f"{url} has the digest sha256:{actual}, but sha256:{sha256} is expected"
+        raise QuorumError(mismatch, problem, "check the URL and the checksum; do not use the file until they match")
+
+
 def fetch_digest(url: str, path: str) -> str:
     """Download `url` to `path` and return its SHA-256 in hexadecimal. Raises OSError."""
     digest = hashlib.sha256()
