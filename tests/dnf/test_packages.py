@@ -91,7 +91,7 @@ def test_check_mode_predicts_the_installation_and_a_second_run_changes_nothing(h
     assert host.sh(STATE) == bare
     result = succeed(host, **node("1.36.3"))
     assert (result["changes"], result.get("warnings"), versions(host)) == (predicted, None, ["1.36.3", "2.4.9"])
-    assert not succeed(host, "apt_packages", **node("1.36.3"))["changed"]
+    assert not succeed(host, **node("1.36.3"))["changed"]
 
 
 def test_holds_are_restored_and_stop_dnf_upgrade(host):

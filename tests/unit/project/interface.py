@@ -32,10 +32,17 @@ def read(root: Path) -> dict[str, Any]:
         "codes": sorted(set(re.findall(r"\b[EW]\d{4}\b", text(root / "docs/errors.md")))),
         "conditions": conditions(root / "docs/check.md"),
         "roles": {path.parts[-3]: role(path) for path in sorted(root.glob("roles/*/meta/argument_specs.yml"))},
-        "modules": {path.stem: plugin(path) for path in sorted(root.glob("plugins/modules/*.py"))},
+        "modules": modules(root),
         "filters": {path.stem: plugin(path) for path in sorted(root.glob("plugins/filter/*.py"))},
         "callbacks": {path.stem: plugin(path) for path in sorted(root.glob("plugins/callback/*.py"))},
     }
+
+
+def modules(root: Path) -> dict[str, Any]:
+    """Return the interface of each module, also under the names that redirect to it."""
+    found = {path.stem: plugin(path) for path in sorted(root.glob("plugins/modules/*.py"))}
+    routes = yaml.safe_load(text(root / "meta/runtime.yml")).get("plugin_routing", {}).get("modules", {})
+    return found | {name: found[route["redirect"].removeprefix("quorum.kubernetes.")] for name, route in routes.items()}
 
 
 def lab_commands(root: Path) -> dict[str, list[str]]:
