@@ -176,7 +176,7 @@ def _images(runner: Runner, runtime: Runtime) -> list[str] | Unknown:
 
 
 def _load_balancer(runner: Runner, disk: Disk) -> LoadBalancer:
-    drained = haproxy.drained(disk.path(os_family.of_host(disk).haproxy_socket))
+    drained = haproxy.drained(haproxy.connect_local(disk))
     listeners = balancer_files.read(disk)
     is_active = bool(listeners["addresses"]) and runner.run(["systemctl", "is-active", "keepalived"], timeout=10).ok
     return {**listeners, "drained": drained, "keepalived_active": is_active}

@@ -111,10 +111,10 @@ def parse(response: str) -> list[State]:
     ]
 
 
-def drained(path: str) -> list[str]:
+def drained(send: Socket) -> list[str]:
     """The names of the drained API servers. Empty if haproxy does not respond, because a restart clears draining."""
     try:
-        return [state.name for state in parse(connect(path)(f"show servers state {BACKEND}")) if state.admin & DRAINED]
+        return [state.name for state in parse(send(f"show servers state {BACKEND}")) if state.admin & DRAINED]
     except QuorumError:
         return []
 
