@@ -179,7 +179,8 @@ def plan(params: Params, patch: Patch) -> Result:
 def update(params: Params, patch: Patch, runner: Runner) -> Result:
     patch.begin(rollout_of(params, runner, patch.disk))
     if params["virtual_endpoint"]:
-        failover.leave(runner, partial(probes.api_ready, params["virtual_endpoint"]))
+        held = failover.held_endpoints(runner, patch.disk)
+        failover.leave(runner, patch.disk, held, partial(probes.api_ready, params["virtual_endpoint"]))
     try:
         changes = patch.update(partial(install_runtime, params, runner))
     finally:

@@ -53,15 +53,25 @@ def hand_over(
             f"no other load balancer can serve {endpoints[0]}: {'; '.join(problems) or 'none runs keepalived'}",
             "start haproxy and keepalived on another host of load_balancer (cluster.yml does that), then run again",
         )
+
+    def endpoint_problem() -> str:
+        return "it is still on this host" if held_endpoints(runner, disk) else api_problem(endpoints[0])
+
     if not check_mode:
-        leave(runner, lambda: "it is still on this host" if held_endpoints(runner, disk) else api_problem(endpoints[0]))
+        leave(runner, disk, endpoints, endpoint_problem)
         rejoin(runner)
     return endpoints
 
 
-def leave(runner: Runner, endpoint_problem: Callable[[], str], timeout: float = TAKEOVER_SECONDS) -> None:
-    """Stop keepalived, which hands the virtual IP over. Start it again and raise QuorumError if no peer serves it."""
-    with _quiesced(runner, Disk()):
+def leave(
+    runner: Runner,
+    disk: Disk,
+    held: Sequence[str],
+    endpoint_problem: Callable[[], str],
+    timeout: float = TAKEOVER_SECONDS,
+) -> None:
+    """Stop keepalived, which hands the `held` endpoints over. Start it again and raise QuorumError if that fails."""
+    with _quiesced(disk, held):
         _keepalived(runner, "stop")
     try:
         wait_until(
@@ -101,10 +111,10 @@ def ignoring_connections(endpoint: str) -> Iterator[None]:
 
 
 @contextmanager
-def _quiesced(runner: Runner, disk: Disk) -> Iterator[None]:
+def _quiesced(disk: Disk, endpoints: Sequence[str]) -> Iterator[None]:
     """Keep the virtual IPs of this host free of connections."""
     with ExitStack() as stack:
-        if endpoints := held_endpoints(runner, disk):
+        if endpoints:
             with suppress(OSError, QuorumError):  # best effort: otherwise the new holder resets the connections
                 for endpoint in endpoints:
                     stack.enter_context(ignoring_connections(endpoint))

@@ -7,6 +7,7 @@ from __future__ import annotations
 import json
 import select
 import socket
+from contextlib import nullcontext
 
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.disk import Disk
@@ -16,10 +17,10 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils._network import 
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
 
 
-def test_keepalived_starts_again_if_no_peer_takes_over() -> None:
+def test_keepalived_starts_again_if_no_peer_takes_over(tmp_path) -> None:
     runner = FakeRunner().on("systemctl")
     with pytest.raises(QuorumError, match="E2805"):
-        failover.leave(runner, lambda: "no route to host", timeout=0)
+        failover.leave(runner, Disk(str(tmp_path)), [], lambda: "no route to host", timeout=0)
     assert [call.argv[1] for call in runner.calls] == ["stop", "start"]
 
 
@@ -47,12 +48,15 @@ def verbs(runner):
     ("configured", "assigned", "endpoint"),
     [("10.0.0.10/24", "10.0.0.10", "10.0.0.10:8443"), ("FD00:0::10/64", "fd00::10", "[fd00::10]:8443")],
 )
-def test_the_holder_hands_over_and_becomes_a_backup(tmp_path, configured, assigned, endpoint):
+def test_the_holder_hands_over_and_becomes_a_backup(tmp_path, monkeypatch, configured, assigned, endpoint):
+    quiesced = []
+    monkeypatch.setattr(failover, "ignoring_connections", lambda held: nullcontext(quiesced.append(held)))
+    monkeypatch.setattr(failover, "IN_FLIGHT_SECONDS", 0)
     runner, problems = with_address(assigned, "10.0.0.11"), {"down": "refused", "up": "", endpoint: ""}
     assert failover.hand_over(runner, load_balancer(tmp_path, configured), ["down", "up"], problems.pop, False) == [
         endpoint
     ]
-    assert (verbs(runner), problems) == (["stop", "start"], {})
+    assert (verbs(runner), problems, quiesced) == (["stop", "start"], {}, [endpoint])
 
 
 @pytest.mark.parametrize(
