@@ -10,8 +10,6 @@ Without --topology it measures both ways on `ha`, then upgrade.yml on `local-lb`
 from __future__ import annotations
 
 import argparse
-import contextlib
-import http.client
 import json
 import tempfile
 import time
@@ -22,7 +20,7 @@ from pathlib import Path
 
 from lab.sources import DEFAULT_KUBERNETES, release_of
 from lab.topology import TOPOLOGIES
-from tests.support.clients.kube_api import KubeConfig
+from tests.support.clients.kube_api import KubeConfig, is_ready
 from tests.support.clients.watch import Watch
 from tests.support.hosts import remote
 from tests.support.hosts.cpu_priority import prioritize_servers
@@ -33,7 +31,6 @@ from tests.support.sites.life import Life
 TARGET = release_of(DEFAULT_KUBERNETES)
 BEFORE = release_of("before")
 STEP = 1200.0  # seconds; the longest is a control plane's own upgrade
-API_PORT = 6443
 OTHER_KINDS = ("local-lb", "external-etcd")
 REST = 60.0  # seconds of baseline measurement before the upgrade
 
@@ -92,15 +89,6 @@ def build(life: Life) -> KubeConfig:
     life.succeed("cluster.yml", "-e", json.dumps(reachable))
     port = life.inventory.variable("kube_local_load_balancer_port", 8443)
     return replace(life.config, server=f"https://{worker}:{port}")
-
-
-def is_ready(config: KubeConfig, address: str) -> bool:
-    """Whether the API server at this address is ready."""
-    connection = http.client.HTTPSConnection(address, API_PORT, timeout=1, context=config.trust())
-    with contextlib.suppress(OSError, http.client.HTTPException), contextlib.closing(connection):
-        connection.request("GET", "/readyz")
-        return connection.getresponse().status == http.client.OK
-    return False
 
 
 def measure(lab: Lab, way: str, folder: Path) -> str:

@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import base64
+import contextlib
 import http.client
 import json
 import ssl
@@ -19,6 +20,7 @@ import yaml
 
 from tests.support.waiting import PATIENCE
 
+API_PORT = 6443
 REQUEST_TIMEOUT = 10.0 * PATIENCE  # seconds for one request
 TRANSIENT = frozenset({429, 500, 502, 503, 504})  # statuses of an API server that is starting or stopping
 
@@ -80,6 +82,15 @@ def read_kubeconfig(path: Path) -> KubeConfig:
 
 def _named(entries: list[dict[str, Any]], name: str) -> dict[str, Any]:
     return next(entry for entry in entries if entry["name"] == name)
+
+
+def is_ready(config: KubeConfig, address: str) -> bool:
+    """Whether the API server at this address is ready."""
+    connection = http.client.HTTPSConnection(address, API_PORT, timeout=1, context=config.trust())
+    with contextlib.suppress(OSError, http.client.HTTPException), contextlib.closing(connection):
+        connection.request("GET", "/readyz")
+        return connection.getresponse().status == http.client.OK
+    return False
 
 
 class KubeApi:

@@ -19,10 +19,9 @@ from types import MappingProxyType
 
 import yaml
 
-from bench.upgrade import API_PORT, is_ready
 from lab.cache import write_file
 from tests.support.clients import etcd, failover
-from tests.support.clients.kube_api import read_kubeconfig
+from tests.support.clients.kube_api import API_PORT, is_ready, read_kubeconfig
 from tests.support.clients.pods import SERVICE_NAME, NetworkPods
 from tests.support.hosts import remote
 from tests.support.hosts.inventory import Inventory, part, read_inventory
