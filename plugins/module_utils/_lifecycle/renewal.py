@@ -5,8 +5,6 @@
 
 from __future__ import annotations
 
-import socket
-import ssl
 import time
 from collections.abc import Callable, Container
 from typing import NamedTuple
@@ -20,6 +18,7 @@ from .._core.change import Advice, reported_as
 from .._core.disk import Disk
 from .._core.errors import QuorumError
 from .._core.runner import Runner
+from .._host import tls
 from .._kubeadm import cluster_facts, disk_facts, documents, pod_manifest
 from .._pki import authorities, certificates, x509
 
@@ -155,13 +154,7 @@ def verify_renewed(before: Status, after: Status) -> None:
 
 def served_certificate(host: str, port: int, client_pair: str) -> bytes | None:
     """The DER certificate that a server presents on a new connection. `client_pair` is a path without .crt and .key."""
-    context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
-    # Nothing is sent, and the caller compares the certificate with its file.
-    context.check_hostname = False
-    context.verify_mode = ssl.CERT_NONE
     try:
-        context.load_cert_chain(f"{client_pair}.crt", f"{client_pair}.key")
-        with socket.create_connection((host, port), timeout=5) as plain, context.wrap_socket(plain) as connection:
-            return connection.getpeercert(binary_form=True)
+        return tls.served_certificate(host, port, 5, client_pair)
     except OSError:
         return None

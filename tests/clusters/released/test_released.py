@@ -16,8 +16,8 @@ from pathlib import Path
 
 import pytest
 
-from bench.upgrade import is_ready
 from lab.sources import CONTAINERD, CONTAINERD_BEFORE
+from tests.support.clients.kube_api import is_ready
 from tests.support.clients.watch import Watch
 from tests.support.failures.losing import POWER_OFF, POWER_ON, STACKED, assert_clients_unaffected, notice
 from tests.support.figures import Figure
