@@ -113,5 +113,6 @@ def unpack(archive: str, programs: Sequence[str], directory: str) -> None:
             with open(new, "wb") as target:
                 shutil.copyfileobj(files[name], target)
                 os.fchmod(target.fileno(), 0o755)
+                target.flush()
                 os.fsync(target.fileno())
             os.replace(new, path)
