@@ -1,6 +1,8 @@
 ---
 # Build a cluster, apply changed settings, add nodes. It can be run again at any time and only does what is missing.
 #   ansible-playbook quorum.kubernetes.cluster --tags inventory     only validates the inventory
+#
+# Steps that most runs skip use include_role, because Ansible loads an imported role even for a play without hosts.
 
 - name: Validate the inventory
   ansible.builtin.import_playbook: steps/inventory.yml

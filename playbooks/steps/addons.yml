@@ -7,8 +7,10 @@
   gather_facts: false
   become: true
   any_errors_fatal: true
-  roles:
-    - role: quorum.kubernetes.addons
+  tasks:
+    - name: Install the add-ons in kube_addons and remove the others
+      ansible.builtin.include_role:
+        name: quorum.kubernetes.addons
       when: not ansible_check_mode or __has_cluster | default(quorum_plan.can_check_cluster)
 
 - name: Install and remove tools
@@ -18,6 +20,6 @@
   any_errors_fatal: true
   tasks:
     - name: Install the tools in kube_tools and remove the others
-      ansible.builtin.import_role:
+      ansible.builtin.include_role:
         name: quorum.kubernetes.addons
         tasks_from: tools

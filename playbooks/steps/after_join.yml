@@ -8,6 +8,7 @@
   serial: 1
   tasks:
     - name: Run the pending hooks
-      ansible.builtin.import_role:
+      ansible.builtin.include_role:
         name: quorum.kubernetes.hooks
         tasks_from: after_join
+        public: true  # roles that a hook calls may read its variables

@@ -6,6 +6,6 @@
   any_errors_fatal: true
   tasks:
     - name: Record the pending hooks
-      ansible.builtin.import_role:
+      ansible.builtin.include_role:
         name: quorum.kubernetes.hooks
         tasks_from: before_join

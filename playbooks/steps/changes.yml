@@ -15,7 +15,7 @@
     __batch: &batch "{{ hostvars[(groups['quorum_planned'] | default(['localhost']))[0]].quorum_plan.upgrade_batch | default(1) }}"
   tasks:
     - name: Change the kubelet
-      ansible.builtin.import_role:
+      ansible.builtin.include_role:
         name: quorum.kubernetes.worker
         tasks_from: change
       vars:
@@ -42,7 +42,7 @@
   serial: 1
   tasks:
     - name: Apply the changed settings
-      ansible.builtin.import_role:
+      ansible.builtin.include_role:
         name: quorum.kubernetes.control_plane
         tasks_from: change
       vars:
@@ -62,7 +62,7 @@
   any_errors_fatal: true
   tasks:
     - name: Update kubeadm's ConfigMaps
-      ansible.builtin.import_role:
+      ansible.builtin.include_role:
         name: quorum.kubernetes.control_plane
         tasks_from: keep
       vars:
@@ -77,7 +77,7 @@
   serial: 1
   tasks:
     - name: Update the kubeconfigs
-      ansible.builtin.import_role:
+      ansible.builtin.include_role:
         name: quorum.kubernetes.control_plane
         tasks_from: move
       vars:
@@ -92,7 +92,7 @@
   serial: *batch
   tasks:
     - name: Change the kubelet
-      ansible.builtin.import_role:
+      ansible.builtin.include_role:
         name: quorum.kubernetes.worker
         tasks_from: change
       vars:

@@ -6,6 +6,8 @@
   gather_facts: false
   become: true
   any_errors_fatal: true
-  roles:
-    - role: quorum.kubernetes.cluster_dns
+  tasks:
+    - name: Apply the DNS settings
+      ansible.builtin.include_role:
+        name: quorum.kubernetes.cluster_dns
       when: not ansible_check_mode or __has_cluster | default(quorum_plan.can_check_cluster)

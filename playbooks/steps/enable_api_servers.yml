@@ -7,6 +7,6 @@
   become: true
   tasks:
     - name: Enable all API servers in haproxy
-      ansible.builtin.import_role:
+      ansible.builtin.include_role:
         name: quorum.kubernetes.load_balancer
         tasks_from: balance

@@ -10,8 +10,10 @@
   vars: &plan
     etcd_version: "{{ quorum_plan.etcd.version }}"
     etcd_members: "{{ quorum_plan.etcd.members }}"
-  roles:
-    - role: quorum.kubernetes.etcd
+  tasks:
+    - name: Install etcd and issue its certificates
+      ansible.builtin.include_role:
+        name: quorum.kubernetes.etcd
 
 # One at a time: etcd accepts only one learner.
 - name: Add new etcd members
@@ -23,7 +25,7 @@
   serial: 1
   tasks:
     - name: Join etcd
-      ansible.builtin.import_role:
+      ansible.builtin.include_role:
         name: quorum.kubernetes.etcd
         tasks_from: join
 
@@ -37,7 +39,7 @@
   serial: 1
   tasks:
     - name: Restart etcd
-      ansible.builtin.import_role:
+      ansible.builtin.include_role:
         name: quorum.kubernetes.etcd
         tasks_from: restart
 
@@ -49,7 +51,7 @@
   vars: *plan
   tasks:
     - name: Wait until etcd is healthy
-      ansible.builtin.import_role:
+      ansible.builtin.include_role:
         name: quorum.kubernetes.etcd
         tasks_from: gate  # the health check
       vars:

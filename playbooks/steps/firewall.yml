@@ -8,6 +8,6 @@
   any_errors_fatal: true
   tasks:
     - name: Add the missing firewall rules
-      ansible.builtin.import_role:
+      ansible.builtin.include_role:
         name: quorum.kubernetes.host
         tasks_from: firewall

@@ -8,7 +8,7 @@
   any_errors_fatal: true
   tasks:
     - name: Remove the added rules that the cluster no longer needs
-      ansible.builtin.import_role:
+      ansible.builtin.include_role:
         name: quorum.kubernetes.host
         tasks_from: firewall
       vars:

@@ -8,7 +8,7 @@
   any_errors_fatal: true
   tasks:
     - name: Install or remove the certificate approver
-      ansible.builtin.import_role:
+      ansible.builtin.include_role:
         name: quorum.kubernetes.addons
         tasks_from: certificates
 

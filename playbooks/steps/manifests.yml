@@ -9,7 +9,7 @@
   any_errors_fatal: true
   tasks:
     - name: Set labels, taints and RuntimeClasses
-      ansible.builtin.import_role:
+      ansible.builtin.include_role:
         name: quorum.kubernetes.handover
         tasks_from: nodes
       when: not ansible_check_mode  # the final step reports them
@@ -19,6 +19,8 @@
   gather_facts: false
   become: true
   any_errors_fatal: true
-  roles:
-    - role: quorum.kubernetes.manifests
+  tasks:
+    - name: Apply the manifests
+      ansible.builtin.include_role:
+        name: quorum.kubernetes.manifests
       when: not ansible_check_mode or quorum_plan.can_check_cluster

@@ -11,12 +11,15 @@
   gather_facts: false
   become: true
   any_errors_fatal: true
-  roles:
-    - role: quorum.kubernetes.load_balancer
-      load_balancer_before: {}  # keep no bind address or virtual IP of the old endpoint
-      when: quorum_host.has_load_balancer
   tasks:
+    - name: Configure the load balancer for the new endpoint only
+      ansible.builtin.include_role:
+        name: quorum.kubernetes.load_balancer
+      vars:
+        load_balancer_before: {}  # keep no bind address or virtual IP of the old endpoint
+      when: quorum_host.has_load_balancer
+
     - name: Stop haproxy and keepalived where they are no longer needed
-      ansible.builtin.import_role:
+      ansible.builtin.include_role:
         name: quorum.kubernetes.load_balancer
         tasks_from: absent

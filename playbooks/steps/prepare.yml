@@ -7,7 +7,7 @@
   any_errors_fatal: true
   tasks:
     - name: Add what the operating system lacks
-      ansible.builtin.import_role:
+      ansible.builtin.include_role:
         name: quorum.kubernetes.host
         tasks_from: baseline
 
@@ -54,7 +54,7 @@
     __batch: "{{ hostvars[(groups['quorum_planned'] | default(['localhost']))[0]].quorum_plan.upgrade_batch | default(1) }}"
   tasks:
     - name: Apply the settings and verify the host
-      ansible.builtin.import_role:
+      ansible.builtin.include_role:
         name: quorum.kubernetes.host
         rolespec_validate: false
       vars:
@@ -67,5 +67,7 @@
   become: true
   any_errors_fatal: true
   vars: *load_balancer
-  roles:
-    - role: quorum.kubernetes.load_balancer
+  tasks:
+    - name: Configure the load balancer
+      ansible.builtin.include_role:
+        name: quorum.kubernetes.load_balancer

@@ -8,6 +8,6 @@
   any_errors_fatal: true
   tasks:
     - name: Install or remove the renewal timer
-      ansible.builtin.import_role:
+      ansible.builtin.include_role:
         name: quorum.kubernetes.renew_certs
         tasks_from: schedule

@@ -7,8 +7,10 @@
   gather_facts: false
   become: true
   any_errors_fatal: true
-  roles:
-    - role: quorum.kubernetes.repair
+  tasks:
+    - name: Recreate the missing objects
+      ansible.builtin.include_role:
+        name: quorum.kubernetes.repair
 
 # Without API access or kubeadm's ConfigMaps, the first plan could not detect changed settings or run all checks, so plan again.
 - name: Gather facts and plan again

@@ -13,7 +13,7 @@
       {{ ['quorum_init', 'quorum_join_control_plane', 'quorum_join_worker'] | select('in', groups) | map('extract', groups) | flatten }}
   tasks:
     - name: Try the signing keys
-      ansible.builtin.import_role:
+      ansible.builtin.include_role:
         name: quorum.kubernetes.kube_packages
         tasks_from: check
         rolespec_validate: false

@@ -7,6 +7,6 @@
   any_errors_fatal: true
   tasks:
     - name: Check that all hosts are still reachable
-      ansible.builtin.import_role:
+      ansible.builtin.include_role:
         name: quorum.kubernetes.preflight
         tasks_from: require_reachable

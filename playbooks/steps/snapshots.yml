@@ -8,6 +8,6 @@
   any_errors_fatal: true
   tasks:
     - name: Install or remove the snapshot timer
-      ansible.builtin.import_role:
+      ansible.builtin.include_role:
         name: quorum.kubernetes.backup
         tasks_from: schedule

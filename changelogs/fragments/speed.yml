@@ -1,0 +1,5 @@
+---
+minor_changes:
+  - >-
+    Playbooks need less CPU time on the controller and on the hosts. Optional steps load their roles only when they run, so
+    ``--list-tasks`` shows one task for each of them.
