@@ -21,28 +21,26 @@ __container_runtime_imports: "{{ (['/etc/containerd/conf.d/*.toml'] + container_
 __container_runtime_config: >-
   {{ __container_runtime_base_config | combine(container_runtime_config, {'imports': __container_runtime_imports}, recursive=true) }}
 __container_runtime_toml: "{{ __container_runtime_config | quorum.kubernetes.to_toml }}"
-# _runtime/containerd_edits.py detects manual changes by this checksum. The checksum is shown in diffs, so it omits credentials.
-__container_runtime_checksum: >-
-  {{ (__container_runtime_toml | regex_replace('(?m)^(password|auth|identitytoken) = .*', '') | trim | hash('sha256'))[:16] }}
 # Registry passwords and tokens.
 __container_runtime_secrets: >-
   {{ container_runtime_config.plugins | default({}) | dict2items | map(attribute='value.registry.configs', default={})
      | map('dict2items') | flatten | map(attribute='value.auth', default={}) | map('dict2items') | flatten
      | rejectattr('key', 'equalto', 'username') | map(attribute='value') | select }}
 __container_runtime_logins: "{{ container_runtime_registries | quorum.kubernetes.registry_logins }}"
-__container_runtime_crictl:
-  runtime-endpoint: "{{ container_runtime_socket }}"
-  image-endpoint: "{{ container_runtime_socket }}"
-  timeout: 10
+__container_runtime_crictl: >-
+  {{ {'runtime-endpoint': container_runtime_socket, 'image-endpoint': container_runtime_socket, 'timeout': 10} }}
 # The file contents are inline because a template lookup is slow: it copies all variables, including every host's plan.
 __container_runtime_header: "{{ ansible_managed | default('Ansible managed') | comment }}"
 __container_runtime_files:
   - path: /etc/containerd/config.toml
     mode: "{{ '0600' if __container_runtime_secrets else '0644' }}"
     validate: [containerd, --config, "%s", config, dump]
+    # _runtime/containerd_edits.py detects manual changes by this checksum. The checksum is shown in diffs, so it omits credentials.
     content: |
+      {% set checksum = (__container_runtime_toml | regex_replace('(?m)^(password|auth|identitytoken) = .*', '')
+                         | trim | hash('sha256'))[:16] %}
       {{ __container_runtime_header }}
-      # Checksum of the settings as they were written: {{ __container_runtime_checksum }}
+      # Checksum of the settings as they were written: {{ checksum }}
       {{ __container_runtime_toml }}
   - path: /etc/crictl.yaml
     content: |

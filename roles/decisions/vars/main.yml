@@ -1,9 +1,11 @@
 ---
 # The plan has the names that any host lists. The variable may be a list or a string, and an invalid one must not stop a backup.
-__quorum_own_variables: >-
-  {{ quorum_plan.own_variables if quorum_plan.own_variables is defined
-     else kube_own_variables.replace(',', ' ').split() if kube_own_variables is defined and kube_own_variables is string
-     else kube_own_variables if kube_own_variables is defined and kube_own_variables is sequence else [] }}
+__quorum_own_variables: "{{ (quorum_plan if quorum_plan.own_variables is defined else __quorum_without_plan).own_variables }}"
+# Each use of quorum_settings compiles the line above again, but a value in a dictionary only if it is read.
+__quorum_without_plan:
+  own_variables: >-
+    {{ kube_own_variables.replace(',', ' ').split() if kube_own_variables is defined and kube_own_variables is string
+       else kube_own_variables if kube_own_variables is defined and kube_own_variables is sequence else [] }}
 
 # The proxy environment for all downloads on this host.
 quorum_proxy: "{{ __quorum_proxy if __quorum_proxy.https_proxy else {} }}"

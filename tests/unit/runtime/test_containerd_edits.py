@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-import jinja2
 import pytest
 import tomllib
+from ansible.template import Templar, trust_as_template
 from ansible_collections.quorum.kubernetes.plugins.module_utils._runtime import containerd_edits as edits
 from ansible_collections.quorum.kubernetes.plugins.module_utils._runtime import toml
 from ansible_collections.quorum.kubernetes.tests.unit.project.project import load
@@ -32,10 +32,8 @@ def written(config):
     """The file as the role writes it. `render` does not have the filter to_toml."""
     settings = toml.dump(render("container_runtime", "__container_runtime_config", container_runtime_config=config))
     variables = load(ROOT / "roles/container_runtime/vars/main.yml")
-    checksum = variables["__container_runtime_checksum"].replace("__container_runtime_toml", "settings").strip("{} ")
-    values = {"head": "#", "toml": settings, "checksum": render("container_runtime", checksum, settings=settings)}
-    template = jinja2.Template(variables["__container_runtime_files"][0]["content"])
-    return template.render({f"__container_runtime_{name}": value for name, value in values.items()})
+    templar = Templar(variables={"__container_runtime_header": "#", "__container_runtime_toml": settings})
+    return templar.template(trust_as_template(variables["__container_runtime_files"][0]["content"]))
 
 
 def test_manual_settings_match_tomllib():
