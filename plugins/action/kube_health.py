@@ -6,13 +6,17 @@
 from __future__ import annotations
 
 import time
+from typing import TYPE_CHECKING
 
 from ansible.plugins.action import ActionBase
 
 from ..module_utils._core.module import Result
 from ..plugin_utils._actions.controller_action import read_inventory
-from ..plugin_utils._conditions import diagnosis, model, report
 from ..plugin_utils._sources.ansible_types import TaskVars
+
+# The conditions take long to import, and only a failure needs them.
+if TYPE_CHECKING:
+    from ..plugin_utils._conditions.model import Cluster
 
 
 class ActionModule(ActionBase):
@@ -31,6 +35,8 @@ class ActionModule(ActionBase):
 
     def _cause(self, variables: TaskVars) -> str:
         """The first error that check_info finds on this host, or ""."""
+        from ..plugin_utils._conditions import model
+
         task = self._task.copy()
         task.args = {}
         action = self._shared_loader_obj.action_loader.get(
@@ -46,8 +52,10 @@ class ActionModule(ActionBase):
         return cause_of(model.cluster_of(read_inventory(self, variables), facts, time.time()))
 
 
-def cause_of(cluster: model.Cluster) -> str:
+def cause_of(cluster: Cluster) -> str:
     """The cause and fix to append to the failure message."""
+    from ..plugin_utils._conditions import diagnosis, model, report
+
     errors = (problem for problem in diagnosis.diagnose(cluster) if problem.fault.state == model.ERROR)
     first = next(errors, None)
     if first is None:

@@ -83,7 +83,7 @@ from ..module_utils._core.long_command import LongCommand, failure
 from ..module_utils._core.module import Result
 from ..module_utils._core.runner import Runner
 from ..module_utils._etcd import data_guard
-from ..module_utils._facts import gather
+from ..module_utils._facts import current_state
 from ..module_utils._host import network
 from ..module_utils._kubeadm import disk_facts, documents, host_state
 from ..module_utils._kubeadm.command import CommonParams, common_options, run_module
@@ -110,7 +110,7 @@ def initialize(params: Params, check_mode: bool, runner: Runner, disk: Disk, lon
         )
     waited = long_command.wait_for_running(params["timeout"])
     on_disk = disk_facts.read(disk)
-    host_status = gather.current_state(runner, disk, on_disk, init["nodeRegistration"]["name"])
+    host_status = current_state.read(runner, disk, on_disk, init["nodeRegistration"]["name"])
     ports = network.listening(runner, disk, kubeadm_init.local_ports(init["localAPIEndpoint"]["bindPort"]))
     local_etcd = "external" not in (cluster.get("etcd") or {})
     plan = kubeadm_init.plan(on_disk.observed, host_status, ports, local_etcd, params["clean"])

@@ -129,7 +129,7 @@ from ..module_utils._core.module import Result
 from ..module_utils._core.runner import Runner
 from ..module_utils._etcd import client as etcd_client
 from ..module_utils._etcd import data_directory, data_guard
-from ..module_utils._facts import gather
+from ..module_utils._facts import current_state
 from ..module_utils._kubeadm import disk_facts, documents, host_state
 from ..module_utils._kubeadm.command import CommonParams, common_options, ignore_flag, run_module
 from ..module_utils._lifecycle import cleanup, join_order
@@ -167,7 +167,7 @@ def join(params: Params, check_mode: bool, runner: Runner, disk: Disk, long_comm
         )
     waited = long_command.wait_for_running(params["timeout"])
     on_disk = disk_facts.read(disk)
-    host_status = gather.current_state(runner, disk, on_disk, document["nodeRegistration"]["name"])
+    host_status = current_state.read(runner, disk, on_disk, document["nodeRegistration"]["name"])
     if params["forgotten"] and host_status.state == host_state.COMPLETE:
         host_status = replace(host_status, state=host_state.PARTIAL, reasons=("this host is not an etcd member",))
     result: Result = {

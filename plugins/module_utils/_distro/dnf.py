@@ -12,7 +12,7 @@ from .._core.errors import QuorumError
 from .._core.runner import Result, Runner
 from .._host import files
 from .._host.tls import UNTRUSTED_CERTIFICATE
-from . import openpgp, rpm
+from . import package_manager, rpm
 from .package_manager import HEADER, PREINSTALLED, Installed, Repository
 
 DIRECTORY = "/etc/yum.repos.d"
@@ -42,14 +42,14 @@ def key_path(name: str) -> str:
 
 def key_package(fingerprint: str) -> str:
     """The name of an imported key in rpm's database."""
-    return f"gpg-pubkey-{openpgp.normalize_fingerprint(fingerprint)[-8:].lower()}"
+    return f"gpg-pubkey-{package_manager.normalize_fingerprint(fingerprint)[-8:].lower()}"
 
 
 def adapt(repository: Repository) -> Repository:
     """The rpm counterpart of a repository in the layout of pkgs.k8s.io or Docker, so one setting serves all hosts."""
     uris = [re.sub(r"/deb/?$", "/rpm/", uri) for uri in repository.uris]
     paths = [f"{suite}/$basearch/{component}" for suite in repository.suites for component in repository.components]
-    fingerprints = openpgp.fingerprints(repository.key_fingerprint)
+    fingerprints = package_manager.fingerprints(repository.key_fingerprint)
     return repository._replace(
         uris=[f"{uri.rstrip('/')}/{paths[0]}" for uri in uris] if paths else uris,
         suites=(),

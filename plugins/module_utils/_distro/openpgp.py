@@ -17,6 +17,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 
 from .._core.errors import QuorumError
+from .package_manager import fingerprints
 
 SIGNATURE = 2
 PUBLIC_KEY = 6
@@ -37,16 +38,6 @@ class Packet:
     tag: int
     body: bytes
     octets: bytes = field(compare=False)  # a header can be encoded in several ways
-
-
-def normalize_fingerprint(text: str) -> str:
-    """A fingerprint in upper case, without spaces and colons."""
-    return re.sub(r"[\s:]", "", text).upper()
-
-
-def fingerprints(text: str) -> list[str]:
-    """The normalized fingerprints in a comma-separated list."""
-    return sorted(set(normalize_fingerprint(text).split(",")))
 
 
 def dearmor(data: bytes) -> bytes:

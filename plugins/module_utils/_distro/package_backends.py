@@ -9,12 +9,15 @@ import time
 from .._core.runner import Runner
 from .._host.kernel import KernelView
 from . import os_family
-from .apt_manager import Apt
-from .dnf_manager import Dnf
 from .package_manager import PackageManager
 
 
 def of_host(runner: Runner, kernel: KernelView, check_mode: bool, lock_timeout: int) -> PackageManager:
+    """Only the back end in use is imported, because a host compiles each import again in every task."""
     if os_family.of_host(kernel.disk) is os_family.RED_HAT:
+        from .dnf_manager import Dnf
+
         return Dnf(runner, kernel, check_mode, lock_timeout, time.time())
+    from .apt_manager import Apt
+
     return Apt(runner, check_mode, lock_timeout, time.time())

@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import os
+import re
 from collections.abc import Iterable, Mapping, Sequence
 from contextlib import AbstractContextManager
 from dataclasses import dataclass
@@ -202,3 +203,13 @@ def install(manager: PackageManager, options: PackageOptions, proxy: Mapping[str
     packages, fetch = ([Package(**entry) for entry in entries] for entries in (options["packages"], options["fetch"]))
     installed = manager.reconcile(repositories, packages, options["hold"], fetch)
     return {name: package.version for name, package in installed.items()}
+
+
+def normalize_fingerprint(text: str) -> str:
+    """A fingerprint in upper case, without spaces and colons."""
+    return re.sub(r"[\s:]", "", text).upper()
+
+
+def fingerprints(text: str) -> list[str]:
+    """The normalized fingerprints in a comma-separated list."""
+    return sorted(set(normalize_fingerprint(text).split(",")))

@@ -21,7 +21,7 @@ from .._core.errors import QuorumError
 from .._host.download import SHORT_TIMEOUT, download
 from .._host.files import redact
 from . import openpgp
-from .package_manager import Repository
+from .package_manager import Repository, fingerprints
 
 RENEW_BEFORE_SECONDS = 60 * 86400
 """Renewal of a key starts this many seconds before it expires."""
@@ -63,7 +63,7 @@ def renew(
     """
     keys = pinned_keys(text, repository.key_fingerprint)
     is_required, deadline = for_install or not keys, now + RENEW_BEFORE_SECONDS
-    is_complete = list(keys) == openpgp.fingerprints(repository.key_fingerprint)
+    is_complete = list(keys) == fingerprints(repository.key_fingerprint)
     if is_complete and _expiry(keys) > deadline and not (for_install or force):
         return _content(keys, text), []
     try:

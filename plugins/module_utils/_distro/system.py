@@ -11,6 +11,7 @@ import re
 from collections.abc import Sequence
 from typing import TypedDict
 
+from .._core.architectures import ARCHITECTURES
 from .._core.disk import Disk
 from .._core.runner import RC_TIMEOUT, Runner
 from .._host import apparmor
@@ -19,8 +20,6 @@ from .._host.runtime import CONTAINERD
 from . import os_family
 
 MIB = 1024 * 1024
-# The architectures that Kubernetes and etcd are released for, with their GOARCH names.
-ARCHITECTURES = {"x86_64": "amd64", "aarch64": "arm64", "ppc64le": "ppc64le", "s390x": "s390x"}
 PACKAGES = (
     "kubeadm",
     "kubelet",

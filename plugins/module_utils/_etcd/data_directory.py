@@ -24,10 +24,9 @@ from typing import TypedDict
 
 from .._core.disk import Disk
 from .._core.errors import QuorumError
-from .._core.paths import ETCD_DATA, EXTERNAL_ETCD
+from .._core.paths import ETCD_DATA, EXTERNAL_ETCD, KUBEADM_COPY_PREFIX
 from .._host import files as host_files
 from .._host.runtime import CONTAINERD
-from . import kubeadm_copies
 
 MEMBER = "member"
 OLD_DATA_PREFIX = "member.before-"
@@ -38,7 +37,7 @@ ENVIRONMENT = f"{EXTERNAL_ETCD}/etcd.env"
 """The environment file of an external etcd member."""
 
 _DATA_DIRECTORY = re.compile(r'^ETCD_DATA_DIR="(.+)"$', re.MULTILINE)
-_MANAGED_PATTERNS = (MEMBER, f"{OLD_DATA_PREFIX}*", f"{SCRATCH}*", f"{kubeadm_copies.PREFIX}*")
+_MANAGED_PATTERNS = (MEMBER, f"{OLD_DATA_PREFIX}*", f"{SCRATCH}*", f"{KUBEADM_COPY_PREFIX}*")
 _LOST_AND_FOUND = "lost+found"
 
 # System and Kubernetes directories, including everything below them. The etcd unit's sandbox hides some of them.

@@ -10,10 +10,8 @@ member is healthy again (kubernetes/cmd/kubeadm/app/phases/upgrade/staticpods.go
 from __future__ import annotations
 
 from .._core.disk import Disk
-from .._core.paths import ETCD_DATA, KUBEADM_SCRATCH
+from .._core.paths import ETCD_DATA, KUBEADM_COPY_PREFIX, KUBEADM_SCRATCH
 from . import snapshots
-
-PREFIX = "kubeadm-backup-etcd-"
 
 
 def require_space_for_copy(disk: Disk) -> None:
@@ -32,8 +30,10 @@ def remove(disk: Disk) -> None:
     They may be in the data directory too: kubeadm before 1.36.7 and 1.37.3 restores a copy to the wrong place.
     """
     for directory in (KUBEADM_SCRATCH, ETCD_DATA):
-        disk.empty(directory, PREFIX)
+        disk.empty(directory, KUBEADM_COPY_PREFIX)
 
 
 def _size_of_copies(disk: Disk, directory: str) -> int:
-    return sum(disk.size(f"{directory}/{name}") for name in disk.names(directory) if name.startswith(PREFIX))
+    return sum(
+        disk.size(f"{directory}/{name}") for name in disk.names(directory) if name.startswith(KUBEADM_COPY_PREFIX)
+    )

@@ -11,9 +11,9 @@ import tarfile
 from collections.abc import Sequence
 
 from .._core import versions
+from .._core.architectures import ARCHITECTURES
 from .._core.errors import QuorumError
 from .._core.runner import Runner
-from .._distro.system import ARCHITECTURES
 
 PROGRAMS: tuple[str, ...] = ("etcd", "etcdctl", "etcdutl")
 

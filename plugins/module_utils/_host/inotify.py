@@ -5,10 +5,13 @@
 from __future__ import annotations
 
 import re
+from typing import TYPE_CHECKING
 
-from .configuration import HostConfig
 from .files import DesiredFile
 from .kernel import KernelView
+
+if TYPE_CHECKING:
+    from .configuration import HostConfig
 
 # The kernel's default for watches grows with memory, up to this value.
 LIMITS = {"fs.inotify.max_user_instances": 8192, "fs.inotify.max_user_watches": 1048576}

@@ -13,15 +13,17 @@ import re
 import secrets
 from collections.abc import Sequence
 from dataclasses import dataclass, field
-from typing import NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from .._core.disk import Disk
 from .._core.runner import Runner, run_checked
 from . import files as host_files
 from . import services
-from .configuration import HostConfig
 from .files import DesiredFile
 from .services import DesiredService
+
+if TYPE_CHECKING:
+    from .configuration import HostConfig
 
 UNITS = "/etc/systemd/system"
 SETTINGS = "/etc/quorum-timers"

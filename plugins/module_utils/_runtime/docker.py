@@ -15,11 +15,11 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import TypedDict
 
+from .._core.architectures import ARCHITECTURES
 from .._core.disk import Disk
 from .._core.errors import QuorumError
 from .._core.runner import Runner
 from .._distro.package_manager import HEADER
-from .._distro.system import ARCHITECTURES
 from .._host import files
 from .._host.configuration import HostConfig
 from .._host.files import DesiredFile

@@ -12,12 +12,13 @@ from collections.abc import Mapping
 from email.message import Message
 from functools import partial
 from http import HTTPStatus
-from typing import cast
+from typing import TYPE_CHECKING, cast
 from urllib.parse import urlencode
 
-from ansible.module_utils.urls import Request
-
 from .registry_access import Access, tls_context
+
+if TYPE_CHECKING:
+    from ansible.module_utils.urls import Request
 
 _CHALLENGE_PARAMETER = re.compile(r'(\w+)="([^"]*)"')
 _CERTIFICATE_ALERT = re.compile(r"ALERT_\w*(CERTIFICATE|UNKNOWN_CA)")
@@ -29,6 +30,8 @@ class TokenServiceError(ValueError):
 
 def request(method: str, url: str, access: Access | None, headers: Mapping[str, str], timeout: float) -> Message:
     """Return the response's headers. Raises OSError, ValueError or http.client.HTTPException."""
+    from ansible.module_utils.urls import Request  # slow to import, and most runs send no request
+
     context = tls_context(access) if access else None
     if context:
         context.load_default_certs()

@@ -12,7 +12,6 @@ from .._core.runner import Runner
 from .._host.configuration import HostConfig
 from .._host.options import BackendOptions
 from .._host.runtime import DOCKER
-from . import docker
 from .registry_access import Access
 
 
@@ -37,10 +36,14 @@ def of(
 ) -> Backend | None:
     """The back end for these options. containerd needs none."""
     if options and options["name"] == DOCKER.name:
+        from . import docker  # other hosts need not compile it
+
         return docker.Docker(runner, disk, options, proxy, registries)
     return None
 
 
 def uninstall(host: HostConfig, disk: Disk, check_mode: bool) -> None:
     """Undo what any back end has set up for Kubernetes. The host's pods must be gone."""
+    from . import docker
+
     docker.uninstall(host, disk, check_mode)

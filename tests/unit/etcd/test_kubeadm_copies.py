@@ -15,7 +15,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd import kub
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import Host
 
 MIB = 1024 * 1024
-COPY = f"{kubeadm_copies.PREFIX}2026-11-29-01-30-00"
+COPY = "kubeadm-backup-etcd-2026-11-29-01-30-00"
 
 
 @pytest.fixture
