@@ -27,6 +27,7 @@ from bench.builds import (
     images_of_a_cluster,
     pair_lines,
     summary,
+    target_lines,
 )
 from tests.support.hosts.inventory import read_inventory
 from tests.support.hosts.nodes import ROOT
@@ -77,7 +78,12 @@ def compare(pairs: int, folder: Path) -> list[str]:
         for build in (playbook, script) if number % 2 else (script, playbook):
             build(number)
     lab("down")
-    return [*pair_lines(builds, scripts), *summary(builds, second, scripts, alone, looks), *settings]
+    return [
+        *pair_lines(builds, scripts),
+        *summary(builds, second, scripts, alone, looks),
+        *settings,
+        *target_lines(builds, scripts, second, alone),
+    ]
 
 
 def main() -> int:

@@ -230,6 +230,20 @@ def summary(
     ]
 
 
+def target_lines(builds: list[Cost], scripts: list[Cost], unchanged: list[Cost], pings: list[Cost]) -> list[str]:
+    """Whether each target is met by the median of the ratios within pairs, which ran under the most similar load."""
+    pairs, reruns = list(zip(builds, scripts, strict=True)), zip(unchanged, pings, strict=True)
+    targets = (
+        ("time of an unchanged run / ping", 2.5, median(run.seconds / ping.seconds for run, ping in reruns)),
+        ("CPU of a build / plain script", 1.2, median(run.cpu_seconds / script.cpu_seconds for run, script in pairs)),
+        ("time of a build / plain script", 1.0, median(run.seconds / script.seconds for run, script in pairs)),
+    )
+    return [
+        f"{name}: {ratio:.2f}, target at most {limit}: {'met' if ratio <= limit else 'not met'}"
+        for name, limit, ratio in targets
+    ]
+
+
 def pair_lines(builds: list[Cost], scripts: list[Cost]) -> list[str]:
     """Both ratios of each pair, then the medians of CPU time, which varies less than wall time on a shared machine."""
     pairs = list(zip(builds, scripts, strict=True))

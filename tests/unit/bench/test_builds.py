@@ -125,6 +125,17 @@ def test_a_setting_that_changed_nothing_gives_no_figure(monkeypatch, tmp_path):
         list(changed_settings(_inventory(), tmp_path, Cost(10)))
 
 
+def test_each_target_is_judged_by_the_median_ratio_of_pairs() -> None:
+    playbooks = [Cost(seconds, cpu_seconds=110) for seconds in (88, 90, 132)]
+    scripts = [Cost(seconds, cpu_seconds=100) for seconds in (80, 100, 120)]
+    lines = builds.target_lines(playbooks, scripts, [Cost(10)], [Cost(4)])
+    assert [line.partition(": ")[2] for line in lines] == [
+        "2.50, target at most 2.5: met",
+        "1.10, target at most 1.2: met",
+        "1.10, target at most 1.0: not met",
+    ]
+
+
 def test_each_pair_has_its_own_ratios() -> None:
     playbooks = [Cost(94, cpu_seconds=150), Cost(162, cpu_seconds=160), Cost(104, cpu_seconds=170)]
     lines = builds.pair_lines(playbooks, [Cost(100, cpu_seconds=cpu) for cpu in (100, 200, 125)])
