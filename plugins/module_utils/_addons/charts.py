@@ -18,10 +18,10 @@ from typing import NamedTuple
 from .._api import objects
 from .._api.kubectl import Kubectl
 from .._core import log_lines
+from .._core.architectures import ARCHITECTURES
 from .._core.errors import QuorumError
 from .._core.module import Json
 from .._core.runner import Runner
-from .._distro.system import ARCHITECTURES
 from .._host.download import fetch_verified
 
 CACHE_DIR = "/var/cache/quorum.kubernetes"

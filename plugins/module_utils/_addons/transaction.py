@@ -17,6 +17,7 @@ from typing import TypedDict, cast
 
 from .._api import apply, objects, rollout
 from .._api.kubectl import Kubectl
+from .._api.nodes import selects
 from .._api.objects import Reference
 from .._api.schema import Workload, WorkloadSpec, of_kind
 from .._core.change import Advice, Change
@@ -116,7 +117,7 @@ class Transaction:
     def _refuse_mass_deletion(self, daemon_set: Workload, ready_pod_nodes: set[str]) -> None:
         """Raise if a new node selector excludes several nodes: their pods are deleted regardless of maxUnavailable."""
         spec, name = daemon_set["spec"]["template"]["spec"], daemon_set["metadata"]["name"]
-        excluded = {node["metadata"]["name"] for node in self.kubectl.nodes() if not rollout.selects(spec, node)}
+        excluded = {node["metadata"]["name"] for node in self.kubectl.nodes() if not selects(spec, node)}
         nodes = sorted(ready_pod_nodes & excluded)
         if len(nodes) > 1:
             raise QuorumError(

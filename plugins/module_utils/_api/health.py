@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
-from . import nodes, rollout
+from . import nodes
 from .pods import is_finished, is_ready, is_terminating, node_name
 from .schema import Node, Pod, Workload, WorkloadStatus, of_kind
 
@@ -262,7 +262,7 @@ def dns_pods(state: Observation) -> list[Pod]:
 def _can_run(pod: Pod, node: Node) -> bool:
     """Whether a CoreDNS pod can be scheduled on the node. kubeadm lets it tolerate the control plane taint."""
     tolerated = {one.get("key", "") for one in pod["spec"].get("tolerations") or []} & {nodes.CONTROL_PLANE_LABEL}
-    return nodes.is_schedulable(node, tolerated) and rollout.selects(pod["spec"], node)
+    return nodes.is_schedulable(node, tolerated) and nodes.selects(pod["spec"], node)
 
 
 def pod_to_move(state: Observation) -> str | None:

@@ -9,7 +9,7 @@ from collections.abc import Container
 from typing import TypedDict
 
 from .._core.errors import one_line
-from .schema import Labels, Node, Taint, condition
+from .schema import Labels, Node, PodSpec, Requirement, Taint, Term, condition
 
 ROLE_LABEL = "node-role.kubernetes.io/"
 CONTROL_PLANE_ROLE = "control-plane"
@@ -85,3 +85,22 @@ def is_schedulable(node: Node, tolerated: Container[str] = ()) -> bool:
     taints = [taint for taint in fields["taints"] if taint.get("key") not in tolerated]
     tainted = any(taint.get("effect") in ("NoSchedule", "NoExecute") for taint in taints)
     return fields["ready"] and not fields["unschedulable"] and not tainted
+
+
+def selects(pod_spec: PodSpec, node: Node) -> bool:
+    """Whether a pod's nodeSelector and required node affinity match a node. Gt, Lt and matchFields always match."""
+    labels = node["metadata"].get("labels") or {}
+
+    def matches(expression: Requirement) -> bool:
+        exists, listed = expression["key"] in labels, labels.get(expression["key"]) in expression.get("values", ())
+        outcomes = {"In": listed, "NotIn": not listed, "Exists": exists, "DoesNotExist": not exists}
+        return outcomes.get(expression["operator"], True)
+
+    terms = required_terms(pod_spec) or [{}]
+    has_affinity = any(all(map(matches, term.get("matchExpressions") or ())) for term in terms)
+    return has_affinity and (pod_spec.get("nodeSelector") or {}).items() <= labels.items()
+
+
+def required_terms(pod_spec: PodSpec) -> list[Term]:
+    affinity = (pod_spec.get("affinity") or {}).get("nodeAffinity") or {}
+    return (affinity.get("requiredDuringSchedulingIgnoredDuringExecution") or {}).get("nodeSelectorTerms") or []

@@ -15,9 +15,9 @@ from dataclasses import dataclass, field
 
 from .._core import log_lines
 from .._core.errors import QuorumError
-from . import pods
+from . import nodes, pods
 from .kubectl import Kubectl
-from .schema import ContainerStatus, Node, Object, Pod, PodSpec, Requirement, Term, Workload, condition, of_kind
+from .schema import ContainerStatus, Node, Object, Pod, Workload, condition, of_kind
 
 DAEMON_SET, DEPLOYMENT = "DaemonSet", "Deployment"
 KINDS = (DAEMON_SET, DEPLOYMENT)
@@ -94,25 +94,6 @@ def is_down(node: Node) -> bool:
     return ready.get("status") != "True" and not lacks_network
 
 
-def selects(pod_spec: PodSpec, node: Node) -> bool:
-    """Whether a pod's nodeSelector and required node affinity match a node. Gt, Lt and matchFields always match."""
-    labels = node["metadata"].get("labels") or {}
-
-    def matches(expression: Requirement) -> bool:
-        exists, listed = expression["key"] in labels, labels.get(expression["key"]) in expression.get("values", ())
-        outcomes = {"In": listed, "NotIn": not listed, "Exists": exists, "DoesNotExist": not exists}
-        return outcomes.get(expression["operator"], True)
-
-    terms = _required_terms(pod_spec) or [{}]
-    has_affinity = any(all(map(matches, term.get("matchExpressions") or ())) for term in terms)
-    return has_affinity and (pod_spec.get("nodeSelector") or {}).items() <= labels.items()
-
-
-def _required_terms(pod_spec: PodSpec) -> list[Term]:
-    affinity = (pod_spec.get("affinity") or {}).get("nodeAffinity") or {}
-    return (affinity.get("requiredDuringSchedulingIgnoredDuringExecution") or {}).get("nodeSelectorTerms") or []
-
-
 def observe(kubectl: Kubectl, kind: str, namespace: str, name: str) -> State:
     """The workload with its pods. `kind` is DaemonSet or Deployment, in any case."""
     workload = kubectl.workload(kind.lower(), name, namespace)
@@ -154,7 +135,7 @@ def _revision(item: Workload) -> int:
 
 def _target_node(pod: Pod) -> str:
     """The node of a pod. For an unscheduled DaemonSet pod, it is read from the node affinity."""
-    terms = _required_terms(pod["spec"])
+    terms = nodes.required_terms(pod["spec"])
     names = [name for term in terms for one in term.get("matchFields") or [] for name in one["values"]]
     return str(pod["spec"].get("nodeName") or next(iter(names), ""))
 

@@ -12,7 +12,7 @@ from dataclasses import asdict, replace
 from functools import partial
 from typing import TypedDict, TypeVar, cast
 
-from .._addons import runtime_classes, tools, user_manifests
+from .._addons import runtime_classes, user_manifests
 from .._api import nodes
 from .._api.direct import DirectKubectl
 from .._api.kubectl import Kubectl
@@ -142,7 +142,7 @@ def host(runner: Runner, disk: Disk, options: Options) -> HostFacts:
             snapshot_timer=probe("snapshot_timer", lambda: disk.exists(paths.SNAPSHOT_TIMER)),
             timers=probe("timers", lambda: timers.fingerprints(runner, disk)),
             tools=probe("tools", lambda: disk.exists(paths.TOOLS)),
-            etcdctl_wrapper=probe("etcdctl_wrapper", lambda: tools.has_member_wrapper(disk)),
+            etcdctl_wrapper=probe("etcdctl_wrapper", lambda: disk.exists(paths.TOOLS) and _has_wrapper(disk)),
             kubelet_certificates=probe("kubelet_certificates", lambda: disk.exists(kubelet_certificates.SERVICE)),
             files=probe("files", lambda: control_plane_files.states(disk, options["files"])),
             encryption=probe("encryption", lambda: secret_encryption.state(disk)),
@@ -168,6 +168,12 @@ def host(runner: Runner, disk: Disk, options: Options) -> HostFacts:
 def _resolve(names: Sequence[str]) -> dict[str, list[str]]:
     addresses = parallel({name: partial(network.resolve, name) for name in names}, RESOLVE_SECONDS).results
     return {name: addresses.get(name) or [] for name in names}
+
+
+def _has_wrapper(disk: Disk) -> bool:
+    from .._addons import tools  # hosts without tools need not compile it
+
+    return tools.has_member_wrapper(disk)
 
 
 def _images(runner: Runner, runtime: Runtime) -> list[str] | Unknown:
@@ -199,17 +205,6 @@ def configuration(runner: Runner, disk: Disk) -> Running | None:
     if not disk.has_content(paths.KUBELET_CONFIG):
         return None
     return config_facts.running(Kubectl(runner, paths.KUBELET_CONF), disk)
-
-
-def current_state(runner: Runner, disk: Disk, on_disk: OnDisk, node: str) -> host_state.State:
-    """The current state of this host. The cluster is queried only if no file is missing."""
-    current = host_state.classify(on_disk.observed)
-    if current.state != host_state.COMPLETE and not current.leftovers:
-        return current
-    if on_disk.api:
-        return host_state.classify(observed_with_cluster(on_disk, query_cluster(runner, disk, on_disk.api, 0), node))
-    exists = cluster_facts.local_node_exists(runner, on_disk.node_name or node)
-    return host_state.classify(replace(on_disk.observed, node_exists=exists))
 
 
 def kubeadm_state(on_disk: OnDisk, current: host_state.State, node: str) -> KubeadmState:

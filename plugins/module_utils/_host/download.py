@@ -13,8 +13,6 @@ import time
 import urllib.error
 from typing import IO
 
-from ansible.module_utils.urls import open_url
-
 from .._core.errors import QuorumError
 from .tls import UNTRUSTED_CERTIFICATE
 
@@ -79,6 +77,8 @@ def fetch(url: str, target: IO[bytes]) -> None:
 
 
 def _download_once(url: str, target: IO[bytes], timeout: int = TIMEOUT) -> None:
+    from ansible.module_utils.urls import open_url  # slow to import, and most runs download nothing
+
     target.seek(0)
     target.truncate()
     try:

@@ -32,7 +32,7 @@ class Server:
         self._answers = list(answers)
         self.slept: list[float] = []
         self.waited: list[int] = []
-        monkeypatch.setattr(download, "open_url", self._open)
+        monkeypatch.setattr("ansible.module_utils.urls.open_url", self._open)
         monkeypatch.setattr(download.time, "sleep", self.slept.append)
 
     def _open(self, url: str, timeout: int) -> Answer:

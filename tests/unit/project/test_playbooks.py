@@ -63,8 +63,8 @@ def test_a_play_consists_of_roles(playbook: Path) -> None:
 
 @pytest.mark.parametrize("name", ["cluster.yml", "upgrade.yml", "renew_certs.yml", "defrag.yml"])
 def test_servers_that_an_interrupted_run_drained_are_enabled_again(name: str) -> None:
-    imported = [task.get("ansible.builtin.import_role", {}) for task in tasks_in(plays(ROOT / "playbooks" / name))]
-    assert {"name": "quorum.kubernetes.load_balancer", "tasks_from": "balance"} in imported
+    included = [task.get("ansible.builtin.include_role", {}) for task in tasks_in(plays(ROOT / "playbooks" / name))]
+    assert {"name": "quorum.kubernetes.load_balancer", "tasks_from": "balance"} in included
 
 
 def test_no_play_is_duplicated() -> None:

@@ -1,0 +1,45 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""A host has no bytecode cache for modules, so each task compiles everything that its module imports."""
+
+from __future__ import annotations
+
+import ast
+import subprocess
+import sys
+from pathlib import Path
+from types import ModuleType
+
+import pytest
+from ansible_collections.quorum.kubernetes.plugins.module_utils._backup import scheduled_snapshot
+from ansible_collections.quorum.kubernetes.plugins.module_utils._host import zipapp
+from ansible_collections.quorum.kubernetes.plugins.module_utils._lifecycle import renewal_job
+
+from tools.collection_link import ensure_link
+
+PLUGINS = "ansible_collections.quorum.kubernetes.plugins"
+#: How many files of module_utils a module may import before it starts.
+BUDGETS = {"kubeadm_info": 93, "host_setup": 46, "kubeadm_init": 43, "kubeadm_join": 65, "kube_apply": 33}
+
+
+@pytest.mark.parametrize("module", BUDGETS)
+def test_a_module_imports_within_its_budget(module: str, tmp_path: Path) -> None:
+    code = f"import sys; sys.path.insert(0, sys.argv[1]); import {PLUGINS}.modules.{module}; print(*sys.modules)"
+    argv = [sys.executable, "-c", code, str(ensure_link())]
+    loaded = subprocess.run(argv, cwd=tmp_path, capture_output=True, text=True, check=True).stdout.split()
+    files = [name for name in loaded if "." in name.partition(f"{PLUGINS}.module_utils.")[2]]
+    assert 0 < len(files) <= BUDGETS[module]
+    assert "ansible.module_utils.urls" not in loaded
+
+
+@pytest.mark.parametrize("program", [scheduled_snapshot, renewal_job])
+def test_timer_programs_defer_no_import(program: ModuleType) -> None:
+    """Their archives contain only the files that are imported at the top level."""
+    deferred = [
+        (name, function.name)
+        for name, source in zipapp.sources(program).items()
+        for function in ast.walk(ast.parse(source))
+        if isinstance(function, ast.FunctionDef)
+        and any(isinstance(node, ast.ImportFrom) for node in ast.walk(function))
+    ]
+    assert deferred == []
