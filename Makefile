@@ -16,7 +16,7 @@ export PATH := $(CURDIR)/.venv/bin:$(PATH)
 GATES := .venv/bin/python -m tools.gates
 LAB := .venv/bin/python -m lab
 
-.PHONY: help venv lab lab-down test test-conformance test-long test-newest test-unit test-resume-all test-vm upstream native lint sanity bench bench-upgrade bench-validator bench-scale bench-backup docs site lock release clean
+.PHONY: help venv lab lab-down test test-clusters test-conformance test-long test-newest test-unit test-resume-all test-vm upstream native lint sanity bench bench-upgrade bench-validator bench-scale bench-backup docs site lock release clean
 
 help:  ## List these commands
 	@sed -n 's/^\([a-z-]*\):.*##  *\(.*\)/\1|\2/p' $(MAKEFILE_LIST) | while IFS='|' read -r name text; do \
@@ -35,8 +35,11 @@ lab: venv  ## Build a real cluster on this machine (TOPOLOGY=ha, compact, single
 lab-down: venv  ## Delete that cluster's nodes (TOPOLOGY=...)
 	@$(LAB) down --name $(CLUSTER)
 
-test: venv  ## Run lint, sanity, unit, packaging and cluster tests (about an hour, plus the first build)
-	@$(GATES)
+test: venv  ## Run lint, type checks, unit tests and playbooks on simulated hosts (minutes; needs no root)
+	@$(GATES) quick
+
+test-clusters: venv  ## Run packaging, sanity, real etcd and real cluster tests (as root; builds Kubernetes first)
+	@$(GATES) clusters $(OPTIONS)
 
 test-long: venv  ## Run the long scenarios: recovery, upgrades, interrupted runs, the newest Ansible (several hours)
 	@$(GATES) long
@@ -95,6 +98,7 @@ docs: venv  ## Regenerate the reference pages from the source
 	@.venv/bin/python -m tools.plan_docs
 	@.venv/bin/python -m tools.todays_versions
 	@.venv/bin/python -m tools.plugin_docs
+	@.venv/bin/python -m tools.scenario_docs
 
 site: venv  ## Build the manual as a static site in build/site; a broken link fails
 	@rm -rf build/site

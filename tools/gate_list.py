@@ -9,8 +9,8 @@ from tools.collection_link import LINK, ROOT
 
 PYTHON = sys.executable
 
-#: Molecule scenarios of `make test`, in the order in which they run; each builds, checks and removes its own cluster.
-#: `make test` has 70 minutes on a new machine, including the build, so further scenarios belong in `LONG`.
+#: Molecule scenarios of `make test-clusters`, in order; each builds, checks and removes its own cluster.
+#: CI has 70 minutes on a new machine, including the build, so further scenarios belong in `LONG`.
 SCENARIOS = {
     "default": ("a highly available cluster builds, survives the loss of nodes, and a second run changes nothing", 30),
     "single_node": ("one machine becomes a cluster, recovers from expired certificates, and is hardened", 20),
@@ -72,7 +72,7 @@ LONG = {
     "tutorial": ("the commands of the tutorial work with the installed archive", 30),
     "workflows": ("make native and make upstream work against the stand-in for the public repositories", 40),
     "public": ("make lab and the quick start work with the default URLs, for which the mirror stands in", 30),
-    "released": ("a cluster and a backup of commit 70bc996 work with today's playbooks", 40),
+    "released": ("clusters and backups of the commits 70bc996 and 73046c7b work with today's playbooks", 40),
     "released_922012a": ("a cluster and a backup of commit 922012a work with today's playbooks", 40),
     "take_over": ("a cluster built by kubeadm's instructions is adopted, upgraded and scaled down", 40),
     "take_over_ha": ("three control planes that an administrator's script built are adopted under load", 30),
@@ -99,8 +99,8 @@ SUPPLIED: dict[str, str] = {
     "docker_take_over": "lab.docker:archives",
 }
 
-#: Groups that `make test` leaves out: they run when they are named.
-ASKED_FOR = ("conformance", "long", "newest", "vm", "vm-ha")
+#: The groups of `make test` and of `make test-clusters`. Other groups run only when they are named.
+LEVELS = {"quick": ("lint", "unit"), "clusters": ("artefact", "sanity", "lab", "integration", "molecule")}
 
 
 @dataclass(frozen=True)
@@ -116,6 +116,13 @@ class Gate:
     environment: tuple[tuple[str, str], ...] = ()
     attempts: int = 1
     supplier: str = ""
+    background: bool = False  # the following gates start without waiting for this one
+    inputs: tuple[str, ...] = ()  # Git pathspecs of all files that a linter checks or reads; if empty, it always runs
+
+
+def _linter(name: str, proves: str, argv: tuple[str, ...], minutes: float, inputs: tuple[str, ...] = ()) -> Gate:
+    """Return the gate of a linter. They mostly use one core, so they run next to the unit tests."""
+    return Gate(name, "lint", proves, argv, minutes, background=True, inputs=inputs)
 
 
 def _scenario(name: str, group: str, proves: str, minutes: float, attempts: int = 2) -> Gate:
@@ -139,14 +146,28 @@ _TYPED = (str(LINK.relative_to(ROOT) / "plugins"), "lab", "tools", "tests/suppor
 UNIT_TESTS = ("-m", "pytest", "tests/unit", "-q", "--numprocesses=logical", "--maxprocesses=8", "--dist=loadfile")
 
 GATES: tuple[Gate, ...] = (
-    Gate("ruff-format", "lint", "Python is formatted", ("ruff", "format", "--check", "--diff", "."), 2),
-    Gate("ruff-check", "lint", "Python passes the linter", ("ruff", "check", "."), 2),
-    Gate("yamllint", "lint", "YAML passes the linter", ("yamllint", "--strict", "."), 2),
-    Gate("mypy", "lint", "Python passes strict type checking", ("mypy", "--no-incremental", *_TYPED), 5),
-    Gate("ansible-lint", "lint", "Ansible content meets the production profile", ("ansible-lint", "--nocolor"), 8),
-    Gate("unit", "unit", "the unit tests pass", (PYTHON, *UNIT_TESTS), 20),
+    _linter("ruff-format", "Python is formatted", ("ruff", "format", "--check", "--diff", "."), 2),
+    _linter("ruff-check", "Python passes the linter", ("ruff", "check", "."), 2),
+    _linter("yamllint", "YAML passes the linter", ("yamllint", "--strict", "."), 2, inputs=(":!*.md", ":!*.py")),
+    _linter(
+        "mypy",
+        "Python passes strict type checking",
+        ("mypy", "--no-incremental", *_TYPED),
+        5,
+        inputs=(":!*.md", ":!*.yml"),
+    ),
+    _linter(
+        "ansible-lint",
+        "Ansible content meets the production profile",
+        ("ansible-lint", "--nocolor"),
+        15,
+        inputs=(":!docs/", ":!tests/*.py"),  # .ansible-lint excludes these
+    ),
+    # Some machines disable bytecode files. Every worker and subprocess would then compile the same sources.
+    Gate(
+        "unit", "unit", "the unit tests pass", (PYTHON, *UNIT_TESTS), 20, environment=(("PYTHONDONTWRITEBYTECODE", ""),)
+    ),
     Gate("artefact", "artefact", "the collection builds, installs and is found", (PYTHON, "-m", "tools.artefact"), 3),
-    Gate("sanity", "sanity", "plugins meet Ansible's own conventions", (PYTHON, "-m", "tools.sanity"), 12),
     Gate(
         "lab-mirror",
         "lab",
@@ -156,11 +177,29 @@ GATES: tuple[Gate, ...] = (
         expensive=True,
     ),
     Gate(
+        "lab-isolation",
+        "lab",
+        "the lab's routing rules confine its nodes",
+        (PYTHON, "-m", "pytest", "tests/lab/test_isolation.py", "-q"),
+        2,
+        expensive=True,
+    ),
+    # It uses the CPU while the next gate waits for etcd's elections and timeouts.
+    Gate(
+        "sanity",
+        "sanity",
+        "plugins meet Ansible's own conventions",
+        (PYTHON, "-m", "tools.sanity"),
+        12,
+        expensive=True,
+        background=True,
+    ),
+    Gate(
         "etcd",
         "integration",
         "the quorum rule and membership changes work on real etcd",
         (PYTHON, "-m", "pytest", "tests/etcd", "-q", "-s"),
-        8,
+        12,
         expensive=True,
     ),
     *(_scenario(name, "molecule", *about) for name, about in SCENARIOS.items()),
@@ -211,6 +250,14 @@ GATES: tuple[Gate, ...] = (
     _scenario("conformance", "conformance", "a hardened HA cluster passes Kubernetes' own tests", 180, attempts=1),
     Gate("newest", "newest", "the newest version of every tool breaks nothing", (PYTHON, "-m", "tools.newest"), 45),
     *(_scenario(name, *about, attempts=1) for name, about in MACHINES.items()),
+    Gate(
+        "lab-disk",
+        "vm",
+        "the disk image of a virtual machine has a root and a swap partition",
+        (PYTHON, "-m", "pytest", "tests/lab/test_disk.py", "-q"),
+        2,
+        expensive=True,
+    ),
 )
 
 GROUPS = tuple(dict.fromkeys(gate.group for gate in GATES))

@@ -1,8 +1,9 @@
-"""Run the test stages (gates), and report their results and durations: `make test`.
+"""Run the test stages (gates), and report their results and durations: `make test` and `make test-*`.
 
 All cheap gates run first, so that one run shows all their failures. If any failed, the expensive gates, which build
 clusters, are skipped. Output goes to build/logs/<gate>.log. A failed gate's errors and last lines are also printed,
 because CI keeps only standard output. On a timeout, the gate's process group is killed.
+Background gates run one at a time, next to the gates that follow them.
 
 A gate that builds a cluster is retried once (<gate>-2.log), because seven nodes may share two cores. The first
 failure is printed and the summary marks the retry, so that flaky tests stay visible.
@@ -14,29 +15,36 @@ import argparse
 import math
 import os
 import pkgutil
+import re
 import signal
 import subprocess
 import sys
+import threading
 import time
-from collections import deque
+from collections import Counter, deque
 from collections.abc import Sequence
-from dataclasses import dataclass
+from concurrent.futures import Future, ThreadPoolExecutor
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 
 from lab.errors import LabError
 from lab.supplied import NotSuppliedError
-from tools.gate_list import ASKED_FOR, GATES, GROUPS, Gate
+from tools.gate_list import GATES, GROUPS, LEVELS, Gate
+from tools.lint_cache import fingerprint
 from tools.tool_versions import print_versions
 
 ROOT = Path(__file__).resolve().parent.parent
 LOGS = ROOT / "build" / "logs"
-BUDGET = 87.0  # minutes; just below the limit of CI, so that the summary is still printed
 TAIL_LINES = 80
 ERROR_WIDTH = 400
 # Prefixes of the error lines of pytest, Ansible and ansible-test.
 FAILURES = ("FAILED ", "ERROR ", "ERROR: ", "FATAL: ", "E   ", "fatal: ")
 PASSED, PASSED_AGAIN, TIMEOUT, SKIPPED = "passed", "passed at a second attempt", "timeout", "skipped"
+CACHED = "cached: passed before with the same inputs"
+PYTEST_SUMMARY = re.compile(r"[= ]*((?:\d+ [a-z ]+, )*\d+ [a-z ]+) in [\d.]+s\b")
 KILL_AFTER = 30.0  # seconds between SIGTERM and SIGKILL
+STOPPING = threading.Event()  # only the main thread receives signals
+PRINTING = threading.Lock()
 
 
 @dataclass(frozen=True)
@@ -44,30 +52,58 @@ class Outcome:
     """The result of a gate; `seconds` is its elapsed time, 0 if it was not run."""
 
     gate: Gate
-    verdict: str  # PASSED, PASSED_AGAIN, TIMEOUT, SKIPPED, failed or not run
+    verdict: str  # PASSED, PASSED_AGAIN, CACHED, TIMEOUT, SKIPPED, failed or not run
     seconds: float
     error: str = ""  # the first error line in the log
+    tests: Counter[str] = field(default_factory=Counter)  # by result
 
     @property
     def passed(self) -> bool:
-        """Whether the gate passed, at the first attempt or at a later one."""
-        return self.verdict in (PASSED, PASSED_AGAIN)
+        """Whether the gate passed, at any attempt or in an earlier run."""
+        return self.verdict in (PASSED, PASSED_AGAIN, CACHED)
 
 
 def main(arguments: Sequence[str] | None = None) -> int:
     """Run the selected gates, and return 0 only if each passed or was skipped."""
     options = parse(arguments)
     gates = select(options.gates)
-    deadline = time.monotonic() + options.budget * 60
+    started = time.monotonic()
+    deadline = started + options.budget * 60
     LOGS.mkdir(parents=True, exist_ok=True)
     print_versions()
-    outcomes: list[Outcome] = []
-    for gate in gates:
-        if gate.expensive and any(not outcome.passed for outcome in outcomes if not outcome.gate.expensive):
-            outcomes.append(Outcome(gate, "not run", 0.0))
-        else:
-            outcomes.append(unsupplied(gate) or attempt(gate, deadline))
-    return report(outcomes)
+    outcomes = run_all([gate for gate in gates if not gate.expensive], deadline)
+    expensive = [gate for gate in gates if gate.expensive]
+    if all(outcome.passed for outcome in outcomes):
+        outcomes += run_all(expensive, deadline)
+    else:
+        outcomes += [Outcome(gate, "not run", 0.0) for gate in expensive]
+    return report(outcomes, time.monotonic() - started)
+
+
+def run_all(gates: Sequence[Gate], deadline: float) -> list[Outcome]:
+    """Start the gates in order, and wait for all of them."""
+    STOPPING.clear()
+    background = ThreadPoolExecutor(max_workers=1)
+    try:
+        results: list[Future[Outcome] | Outcome] = [
+            background.submit(outcome_of, gate, deadline) if gate.background else outcome_of(gate, deadline)
+            for gate in gates
+        ]
+        return [result.result() if isinstance(result, Future) else result for result in results]
+    finally:
+        STOPPING.set()
+        background.shutdown(cancel_futures=True)
+
+
+def outcome_of(gate: Gate, deadline: float) -> Outcome:
+    """Run a gate, unless it is a linter that has passed with the same inputs."""
+    inputs, stamp = fingerprint(gate, ROOT), LOGS / f"{gate.name}.passed"
+    if inputs and stamp.exists() and stamp.read_text(encoding="utf-8") == inputs:
+        return Outcome(gate, CACHED, 0.0)
+    outcome = unsupplied(gate) or attempt(gate, deadline)
+    if inputs and outcome.passed and fingerprint(gate, ROOT) == inputs:  # nothing was edited meanwhile
+        stamp.write_text(inputs, encoding="utf-8")
+    return outcome
 
 
 def unsupplied(gate: Gate) -> Outcome | None:
@@ -89,28 +125,25 @@ def attempt(gate: Gate, deadline: float) -> Outcome:
         outcome = run(gate, deadline, LOGS / f"{gate.name}{f'-{number}' if number > 1 else ''}.log")
         seconds += outcome.seconds
         if outcome.passed:
-            return Outcome(gate, PASSED if number == 1 else PASSED_AGAIN, seconds)
+            return replace(outcome, verdict=PASSED if number == 1 else PASSED_AGAIN, seconds=seconds)
         if number < gate.attempts:
             print(f"    {gate.name} gets another attempt", flush=True)
-    return Outcome(gate, outcome.verdict, seconds, outcome.error)
+    return replace(outcome, seconds=seconds)
 
 
 def parse(arguments: Sequence[str] | None) -> argparse.Namespace:
     """Read the command line."""
     parser = argparse.ArgumentParser(description=__doc__.splitlines()[0] if __doc__ else None)
-    parser.add_argument("gates", nargs="*", help=f"gates or groups ({', '.join(GROUPS)}); without: make test")
-    parser.add_argument("--budget", type=float, help=f"minutes for the whole run ({BUDGET:g} when no gate is named)")
-    options = parser.parse_args(arguments)
-    if options.budget is None:
-        options.budget = math.inf if options.gates else BUDGET
-    return options
+    groups = ", ".join((*LEVELS, *GROUPS))
+    parser.add_argument("gates", nargs="*", default=["quick"], help=f"gates or groups ({groups}); default: quick")
+    parser.add_argument("--budget", type=float, default=math.inf, help="minutes for the whole run")
+    return parser.parse_args(arguments)
 
 
 def select(names: Sequence[str]) -> list[Gate]:
-    """Return the gates with these names or groups, in list order. Exit on an unknown name."""
-    if not names:
-        return [gate for gate in GATES if gate.group not in ASKED_FOR]
-    known = {gate.name for gate in GATES} | set(GROUPS)
+    """Return the gates with these names, groups or levels, in list order. Exit on an unknown name."""
+    names = [part for name in names for part in LEVELS.get(name, (name,))]
+    known = {gate.name for gate in GATES} | {*GROUPS, *LEVELS}
     unknown = sorted(set(names) - known)
     if unknown:
         raise SystemExit(f"No such gate: {', '.join(unknown)}. There are: {', '.join(sorted(known))}")
@@ -121,7 +154,8 @@ def run(gate: Gate, deadline: float, log: Path) -> Outcome:
     """Run one gate and log its output. It is killed at its timeout or at the run's deadline."""
     started = time.monotonic()
     limit = min(gate.minutes * 60.0, deadline - started)
-    print(f"\n=== {gate.name}: {gate.proves}", flush=True)
+    with PRINTING:
+        print(f"\n=== {gate.name}: {gate.proves}", flush=True)
     if limit <= 0:
         print("    no time left in the budget of the whole run")
         return Outcome(gate, TIMEOUT, 0.0)
@@ -133,9 +167,19 @@ def run(gate: Gate, deadline: float, log: Path) -> Outcome:
         verdict = wait(process, limit)
     lines = log.read_text(encoding="utf-8", errors="replace").splitlines()
     error = next((line for line in lines if line.startswith(FAILURES)), "")
-    outcome = Outcome(gate, verdict, time.monotonic() - started, error)
-    show(outcome, log, lines)
+    outcome = Outcome(gate, verdict, time.monotonic() - started, error, count_tests(lines))
+    with PRINTING:
+        show(outcome, log, lines)
     return outcome
+
+
+def count_tests(lines: Sequence[str]) -> Counter[str]:
+    """Add up pytest's summary lines; a scenario has one for each verify step. Errors count as failures."""
+    counts: Counter[str] = Counter()
+    for summary in filter(None, map(PYTEST_SUMMARY.match, lines)):
+        for number, result in re.findall(r"(\d+) (passed|failed|error|skipped)", summary[1]):
+            counts["failed" if result == "error" else result] += int(number)
+    return counts
 
 
 def environment(gate: Gate) -> dict[str, str]:
@@ -146,10 +190,11 @@ def environment(gate: Gate) -> dict[str, str]:
 
 def wait(process: subprocess.Popen[bytes], limit: float) -> str:
     """Wait up to `limit` seconds for the process, then kill its process group. Return the verdict."""
+    deadline = time.monotonic() + limit
     try:
-        status = process.wait(timeout=limit)
-    except subprocess.TimeoutExpired:
-        status = None
+        while (status := process.poll()) is None and time.monotonic() < deadline:
+            if STOPPING.wait(0.05):
+                raise SystemExit(1)
     finally:
         end_group(process)
     if status is None:
@@ -171,33 +216,39 @@ def end_group(process: subprocess.Popen[bytes]) -> None:
 
 
 def show(outcome: Outcome, log: Path, lines: Sequence[str]) -> None:
-    """Print a gate's result, with the tail of its log after a failure, or its figures after a success."""
+    """Print a gate's result, with the tail of its log after a failure, its figures and its skipped tests."""
     if not outcome.passed:
         # A scenario destroys its cluster after the tests, so the failure is far from the end of the log.
         print(*(line for line in lines if line.startswith(FAILURES)), sep="\n")
         print(*deque(lines, TAIL_LINES), sep="\n")
         print(f"--- the whole output: {log.relative_to(ROOT)}")
     for line in lines:
-        if line.startswith("figure: "):
+        if line.startswith(("figure: ", "SKIPPED [")):
             print(f"    {line.removeprefix('figure: ')}")
-    print(f"    {outcome.verdict} in {outcome.seconds:.1f} s", flush=True)
+    print(f"    {outcome.gate.name}: {outcome.verdict} in {outcome.seconds:.1f} s", flush=True)
 
 
-def report(outcomes: Sequence[Outcome]) -> int:
+def report(outcomes: Sequence[Outcome], seconds: float) -> int:
     """Print the summary table, the first error of each failed gate, and the counts; return the exit status."""
     width = max(len(outcome.gate.name) for outcome in outcomes)
     print("\nGate".ljust(width + 1), "  seconds  result")
     for outcome in outcomes:
         print(f"{outcome.gate.name:<{width}}  {outcome.seconds:>8.1f}  {outcome.verdict}")
-    print(f"{'total':<{width}}  {sum(outcome.seconds for outcome in outcomes):>8.1f}")
+    print(f"{'elapsed':<{width}}  {seconds:>8.1f}")
     for outcome in outcomes:
         if outcome.error:
             print(f"\n{outcome.gate.name}: {outcome.error[:ERROR_WIDTH]}")
     passed = sum(outcome.passed for outcome in outcomes)
     skipped = sum(outcome.verdict == SKIPPED for outcome in outcomes)
     failed = len(outcomes) - passed - skipped
-    print(f"\n{passed} passed, {failed} failed" + (f", {skipped} skipped" if skipped else ""))
+    print(f"\nStages: {tally(passed, failed, skipped)}")
+    if tests := sum((outcome.tests for outcome in outcomes), Counter[str]()):
+        print(f"Tests: {tally(**tests)}")
     return 1 if failed else 0
+
+
+def tally(passed: int = 0, failed: int = 0, skipped: int = 0) -> str:
+    return f"{passed} passed, {failed} failed" + (f", {skipped} skipped" if skipped else "")
 
 
 def exit_on_signals() -> None:

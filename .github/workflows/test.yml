@@ -31,8 +31,7 @@ jobs:
       - uses: actions/setup-python@5fda3b95a4ea91299a34e894583c3862153e4b97 # v7.0.0
         with:
           python-version: ${{ matrix.python }}
-      # As root, like make test.
-      - run: sudo make lint test-unit test-artefact sanity PYTHON="$(command -v python)"
+      - run: make test test-artefact sanity PYTHON="$(command -v python)"
 
   clusters:
     if: github.event_name != 'pull_request'
@@ -42,4 +41,4 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
-      - run: sudo make test
+      - run: sudo make test-clusters

@@ -6,4 +6,4 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-Figure = Callable[[str], None]  # prints a line that `make test` shows even if all tests pass
+Figure = Callable[[str], None]  # prints a line that `make test-clusters` shows even if all tests pass

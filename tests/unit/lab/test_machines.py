@@ -6,7 +6,6 @@ from __future__ import annotations
 
 import contextlib
 import json
-import subprocess
 from collections.abc import Iterator, Mapping
 from pathlib import Path
 
@@ -121,23 +120,6 @@ def test_partitions_are_contiguous() -> None:
         "start=1MiB, size=78MiB, type=83",
         "start=79MiB, size=20MiB, type=82",
     ]
-
-
-def test_disk_has_a_root_and_swap(tmp_path: Path) -> None:
-    if not all(Path(tool).exists() for tool in ("/usr/sbin/sfdisk", "/usr/sbin/mke2fs", "/usr/bin/qemu-img")):
-        pytest.skip("needs the tools that the box is made with")
-    root, scratch = tmp_path / "root", tmp_path / "scratch"
-    root.mkdir()
-    scratch.mkdir()
-    (root / "hello").write_text("there", encoding="utf-8")
-    Layout(size_mib=64, swap_mib=8).make(root, scratch, tmp_path / "disk.img")
-    raw = tmp_path / "disk.raw"
-    subprocess.run(["qemu-img", "convert", "-O", "raw", str(tmp_path / "disk.img"), str(raw)], check=True)
-    content = raw.read_bytes()
-    mib = 1024 * 1024
-    assert content[mib + 1080 : mib + 1082] == b"\x53\xef"  # the magic of ext2 to 4 in the superblock
-    assert content[55 * mib + 4086 : 55 * mib + 4096] == b"SWAPSPACE2"
-    assert b"there" in content
 
 
 def test_box_has_the_images_that_a_cluster_needs() -> None:

@@ -66,8 +66,8 @@ def test_a_missing_file_skips_the_gate_and_a_wrong_one_fails_it(
     patch.setattr(gates, "LOGS", logs)
     patch.setattr(gates, "print_versions", lambda: None)
     patch.setattr(gates, "GATES", (Gate("a", "b", "c", (sys.executable, "-V"), 1, supplier="lab.supplied:example"),))
-    assert gates.main([]) == status
-    assert output.readouterr().out.splitlines()[-1] == counts
+    assert gates.main(["a"]) == status
+    assert output.readouterr().out.splitlines()[-1] == f"Stages: {counts}"
 
 
 def test_every_supplier_exists() -> None:

@@ -10,12 +10,13 @@ import sys
 import time
 from dataclasses import replace
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 
-from tools import gates
+from tools import gates, lint_cache, scenario_docs
 from tools.collection_link import ROOT
-from tools.gate_list import ASKED_FOR, GATES, LONG, MACHINES, SCENARIOS, Gate
+from tools.gate_list import GATES, LEVELS, LONG, MACHINES, SCENARIOS, Gate
 
 
 @pytest.fixture(autouse=True)
@@ -29,7 +30,7 @@ def logs(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 
 def gate(name: str, code: str, *, minutes: float = 1, expensive: bool = False) -> Gate:
     """Return a gate that runs some Python."""
-    return Gate(name, "test", "a test", (sys.executable, "-c", code), minutes, expensive)
+    return Gate(name, "unit", "a test", (sys.executable, "-c", code), minutes, expensive)
 
 
 def run_all(monkeypatch: pytest.MonkeyPatch, *listed: Gate) -> int:
@@ -41,7 +42,7 @@ def run_all(monkeypatch: pytest.MonkeyPatch, *listed: Gate) -> int:
 def test_the_last_line_counts(monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]) -> None:
     assert run_all(monkeypatch, gate("a", "pass"), gate("b", "print('figure: 3 of 3')")) == 0
     told = capsys.readouterr().out
-    assert told.splitlines()[-1] == "2 passed, 0 failed"
+    assert told.splitlines()[-1] == "Stages: 2 passed, 0 failed"
     assert "    3 of 3" in told
 
 
@@ -62,7 +63,7 @@ def test_all_cheap_gates_run_and_expensive_ones_do_not_after_a_failure(
         "failed",
         "passed",
     ]
-    assert told.splitlines()[-1] == "1 passed, 2 failed"
+    assert told.splitlines()[-1] == "Stages: 1 passed, 2 failed"
 
 
 def test_an_expensive_failure_does_not_stop_the_others(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -84,7 +85,7 @@ def test_a_second_attempt_is_reported_and_a_second_failure_fails(
         gates.PASSED_AGAIN,
         "failed",
     ]
-    assert told.splitlines()[-1] == "1 passed, 1 failed"
+    assert told.splitlines()[-1] == "Stages: 1 passed, 1 failed"
 
 
 def test_a_failure_is_reported_regardless_of_later_output(
@@ -117,16 +118,17 @@ def test_a_hanging_gate_is_killed_with_its_children(monkeypatch: pytest.MonkeyPa
 
 
 @pytest.mark.parametrize("number", [signal.SIGINT, signal.SIGTERM, signal.SIGHUP])
-def test_a_signal_to_the_runner_stops_its_gate(tmp_path, number):
-    stage = f"echo $$; sleep 0.5; kill -{number:d} $PPID; exec sleep 10"
+@pytest.mark.parametrize("background", [False, True])
+def test_a_signal_to_the_runner_stops_its_gate(tmp_path, number, background):
+    stage = f"echo $$; sleep 0.5; kill -{number:d} $PPID; exec sleep 100"
     runner = (
         "import pathlib, signal; from tools import gates;"
         f"signal.signal({number:d}, signal.SIG_DFL);"
         f"gates.LOGS = pathlib.Path({str(tmp_path)!r});"
-        f"gates.GATES = [gates.Gate('stage', 'test', 'a test', ('sh', '-c', {stage!r}), 1)];"
+        f"gates.GATES = [gates.Gate('stage', 'unit', 'a test', ('sh', '-c', {stage!r}), 1, background={background})];"
         "gates.exit_on_signals(); gates.main([])"
     )
-    result = subprocess.run([sys.executable, "-c", runner], cwd=ROOT, capture_output=True, check=False)
+    result = subprocess.run([sys.executable, "-c", runner], cwd=ROOT, capture_output=True, timeout=90, check=False)
     assert not is_running(int((tmp_path / "stage.log").read_text()))
     assert (result.returncode, result.stderr) == (128 + number, b"")
 
@@ -143,19 +145,81 @@ def test_every_scenario_is_a_gate_and_has_a_directory() -> None:
 
 
 def test_long_and_optional_gates_run_only_when_named() -> None:
-    usual = {one.name for one in gates.select([])}
-    asked_for = {"control-plane", "controller", "dnf", "newest", "python39", "registries", "releases"}
+    usual = {one.name for one in gates.select(list(LEVELS))}
+    asked_for = {"control-plane", "controller", "dnf", "lab-disk", "newest", "python39", "registries", "releases"}
     asked_for |= {f"molecule-{name}" for name in (*LONG, *MACHINES, "conformance")}
     assert {one.name for one in GATES} - usual == asked_for
-    assert {one.name for one in gates.select(ASKED_FOR)} == asked_for
+    assert {one.name for one in gates.select(["conformance", "long", "newest", "vm", "vm-ha"])} == asked_for
     assert [one.name for one in gates.select(["molecule-life"])] == ["molecule-life"]
 
 
-def test_the_time_budget_stops_all_gates_except_named_ones(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(gates, "GATES", (gate("slow", "import time; time.sleep(1)"),))
-    monkeypatch.setattr(gates, "BUDGET", 0.005)
-    assert gates.main([]) == 1
-    assert gates.main(["slow"]) == 0
+def test_the_time_budget_stops_a_gate(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(gates, "GATES", (gate("slow", "import time; time.sleep(0.5)"),))
+    assert gates.main(["--budget=0.001"]) == 1
+    assert gates.main([]) == 0
+
+
+def test_the_tests_of_all_gates_are_counted(monkeypatch, capsys):
+    unit = "print('SKIPPED [1] a.py:1: why\\n90 passed, 1 skipped, 2 warnings in 61.20s (0:01:01)')"
+    scenario = "print('=== 5 passed in 1.00s ===\\nE   7 passed in 1s\\n== 1 failed, 4 passed, 2 errors in 3.10s ==')"
+    run_all(monkeypatch, gate("a", unit), gate("b", scenario))
+    lines = capsys.readouterr().out.splitlines()
+    assert lines[-1] == "Tests: 99 passed, 3 failed, 1 skipped"
+    assert "    SKIPPED [1] a.py:1: why" in lines
+
+
+def test_a_background_gate_overlaps_the_next_and_its_failure_prevents_expensive_ones(monkeypatch, capsys):
+    waits = gate("a", "import os, time\nwhile not os.path.exists('b'): time.sleep(0.05)\nraise SystemExit(1)")
+    listed = replace(waits, background=True), gate("b", "open('b', 'w')"), gate("c", "pass", expensive=True)
+    assert run_all(monkeypatch, *listed) == 1
+    assert re.findall(r"^[abc] +[\d.]+ +(.*)", capsys.readouterr().out, re.MULTILINE) == ["failed", "passed", "not run"]
+
+
+@pytest.fixture
+def is_cached(tmp_path, monkeypatch, capsys):
+    """A function that runs a linter of a.yml in a new repository, and returns whether its result was cached."""
+    subprocess.run(["git", "init", "--quiet"], cwd=tmp_path, check=True)
+    (tmp_path / "a.yml").write_text("a")
+    monkeypatch.setattr(lint_cache, "distributions", list)
+
+    def lint(code="pass"):
+        run_all(monkeypatch, replace(gate("linter", code), inputs=("*.yml",)))
+        return gates.CACHED in capsys.readouterr().out
+
+    return lint
+
+
+@pytest.mark.parametrize("change", ["echo b >a.yml", "touch b.yml", "mv a.yml b.yml", "chmod +x a.yml", "rm -rf .git"])
+def test_a_linter_is_cached_until_an_input_changes(is_cached, tmp_path, change):
+    assert not is_cached()
+    (tmp_path / "other.md").touch()
+    assert is_cached()
+    subprocess.run(["sh", "-c", change], cwd=tmp_path, check=True)
+    assert not is_cached()
+
+
+def test_a_linter_runs_again_with_other_tools_settings_or_arguments(is_cached, monkeypatch):
+    is_cached()
+    monkeypatch.setattr(lint_cache, "distributions", lambda: [SimpleNamespace(name="linter", version="2")])
+    assert not is_cached()
+    monkeypatch.setenv("ANSIBLE_LINT_NODEPS", "1")
+    assert not is_cached()
+    assert not is_cached("print()")
+
+
+@pytest.mark.parametrize("code", ["raise SystemExit(1)", "open('a.yml', 'w')"], ids=["failed", "edited meanwhile"])
+def test_only_a_success_on_stable_inputs_is_cached(is_cached, tmp_path, code):
+    is_cached(code)
+    (tmp_path / "a.yml").write_text("a")
+    assert not is_cached(code)
+
+
+def test_tests_are_never_cached():
+    assert {one.group for one in GATES if one.inputs} == {"lint"}
+
+
+def test_the_manual_lists_the_scenarios():
+    assert scenario_docs.PAGE.read_text(encoding="utf-8") == scenario_docs.render(), "run: make docs"
 
 
 def is_running(pid: int) -> bool:
