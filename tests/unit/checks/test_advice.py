@@ -14,6 +14,7 @@ from typing import Any
 import pytest
 import yaml
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks.findings import Finding
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks.report import Report
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.variables import HOST, VARIABLES
 from ansible_collections.quorum.kubernetes.tests.unit.checks.cases import CASES
 from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import Case, both
@@ -35,12 +36,12 @@ REMOVE = re.compile(r"\b(?:remove it(?! there| from the file)|remove the line|un
 ADD = re.compile(r"(?:^|or )add (?P<item>\w+) to (?P<name>kube_\w+)")
 
 
-def answer(case: Case, made: World) -> Finding:
+def answer(case: Case, report: Report) -> Finding:
     """Return the finding that the case is about."""
-    for finding in made.check().findings:
+    for finding in report.findings:
         if finding.code == case.code and case.place in str(finding) and case.text in str(finding):
             return finding
-    raise AssertionError(made.check().lines)
+    raise AssertionError(report.lines)
 
 
 def write(made: World, finding: Finding, name: str, key: str, value: Any) -> None:
@@ -102,8 +103,9 @@ def test_following_the_advice_fixes_the_error(case: Case) -> None:
     made = case.right()
     made.sound = copy.deepcopy(made.facts)
     case.wrong(made)
-    finding = answer(case, made)
-    errors = {(one.code, one.subject) for one in made.check().errors}
+    report = made.check()
+    finding = answer(case, report)
+    errors = {(one.code, one.subject) for one in report.errors}
     told = case.fix if isinstance(case.fix, (tuple, str)) else (case.fix,)
     changes = [*ways(finding, made), *(told if isinstance(told, tuple) else ())]
     assert changes or told, f"say in the case what this leads to: {finding}"

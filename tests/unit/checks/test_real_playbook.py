@@ -3,10 +3,7 @@
 from __future__ import annotations
 
 import json
-import os
 import stat
-import subprocess
-import sys
 from pathlib import Path
 from typing import Any
 
@@ -21,7 +18,8 @@ from lab.inventory import Cluster, render_ini
 from lab.inventory import variables as lab_variables
 from lab.sources import RELEASES
 from lab.topology import TOPOLOGIES
-from tools.collection_link import ROOT, ensure_link
+from tests.support.runs.forkserver import ansible_playbook
+from tools.collection_link import ROOT
 
 INVENTORY = """\
 [kube_control_plane]
@@ -35,34 +33,6 @@ w2 ansible_host=192.0.2.22
 
 [load_balancer]
 lb1 ansible_host=192.0.2.5
-"""
-
-# A connection plugin that records every connection attempt.
-CONNECTION = """\
-from ansible.plugins.connection import ConnectionBase
-
-DOCUMENTATION = '''
-name: trace
-short_description: writes a file when it is used
-description: writes a file when it is used
-'''
-
-
-class Connection(ConnectionBase):
-    transport = "trace"
-    has_pipelining = False
-
-    def _connect(self):
-        open({trace!r}, "w").close()
-        return self
-
-    def exec_command(self, cmd, in_data=None, sudoable=True):
-        return self._connect() and (1, b"", b"")
-
-    put_file = fetch_file = exec_command
-
-    def close(self):
-        pass
 """
 
 PLAYBOOK = """\
@@ -84,6 +54,7 @@ PLAYBOOK = """\
       delegate_to: localhost
       connection: local
       become: false
+      when: save_result is defined
       run_once: true
 
 - name: Change a host
@@ -91,7 +62,7 @@ PLAYBOOK = """\
   gather_facts: false
   tasks:
     - name: Connect
-      ansible.builtin.ping:
+      ansible.builtin.raw: hostname
 """
 
 
@@ -105,9 +76,6 @@ class Site:
         self.inventory = folder / "inventory.ini"
         self.playbook = folder / "check.yml"
         self.callback = "default"
-        plugins = folder / "connection"
-        plugins.mkdir()
-        (plugins / "trace.py").write_text(CONNECTION.format(trace=str(self.trace)), encoding="utf-8")
         (folder / "check.yml").write_text(PLAYBOOK, encoding="utf-8")
         (folder / "inventory.ini").write_text(INVENTORY, encoding="utf-8")
         self.write("group_vars/all/cluster.yml", 'kube_version: "1.37.1"\n')
@@ -123,20 +91,15 @@ class Site:
 
     def run(self, *options: str) -> int:
         """Run the playbook, and return its exit status."""
-        environment = {
-            "PATH": f"{Path(sys.executable).parent}:{os.environ['PATH']}",
-            "HOME": str(self.folder),
-            "ANSIBLE_COLLECTIONS_PATH": str(ensure_link()),
-            "ANSIBLE_CONNECTION_PLUGINS": str(self.folder / "connection"),
-            "ANSIBLE_LOCALHOST_WARNING": "false",
-            "ANSIBLE_NOCOLOR": "true",
-            "ANSIBLE_SHOW_CUSTOM_STATS": "true",
-            "ANSIBLE_STDOUT_CALLBACK": self.callback,
-            "COLUMNS": "60",
-            "LC_ALL": "C.UTF-8",
-        }
-        argv = ["ansible-playbook", "-i", str(self.inventory), str(self.playbook), *options]
-        done = subprocess.run(argv, cwd=self.folder, env=environment, capture_output=True, text=True, check=False)
+        done = ansible_playbook(
+            self.folder,
+            *("-i", self.inventory, self.playbook, *options),
+            ANSIBLE_CONNECTION_PLUGINS=str(ROOT / "tests/unit/fakes/connection"),
+            ANSIBLE_LOCALHOST_WARNING="false",
+            ANSIBLE_SHOW_CUSTOM_STATS="true",
+            ANSIBLE_STDOUT_CALLBACK=self.callback,
+            COLUMNS="60",
+        )
         self.output, self.errors = done.stdout + done.stderr, done.stderr
         return done.returncode
 
@@ -245,16 +208,24 @@ def test_the_inventory_can_be_checked_alone(site: Site, more: str) -> None:
     assert site.output.count("TASK [") == 1
 
 
-@pytest.mark.parametrize("playbook", PLAYBOOKS, ids=lambda path: path.name)
-def test_every_playbook_refuses_a_wrong_inventory_first(site: Site, playbook: Path) -> None:
-    """A misspelt group stops all of them, a wrong setting only those that apply or list settings."""
-    site.playbook = playbook
+@pytest.fixture(scope="module", params=PLAYBOOKS, ids=lambda path: path.name)
+def refused(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Site:
+    """A run of each playbook with a misspelt group, a wrong setting, and all confirmations stored in a file."""
+    site = Site(tmp_path_factory.mktemp("refused"))
+    site.playbook = request.param
     site.write("inventory.ini", INVENTORY.replace("[kube_node]", "[kube_nodes]"))
-    site.write("group_vars/all/cluster.yml", 'kube_version: "1.37.1"\nkube_pod_subnet: 10.96.0.0/11\n')
+    stored = "".join(f"{name}: kubernetes\n" for name in CONFIRMATIONS)
+    site.write("group_vars/all/cluster.yml", f'kube_version: "1.37.1"\nkube_pod_subnet: 10.96.0.0/11\n{stored}')
     assert site.run() == 2
-    letter = "E" if playbook.stem in ("cluster", "upgrade", "downloads") else "W"
-    assert [line.split()[0] for line in site.lines] == ["E0116", f"{letter}0303"]
-    assert not site.trace.exists()
+    return site
+
+
+def test_every_playbook_refuses_a_wrong_inventory_first(refused: Site) -> None:
+    """A misspelt group stops all of them, a wrong setting only those that apply or list settings."""
+    letter = "E" if refused.playbook.stem in ("cluster", "upgrade", "downloads") else "W"
+    codes = [line.split()[0] for line in refused.lines if line.split()[1] not in CONFIRMATIONS]
+    assert codes == ["E0116", f"{letter}0303"]
+    assert not refused.trace.exists()
 
 
 @pytest.mark.parametrize("name", ["backup", "restore", "check", "reset"])
@@ -366,7 +337,7 @@ def test_values_are_templated_per_host(site: Site) -> None:
 
 def test_a_warning_does_not_stop_the_run_and_is_returned(site: Site) -> None:
     secret = site.write("host_vars/w1.yml", "ansible_become_password: hunter2\n", 0o644)
-    site.run()
+    site.run("-e", "save_result=true")
     assert [line.split()[0] for line in site.lines] == ["W0707"]
     assert "hunter2" not in site.output
     assert site.trace.exists()
@@ -383,7 +354,7 @@ def test_overridden_findings_are_shown_and_returned(site: Site) -> None:
         "group_vars/all/cluster.yml",
         "kube_version: '1.37.1'\nkube_api_endpoint: 192.0.2.11:6443\nkube_allow_single_endpoint: true\n",
     )
-    site.run()
+    site.run("-e", "save_result=true")
     assert "quorum_allowed" in site.output
     said = "0407 kube_api_endpoint (group_vars/all/cluster.yml) is allowed by kube_allow_single_endpoint"
     assert said in site.output
@@ -451,13 +422,7 @@ def test_a_confirmation_counts_only_from_the_command_line(site: Site) -> None:
     assert not site.trace.exists()
 
 
-@pytest.mark.parametrize("playbook", PLAYBOOKS, ids=lambda path: path.name)
-def test_a_stored_confirmation_stops_the_playbook_that_asks_for_it_and_no_other(site: Site, playbook: Path) -> None:
-    site.playbook = playbook
-    stored = [f"{name}: kubernetes\n" for name in CONFIRMATIONS]
-    site.write("group_vars/all/cluster.yml", f"kube_version: '1.37.1'\n{''.join(stored)}")
-    site.write("inventory.ini", INVENTORY.replace("[kube_node]", "[kube_nodes]"))  # so that every playbook stops there
-    assert site.run() == 2
+def test_a_stored_confirmation_stops_the_playbook_that_asks_for_it_and_no_other(refused: Site) -> None:
     asks = {
         "cluster": ["kube_confirm_endpoint", "kube_confirm_rejoin", "kube_overwrite_manual_changes"],
         "upgrade": ["kube_overwrite_manual_changes"],
@@ -465,7 +430,8 @@ def test_a_stored_confirmation_stops_the_playbook_that_asks_for_it_and_no_other(
         "restore": ["kube_confirm_restore", "restore_confirm"],
         "rotate": ["kube_confirm_rotate", "kube_rotate", "kube_rotate_abandon", "rotate_confirm"],
     }
-    assert [line.split()[1] for line in site.lines if line.startswith("E0915")] == asks.get(playbook.stem, [])
+    named = [line.split()[1] for line in refused.lines if line.startswith("E0915")]
+    assert named == asks.get(refused.playbook.stem, [])
 
 
 def test_a_custom_playbook_may_name_the_hosts_to_remove(site: Site) -> None:

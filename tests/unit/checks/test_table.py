@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from functools import cache
 from typing import Any
 
 import pytest
@@ -15,22 +16,25 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import Case
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, world
 
 
-def answers(case: Case) -> list[str]:
+def check(case: Case) -> list[str]:
     """The findings for a case."""
     made = case.right()
     case.wrong(made)
     return made.check().lines
 
 
-def is_answered(case: Case) -> bool:
+answers = cache(check)  # for the tests that leave the rules as they are
+
+
+def is_answered(case: Case, lines: list[str]) -> bool:
     """Whether a line has the code, the place and the text."""
     head = codes.severity(case.code) + codes.number(case.code)
-    return any(line.startswith(head) and case.place in line and case.text in line for line in answers(case))
+    return any(line.startswith(head) and case.place in line and case.text in line for line in lines)
 
 
 @pytest.mark.parametrize("case", CASES, ids=lambda case: case.name)
 def test_an_invalid_inventory_gets_the_expected_finding(case: Case) -> None:
-    assert is_answered(case), "\n".join(answers(case)) or "nothing was found"
+    assert is_answered(case, answers(case)), "\n".join(answers(case)) or "nothing was found"
 
 
 @pytest.mark.parametrize("right", dict.fromkeys(case.right for case in CASES), ids=lambda right: right.__name__)
@@ -74,7 +78,7 @@ def test_every_file_with_rules_has_its_cases() -> None:
 def test_a_case_is_filed_under_the_rule_file_that_reports_it(name: str, monkeypatch: pytest.MonkeyPatch) -> None:
     for kind in KINDS:
         monkeypatch.setattr(report, kind, [rule for rule in getattr(report, kind) if file_of(rule) != name])
-    assert [case.name for case in BY_FILE[name].WRONG if is_answered(case)] == []
+    assert [case.name for case in BY_FILE[name].WRONG if is_answered(case, check(case))] == []
 
 
 @pytest.mark.parametrize("name", [name for name, variable in VARIABLES.items() if variable.secret])

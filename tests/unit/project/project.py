@@ -40,7 +40,7 @@ def texts(*suffixes: str) -> list[tuple[str, str]]:
 
 def load(path: Path) -> Any:
     """Return a YAML file's content."""
-    return yaml.safe_load(path.read_text(encoding="utf-8"))
+    return yaml.load(path.read_text(encoding="utf-8"), yaml.CSafeLoader)
 
 
 def plays(playbook: Path) -> list[dict[str, Any]]:

@@ -3,11 +3,8 @@
 from __future__ import annotations
 
 import configparser
-import os
 import re
 import shutil
-import subprocess
-import sys
 from pathlib import Path
 
 import pytest
@@ -16,7 +13,8 @@ import yaml
 from lab.sources import DEFAULT_KUBERNETES, KUBERNETES_BEFORE
 from tests.support.clients.pods import IMAGE
 from tests.support.runs import tutorial
-from tools.collection_link import ROOT, ensure_link
+from tests.support.runs.forkserver import ansible_playbook
+from tools.collection_link import ROOT
 
 SAMPLE = ROOT / "inventory" / "sample"
 EXAMPLES = sorted(ROOT.glob("inventory/examples/*"))
@@ -24,16 +22,12 @@ EXAMPLES = sorted(ROOT.glob("inventory/examples/*"))
 
 def validate(directory: Path) -> list[str]:
     """Check an inventory from its own directory, as a user does; return the codes that were printed."""
-    environment = {
-        "PATH": f"{Path(sys.executable).parent}:{os.environ['PATH']}",
-        "HOME": str(directory),
-        "LC_ALL": "C.UTF-8",
-        "ANSIBLE_COLLECTIONS_PATH": str(ensure_link()),
-        "ANSIBLE_SSH_EXECUTABLE": "/bin/false",  # the hosts do not exist
-    }
-    argv = ["ansible-playbook", "-i", "inventory.ini", "quorum.kubernetes.cluster", "--tags", "inventory"]
-    done = subprocess.run(
-        argv, cwd=directory, env=environment, stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False
+    assert settings(directory / "ansible.cfg") == settings(SAMPLE / "ansible.cfg")
+    done = ansible_playbook(
+        directory,
+        *("-i", "inventory.ini", "quorum.kubernetes.cluster", "--tags", "inventory"),
+        ANSIBLE_CONFIG=str(SAMPLE / "ansible.cfg"),
+        ANSIBLE_SSH_EXECUTABLE="/bin/false",  # the hosts do not exist
     )
     output = done.stdout + done.stderr
     assert done.returncode == 0, output

@@ -2,9 +2,6 @@
 
 from __future__ import annotations
 
-import os
-import subprocess
-import sys
 from pathlib import Path
 
 import pytest
@@ -17,7 +14,8 @@ from ansible_collections.quorum.kubernetes.tests.unit.project.project import (
     tasks_in,
 )
 
-from tools.collection_link import ROOT, ensure_link
+from tests.support.runs.forkserver import ansible_playbook
+from tools.collection_link import ROOT
 
 #: Actions that call a role or report to the user. Everything else belongs in a role.
 ALLOWED = {
@@ -76,15 +74,6 @@ def test_no_play_is_duplicated() -> None:
 @pytest.mark.parametrize("playbook", PLAYBOOKS, ids=lambda path: path.name)
 def test_an_inventory_without_hosts_is_an_error(playbook: Path, tmp_path: Path) -> None:
     """Ansible skips plays without hosts and exits with 0, which would look like success."""
-    ensure_link()
-    environment = {
-        **os.environ,
-        "PATH": f"{Path(sys.executable).parent}:{os.environ['PATH']}",
-        "HOME": str(tmp_path),
-        "ANSIBLE_CONFIG": str(ROOT / "ansible.cfg"),
-        "ANSIBLE_NOCOLOR": "true",
-    }
-    argv = ["ansible-playbook", "-i", str(tmp_path), str(playbook)]
-    done = subprocess.run(argv, cwd=ROOT, env=environment, capture_output=True, text=True, timeout=120, check=False)
+    done = ansible_playbook(tmp_path, "-i", tmp_path, playbook, ANSIBLE_CONFIG=str(ROOT / "ansible.cfg"))
     assert done.returncode != 0
     assert f"E0119 {tmp_path}: has no hosts" in done.stdout + done.stderr

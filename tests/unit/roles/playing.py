@@ -6,26 +6,23 @@
 from __future__ import annotations
 
 import json
-import os
 import subprocess
-import sys
 from pathlib import Path
 from typing import Any
 
+from tests.support.runs.forkserver import ansible_playbook
 
-def run_plays(
-    plays: list[dict[str, Any]], inventory: dict[str, Any], folder: Path, *options: str, wrapper: tuple[str, ...] = ()
-) -> subprocess.CompletedProcess[str]:
-    """Run plays in a separate directory, with an inventory of these groups. The caller checks the exit status."""
+
+def write_plays(plays: list[dict[str, Any]], inventory: dict[str, Any], folder: Path) -> list[str]:
+    """Write plays and an inventory of these groups. Return the arguments with which ansible-playbook runs them."""
     playbook, hosts = folder / "playbook.json", folder / "inventory.json"
     playbook.write_text(json.dumps(plays))
     hosts.write_text(json.dumps(inventory))
-    return subprocess.run(
-        [*wrapper, str(Path(sys.executable).with_name("ansible-playbook")), "-i", str(hosts), *options, str(playbook)],
-        capture_output=True,
-        text=True,
-        timeout=120,
-        check=False,
-        cwd=folder,
-        env={**os.environ, "ANSIBLE_HOME": str(folder), "ANSIBLE_NOCOLOR": "1"},
-    )
+    return ["-i", str(hosts), str(playbook)]
+
+
+def run_plays(
+    plays: list[dict[str, Any]], inventory: dict[str, Any], folder: Path, *options: str, **settings: str
+) -> subprocess.CompletedProcess[str]:
+    """Run plays in a separate directory. The caller checks the exit status."""
+    return ansible_playbook(folder, *options, *write_plays(plays, inventory, folder), **settings)

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from functools import cache
 from pathlib import Path
 from typing import Any
 
@@ -23,15 +24,14 @@ def render(role: str, expression: str, vars_file: str = "", **given: Any) -> Any
     folder, decisions = ROOT / "roles" / role, ROOT / "roles" / "decisions"  # every role depends on that one
     loader = DataLoader()
     loader.set_basedir(str(folder))
-    variables = MAGIC | _read(loader, decisions / "defaults" / "main.yml")
-    variables |= (
-        _read(loader, folder / "defaults" / "main.yml") | given | _read(loader, decisions / "vars" / "main.yml")
-    )
+    variables = MAGIC | _read(decisions / "defaults" / "main.yml")
+    variables |= _read(folder / "defaults" / "main.yml") | given | _read(decisions / "vars" / "main.yml")
     for name in ("main.yml", vars_file):
-        variables |= _read(loader, folder / "vars" / name) if name else {}
+        variables |= _read(folder / "vars" / name) if name else {}
     variables["ansible_search_path"] = [str(folder)]
     return Templar(loader=loader, variables=variables).template(trust_as_template("{{ " + expression + " }}"))
 
 
-def _read(loader: DataLoader, path: Path) -> dict[str, Any]:
-    return dict(loader.load_from_file(str(path), trusted_as_template=True) or {}) if path.exists() else {}
+@cache
+def _read(path: Path) -> dict[str, Any]:
+    return dict(DataLoader().load_from_file(str(path), trusted_as_template=True) or {}) if path.exists() else {}

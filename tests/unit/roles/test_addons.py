@@ -17,8 +17,6 @@ from ansible_collections.quorum.kubernetes.plugins.plugin_utils._sources import 
 from ansible_collections.quorum.kubernetes.tests.unit.roles.playing import run_plays
 from ansible_collections.quorum.kubernetes.tests.unit.roles.rendering import render
 
-from tools.collection_link import ensure_link
-
 KNOWN = addons.known()
 KEYS = {"kubernetes", "tested", "images", "checks_kubelets", "needs", "signs", "measures", "webhook", "objects"}
 LISTS = ("kube_addons", "kube_load_balancer_addresses")
@@ -101,9 +99,8 @@ def test_its_pods_have_small_requests_and_few_privileges(name: str) -> None:
             assert container["readinessProbe"]
 
 
-def test_the_role_reads_the_files_of_all_selected_add_ons(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_role_reads_the_files_of_all_selected_add_ons(tmp_path: Path) -> None:
     """Played in check mode without a cluster, where everything would be new."""
-    monkeypatch.setenv("ANSIBLE_COLLECTIONS_PATH", str(ensure_link()))
     play = {
         "hosts": "localhost",
         "connection": "local",

@@ -6,12 +6,13 @@
 from __future__ import annotations
 
 import os
+import subprocess
 import sys
 from pathlib import Path
 
 import pytest
 from ansible_collections.quorum.kubernetes.tests.unit.project.project import load, tasks_in
-from ansible_collections.quorum.kubernetes.tests.unit.roles.playing import run_plays
+from ansible_collections.quorum.kubernetes.tests.unit.roles.playing import write_plays
 from ansible_collections.quorum.kubernetes.tests.unit.roles.rendering import render
 
 from tools.collection_link import ROOT
@@ -61,7 +62,9 @@ def test_a_large_backup_is_not_read_into_memory_even_with_global_become(tmp_path
     tasks = load(ROOT / "roles/backup/tasks/fetch.yml")
     play = {"hosts": "cp1", "gather_facts": False, "become": True, "vars": made, "tasks": tasks}
     inventory = {"all": {"hosts": {"cp1": {}}, "vars": here | root}}
-    done = run_plays([play], inventory, tmp_path, wrapper=(sys.executable, "-c", PEAK_MEMORY))
+    playbook = [Path(sys.executable).with_name("ansible-playbook"), *write_plays([play], inventory, tmp_path)]
+    argv = [sys.executable, "-c", PEAK_MEMORY, *playbook]
+    done = subprocess.run(argv, cwd=tmp_path, capture_output=True, text=True, timeout=120, check=False)
     assert done.returncode == 0, done.stdout
     assert os.path.getsize(fetched / backup.name) == LARGE
     assert int(done.stdout.split()[-1]) < LARGE

@@ -5,7 +5,6 @@ from __future__ import annotations
 import json
 import os
 import subprocess
-import sys
 from pathlib import Path
 
 import pytest
@@ -15,7 +14,8 @@ from ansible_collections.quorum.kubernetes.plugins.plugin_utils._sources.invento
 from ansible_collections.quorum.kubernetes.tests.unit.roles.rendering import render
 
 from tests.support.inspection import bundles
-from tools.collection_link import ROOT, ensure_link
+from tests.support.runs.forkserver import ENVIRONMENT, ansible_playbook
+from tools.collection_link import ROOT
 
 INVENTORY = """\
 [all:vars]
@@ -42,22 +42,18 @@ if grep -a modules.support_info >/dev/null; then cat "$0.json"; else echo '{"hos
 """
 
 
-def check(folder: Path, *options: str, script: str = SSH) -> subprocess.CompletedProcess[str]:
-    """Run the playbook on unreachable hosts."""
-    ensure_link()
+def prepare(folder: Path, script: str) -> list[str]:
+    """Write an inventory whose ssh is this script, and return the arguments of ansible-playbook."""
     ssh = folder / "ssh"
     ssh.write_text(script, encoding="utf-8")
     ssh.chmod(0o755)
     folder.joinpath("inventory.ini").write_text(INVENTORY.format(ssh=ssh), encoding="utf-8")
-    environment = {
-        **os.environ,
-        "PATH": f"{Path(sys.executable).parent}:{os.environ['PATH']}",
-        "HOME": str(folder),
-        "ANSIBLE_CONFIG": str(ROOT / "ansible.cfg"),
-        "ANSIBLE_NOCOLOR": "true",
-    }
-    argv = ["ansible-playbook", "-i", str(folder / "inventory.ini"), str(ROOT / "playbooks/check.yml"), *options]
-    return subprocess.run(argv, cwd=ROOT, env=environment, capture_output=True, text=True, timeout=300, check=False)
+    return ["-i", str(folder / "inventory.ini"), str(ROOT / "playbooks/check.yml")]
+
+
+def check(folder: Path, *options: str, script: str = SSH) -> subprocess.CompletedProcess[str]:
+    """Run the playbook on unreachable hosts."""
+    return ansible_playbook(folder, *prepare(folder, script), *options, ANSIBLE_CONFIG=str(ROOT / "ansible.cfg"))
 
 
 def test_unreachable_hosts_are_a_finding_and_not_an_ansible_failure(tmp_path: Path) -> None:
@@ -131,7 +127,10 @@ def test_a_support_bundle_is_written_despite_errors_and_has_no_secret_of_the_inv
         (tmp_path / name).chmod(0o600)
     passwords = [f"--{name}-file={tmp_path / name}" for name in ("vault-password", "become-password")]
     options = ("-vvv", "--limit=cp1,cp2", f"-ekube_support_bundle={tmp_path}/bundle", *passwords)
-    done = check(tmp_path, *options, script=SSH_WITH_LOGS)
+    # Not a fork, because Ansible removes its temporary directory only when the interpreter exits.
+    argv = ["ansible-playbook", *prepare(tmp_path, SSH_WITH_LOGS), *options]
+    environment = {**os.environ, **ENVIRONMENT, "HOME": str(tmp_path), "ANSIBLE_CONFIG": str(ROOT / "ansible.cfg")}
+    done = subprocess.run(argv, cwd=ROOT, env=environment, capture_output=True, text=True, timeout=300, check=False)
     assert (done.returncode, (tmp_path / "bundle").exists()) == (2, True), done.stdout[-3000:] + done.stderr
     content = bundles.read(tmp_path / "bundle")
     assert content["hosts/cp1/kubelet.log"] == "saw (hidden) here\n" * len(planted)

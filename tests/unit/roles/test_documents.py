@@ -7,19 +7,15 @@ from __future__ import annotations
 
 from pathlib import Path
 
-import pytest
 from ansible_collections.quorum.kubernetes.tests.unit.roles.playing import run_plays
 
-from tools.collection_link import ROOT, ensure_link
+from tools.collection_link import ROOT
 
 CLUSTER = [{"kind": "ClusterConfiguration"}]
 JOIN = [{"kind": "JoinConfiguration", "given": True}]
 
 
-def test_given_documents_are_used_only_if_they_have_the_kind_that_is_needed(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.setenv("ANSIBLE_COLLECTIONS_PATH", str(ensure_link()))
+def test_given_documents_are_used_only_if_they_have_the_kind_that_is_needed(tmp_path: Path) -> None:
     roles = ROOT / "roles"
     files = [roles / "decisions/defaults/main.yml", roles / "decisions/vars/main.yml"]
     files += [roles / role / part / "main.yml" for role in ("control_plane", "worker") for part in ("defaults", "vars")]

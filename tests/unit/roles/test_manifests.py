@@ -15,17 +15,18 @@ from tools.collection_link import ROOT
 MODULES = ("kube_runtime_classes", "kube_node", "cluster_manifests")
 
 
-def test_runtime_classes_labels_and_taints_precede_the_manifests(tmp_path, monkeypatch):
+def test_runtime_classes_labels_and_taints_precede_the_manifests(tmp_path):
     collection, log = tmp_path / "ansible_collections/quorum/kubernetes", tmp_path / "calls"
     for role in ("decisions", "handover", "manifests"):
         shutil.copytree(ROOT / "roles" / role, collection / "roles" / role)
     (collection / "plugins/action").mkdir(parents=True)
     for module in MODULES:
         (collection / f"plugins/action/{module}.py").write_text(ACTION)
-    monkeypatch.setenv("ANSIBLE_COLLECTIONS_PATH", str(tmp_path))
     plan = world().set("kube_runtimes", {"crun": {}}).plan()
     variables = {"quorum_plan": plan, "log": str(log), "fails": "", "ansible_connection": "local"}
     plays = load(ROOT / "playbooks/steps/manifests.yml")
-    done = run_plays(plays, {"quorum_manifests": {"hosts": {"cp1": variables}}}, tmp_path)
+    done = run_plays(
+        plays, {"quorum_manifests": {"hosts": {"cp1": variables}}}, tmp_path, ANSIBLE_COLLECTIONS_PATH=str(tmp_path)
+    )
     assert done.returncode == 0, done.stdout + done.stderr
     assert [json.loads(line)[0] for line in log.read_text().splitlines()] == [f"cp1 {name}" for name in MODULES]

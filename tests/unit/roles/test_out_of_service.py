@@ -8,35 +8,31 @@ Ansible runs the real roles. Fake modules record their calls, and fail on reques
 
 from __future__ import annotations
 
-import json
-import os
 import shutil
-import subprocess
-import sys
 from collections.abc import Callable, Sequence
 from pathlib import Path
 from typing import Any
 
 import pytest
 from ansible_collections.quorum.kubernetes.tests.unit.project.project import load, tasks_in
+from ansible_collections.quorum.kubernetes.tests.unit.roles.playing import run_plays
 from ansible_collections.quorum.kubernetes.tests.unit.roles.test_renewal_rules import DUE, EXPIRED
 
 from tools.collection_link import ROOT
 
-MODULE = """#!/usr/bin/python
-# WANT_JSON
-import json, os, sys
+ACTION = """
+from ansible.plugins.action import ActionBase
 
-with open(sys.argv[1]) as stream:
-    given = json.load(stream)
-call = NAME + (" " + given["state"] if "state" in given else "")
-with open(os.environ["STUB_LOG"], "a") as log:
-    log.write(call + (" in " + str(given["timeout"]) if given.get("state") == "ready" else "") + chr(10))
-if given.get("peers") or given.get("endpoints"):
-    with open(os.environ["STUB_LOG"], "a") as log:
-        log.write(" ".join([str(given.get("healthy", "to")), *given.get("peers", given.get("endpoints"))]) + chr(10))
-print(json.dumps({"ready": "down" not in given.get("peers", []), "etcd_endpoints": ["all"],
-                  "changed": True, "failed": call == os.environ["STUB_FAILS"], "msg": "E9999 " + call}))
+class ActionModule(ActionBase):
+    def run(self, tmp=None, task_vars=None):
+        given = self._task.args
+        call = self._task.action.split(".")[-1] + (" " + given["state"] if "state" in given else "")
+        with open(task_vars["log"], "a") as log:
+            print(call + (" in " + str(given["timeout"]) if given.get("state") == "ready" else ""), file=log)
+            if given.get("peers") or given.get("endpoints"):
+                print(given.get("healthy", "to"), *given.get("peers", given.get("endpoints")), file=log)
+        return {"ready": "down" not in given.get("peers", []), "etcd_endpoints": ["all"],
+                "changed": True, "failed": call == task_vars["fails"], "msg": "E9999 " + call}
 """
 MODULES = (
     "api_server_info",
@@ -81,18 +77,25 @@ Run = Callable[..., tuple[list[str], str]]
 work = pytest.mark.parametrize("name", WORK)
 
 
-@pytest.fixture
-def run(tmp_path: Path) -> Run:
-    """Run one of WORK with other variables, or with a call that fails; return the calls and what Ansible printed."""
-    collection = tmp_path / "ansible_collections" / "quorum" / "kubernetes"
+@pytest.fixture(scope="module")
+def collections(tmp_path_factory: pytest.TempPathFactory) -> str:
+    """A collections path with the real roles and fake modules."""
+    root = tmp_path_factory.mktemp("collections")
+    collection = root / "ansible_collections/quorum/kubernetes"
     for role in ("control_plane", "decisions", "hooks", "renew_certs", "upgrade"):
         shutil.copytree(ROOT / "roles" / role, collection / "roles" / role)
     (collection / "roles/upgrade/tasks/kubelet.yml").write_text("- quorum.kubernetes.new_kubelet:\n")
-    (collection / "plugins" / "modules").mkdir(parents=True)
+    (collection / "plugins" / "action").mkdir(parents=True)
     for directory in ("lookup", "module_utils", "plugin_utils"):
         (collection / "plugins" / directory).symlink_to(ROOT / "plugins" / directory)
     for module in MODULES:
-        (collection / "plugins" / "modules" / f"{module}.py").write_text(MODULE.replace("NAME", repr(module)))
+        (collection / "plugins" / "action" / f"{module}.py").write_text(ACTION)
+    return str(root)
+
+
+@pytest.fixture
+def run(tmp_path: Path, collections: str) -> Run:
+    """Run one of WORK with other variables, or with a call that fails; return the calls and what Ansible printed."""
 
     def run_it(name: str, fails: str = "", **other: Any) -> tuple[list[str], str]:
         role, entry, variables, _ = WORK[name]
@@ -104,28 +107,11 @@ def run(tmp_path: Path) -> Run:
             "vars": {"kube_version": "1.37.1", "upgrade_speaker": "cp1"},
             "tasks": [{"ansible.builtin.import_role": {"name": f"quorum.kubernetes.{role}", "tasks_from": entry}}],
         }
-        (tmp_path / "playbook.json").write_text(json.dumps([play]))
-        local = {"ansible_connection": "local", "ansible_python_interpreter": sys.executable}
-        hosts = {"cp1": variables | other, **{balancer: {} for balancer in BALANCERS}}
-        (tmp_path / "inventory.json").write_text(json.dumps({"all": {"hosts": hosts, "vars": local}}))
         log = tmp_path / "calls"
         log.write_text("")
-        done = subprocess.run(
-            [str(Path(sys.executable).with_name("ansible-playbook")), "-i", "inventory.json", "playbook.json"],
-            capture_output=True,
-            text=True,
-            timeout=120,
-            check=False,
-            cwd=tmp_path,
-            env={
-                **os.environ,
-                "ANSIBLE_HOME": str(tmp_path),
-                "ANSIBLE_COLLECTIONS_PATH": str(tmp_path),
-                "ANSIBLE_NOCOLOR": "1",
-                "STUB_LOG": str(log),
-                "STUB_FAILS": fails,
-            },
-        )
+        hosts = {"cp1": variables | other, **{balancer: {} for balancer in BALANCERS}}
+        inventory = {"all": {"hosts": hosts, "vars": {"ansible_connection": "local", "log": str(log), "fails": fails}}}
+        done = run_plays([play], inventory, tmp_path, ANSIBLE_COLLECTIONS_PATH=collections)
         assert bool(done.returncode) is bool(fails), done.stdout + done.stderr
         return log.read_text().split("\n")[:-1], done.stdout
 

@@ -40,9 +40,11 @@ Calls = list[tuple[str, dict[str, Any]]]
 Run = Callable[..., tuple[Calls, str]]
 
 
-@pytest.fixture
-def run(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Run:
-    collection = tmp_path / "ansible_collections/quorum/kubernetes"
+@pytest.fixture(scope="module")
+def collections(tmp_path_factory: pytest.TempPathFactory) -> str:
+    """A collections path with the real roles and fake modules."""
+    root = tmp_path_factory.mktemp("collections")
+    collection = root / "ansible_collections/quorum/kubernetes"
     for role in ("control_plane", "decisions", "hooks", "kube_packages", "patch"):
         shutil.copytree(ROOT / "roles" / role, collection / "roles" / role)
     reboot = collection / "roles/patch/tasks/reboot.yml"
@@ -50,8 +52,11 @@ def run(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Run:
     (collection / "plugins/action").mkdir(parents=True)
     for module in (*MODULES.split(), "load_balancer_server", "reboot"):
         (collection / f"plugins/action/{module}.py").write_text(ACTION)
-    monkeypatch.setenv("ANSIBLE_COLLECTIONS_PATH", str(tmp_path))
+    return str(root)
 
+
+@pytest.fixture
+def run(tmp_path: Path, collections: str) -> Run:
     def run_it(cluster: World, limit: str, fails: str = "", **more: object) -> tuple[Calls, str]:
         plan, log = cluster.plan(), tmp_path / "calls"
         variables = {"quorum_plan": plan, "log": str(log), "fails": fails, "ansible_connection": "local", **more}
@@ -63,7 +68,7 @@ def run(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Run:
             "kube_control_plane": {"hosts": {"cp1": {}}},
         }
         plays = [play for play in load(ROOT / "playbooks/patch.yml") if "hosts" in play]
-        done = run_plays(plays, inventory, tmp_path, f"--limit={limit}")
+        done = run_plays(plays, inventory, tmp_path, f"--limit={limit}", ANSIBLE_COLLECTIONS_PATH=collections)
         assert bool(done.returncode) == bool(fails), done.stdout + done.stderr
         return [tuple(json.loads(line)) for line in log.read_text().splitlines()], done.stdout
 

@@ -15,7 +15,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.project.project import loa
 from ansible_collections.quorum.kubernetes.tests.unit.roles.playing import run_plays
 from ansible_collections.quorum.kubernetes.tests.unit.roles.rendering import render
 
-from tools.collection_link import COLLECTIONS, ROOT
+from tools.collection_link import ROOT
 
 LOCK = "quorum.kubernetes.kube_lock"
 INCLUDE = "ansible.builtin.include_role"
@@ -196,8 +196,7 @@ def test_a_control_plane_that_leaves_keeps_no_key_to_external_etcd(
         ("remove_node", "kube_remove_hosts", "Group the hosts to remove"),
     ],
 )
-def test_the_selected_hosts_may_come_from_the_inventory(role, variable, name, tmp_path, monkeypatch):
-    monkeypatch.setenv("ANSIBLE_COLLECTIONS_PATH", str(COLLECTIONS))
+def test_the_selected_hosts_may_come_from_the_inventory(role, variable, name, tmp_path):
     (hosts,) = [play["hosts"] for play in load(ROOT / f"playbooks/{role}.yml") if play["name"] == name]
     check = {"import_role": {"name": f"quorum.kubernetes.{role}", "tasks_from": "check"}}
     plays = [
