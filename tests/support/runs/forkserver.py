@@ -53,14 +53,15 @@ def _server(**settings: str) -> subprocess.Popen[str]:
 
 def _serve(home: str) -> None:
     """Answer each request on standard input with the exit status of its run."""
+    gc.disable()  # runs are short, and the garbage collector would copy all memory in each fork
     _enter(home)  # away from the ansible.cfg of the clone and of the user
+    Path("ansible.cfg").write_text("[defaults]\ninternal_poll_interval = 0.005\n", encoding="utf-8")
     importlib.import_module("ansible.cli.playbook")
     importlib.import_module("ansible.plugins.loader").init_plugin_loader()
     collections = Path(os.environ["ANSIBLE_COLLECTIONS_PATH"])
     for kind in ("action", "filter", "lookup"):
         for path in sorted(collections.glob(f"ansible_collections/quorum/kubernetes/plugins/{kind}/*.py")):
             importlib.import_module(".".join(path.relative_to(collections).with_suffix("").parts))
-    gc.freeze()  # or the garbage collector of each fork would copy all memory
     for request in sys.stdin:
         process = multiprocessing.get_context("fork").Process(target=_run, args=json.loads(request))
         process.start()

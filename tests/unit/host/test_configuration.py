@@ -85,6 +85,7 @@ def swap_turned_off(host: Host, runner: FakeRunner) -> list[str]:
     return [change.replace(str(host.root), "") for change in desired.changes]
 
 
+@pytest.mark.usefixtures("root_owns_files")
 def test_swap_is_turned_off_persistently_and_can_be_restored(tmp_path: Path) -> None:
     fstab = "/dev/sda1 / ext4 defaults 0 1\n/dev/dm-1 none swap sw 0 0\n"
     host = Host(tmp_path).write("/etc/fstab", fstab).write("/proc/swaps", "Filename Type\n/dev/zram0 partition\n")
@@ -101,6 +102,7 @@ def test_swap_is_turned_off_persistently_and_can_be_restored(tmp_path: Path) -> 
     assert runner.lines()[1:] == ["systemctl daemon-reload", "systemctl start swap.target"]
 
 
+@pytest.mark.usefixtures("root_owns_files")
 def test_swap_drop_in_is_written_on_new_nodes_but_not_existing_ones_without_swap(
     tmp_path: Path,
 ) -> None:

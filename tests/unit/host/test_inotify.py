@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """inotify limits are raised and never lowered."""
 
-import shutil
-
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils._host import inotify
 from ansible_collections.quorum.kubernetes.plugins.module_utils._host.configuration import HostConfig
@@ -20,8 +18,7 @@ def kernel_with(root, instances=128, watches=30000):
 
 
 @pytest.mark.parametrize(("before", "after", "persisted"), [(128, 8192, True), (8192, 8192, True), (9000, 9000, False)])
-def test_a_limit_is_never_lowered(tmp_path, monkeypatch, before, after, persisted):
-    monkeypatch.setattr(shutil, "chown", lambda *_unused: None)
+def test_a_limit_is_never_lowered(tmp_path, root_owns_files, before, after, persisted):
     kernel = kernel_with(tmp_path, before)
     inotify.raise_limits(HostConfig(FakeRunner(), kernel, False), kernel)
     assert (kernel.sysctl(INSTANCES), kernel.sysctl(WATCHES)) == (str(after), "1048576")

@@ -12,7 +12,6 @@ import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.disk import Disk
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
 from ansible_collections.quorum.kubernetes.plugins.module_utils._facts.model import HostFacts
-from ansible_collections.quorum.kubernetes.plugins.module_utils._host import files as host_files
 from ansible_collections.quorum.kubernetes.plugins.module_utils._host import timers
 from ansible_collections.quorum.kubernetes.plugins.module_utils._host.configuration import HostConfig
 from ansible_collections.quorum.kubernetes.plugins.module_utils._host.kernel import KernelView
@@ -39,9 +38,7 @@ def differs(disk: Disk, timer: timers.Timer | None = TIMER, shown: str = IDLE) -
 
 
 @pytest.fixture
-def disk(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Disk:
-    monkeypatch.setattr(os, "chown", lambda *_given, **_named: None)
-    monkeypatch.setattr(host_files, "_name_or_id", lambda _find, _number: "root")
+def disk(tmp_path: Path, root_owns_files: None, quick_password_hash: None) -> Disk:
     (tmp_path / "a%b").touch()
     install(Disk(str(tmp_path)))
     return Disk(str(tmp_path))

@@ -4,7 +4,6 @@
 
 from __future__ import annotations
 
-import os
 from pathlib import Path
 from typing import Any
 
@@ -13,7 +12,6 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils._backup.snapshot
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.disk import Disk
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
-from ansible_collections.quorum.kubernetes.plugins.module_utils._host import files as host_files
 from ansible_collections.quorum.kubernetes.plugins.module_utils._host.timers import Paths
 from ansible_collections.quorum.kubernetes.plugins.modules import etcd_snapshot_timer
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeModule, FakeRunner
@@ -51,9 +49,7 @@ class Host:
 
 
 @pytest.fixture
-def host(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Host:
-    monkeypatch.setattr(os, "chown", lambda *_given, **_named: None)
-    monkeypatch.setattr(host_files, "_name_or_id", lambda _find, _number: "root")
+def host(tmp_path: Path, root_owns_files: None, quick_password_hash: None) -> Host:
     return Host(tmp_path)
 
 

@@ -5,15 +5,12 @@
 
 from __future__ import annotations
 
-import os
 import subprocess
 import sys
 from pathlib import Path
 
-import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.disk import Disk
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.paths import RENEWAL_UNIT
-from ansible_collections.quorum.kubernetes.plugins.module_utils._host import files as host_files
 from ansible_collections.quorum.kubernetes.plugins.module_utils._host import timers
 from ansible_collections.quorum.kubernetes.plugins.modules.kubeadm_certs_timer import run
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import deployed
@@ -21,9 +18,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.host.test_timers import sy
 from ansible_collections.quorum.kubernetes.tests.unit.plan.test_renewal import selected
 
 
-def test_install_and_remove(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(os, "chown", lambda *_given, **_named: None)
-    monkeypatch.setattr(host_files, "_name_or_id", lambda _find, _number: "root")
+def test_install_and_remove(tmp_path: Path, root_owns_files: None) -> None:
     disk, cluster = Disk(str(tmp_path)), deployed().set("kube_renew_schedule", "daily")
     params = cluster.plan()["renewal"]
     assert [run(params, check, systemd(), disk)["changed"] for check in (True, False, False)] == [True, True, False]

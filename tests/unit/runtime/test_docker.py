@@ -5,7 +5,6 @@ import time
 
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
-from ansible_collections.quorum.kubernetes.plugins.module_utils._host import files
 from ansible_collections.quorum.kubernetes.plugins.module_utils._host.configuration import HostConfig
 from ansible_collections.quorum.kubernetes.plugins.module_utils._host.kernel import KernelView
 from ansible_collections.quorum.kubernetes.plugins.module_utils._host.runtime import CONTAINERD, DOCKER
@@ -50,9 +49,7 @@ class Node(Host):
 
 
 @pytest.fixture
-def node(tmp_path, monkeypatch):
-    monkeypatch.setattr(files.shutil, "chown", lambda *_arguments: None)
-    monkeypatch.setattr(files, "_name_or_id", lambda *_arguments: "root")
+def node(tmp_path, monkeypatch, root_owns_files):
     return Node(tmp_path, offer(monkeypatch))
 
 
