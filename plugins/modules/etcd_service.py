@@ -191,9 +191,9 @@ class LocalMember:
         return bool(pending(self.files)) or self._service.is_older_than(self._params["restart_on"])
 
     def recover(self) -> None:
-        """Roll back the change that a killed run has left."""
-        if self.files and self._settings.recover():
-            self.steps.append("roll back the change of an interrupted run")
+        """Keep or roll back the change that a killed run has left."""
+        if self.files and (steps := self._settings.recover()):
+            self.steps += steps
             self._service = self._service.refreshed()
 
     def start(self) -> str:
@@ -240,7 +240,7 @@ class LocalMember:
             # An earlier run has added this member. It may still be a learner.
             if not self._service.state.running:
                 self.start()
-            self.steps += self._membership.promote(*self._identifiers).steps
+            self._promote()
             return
         if start.lost:
             self.steps += self._membership.remove(*self._identifiers).steps
@@ -255,8 +255,17 @@ class LocalMember:
         cluster = etcd_bootstrap.existing_cluster(view, self._name, self._peer_url)
         self._write_bootstrap(cluster, etcd_bootstrap.EXISTING)
         self._control_service("start the member", "restart" if self._service.state.running else "start")
-        self.steps += self._membership.promote(*self._identifiers).steps
+        self._promote()
         self._wait_until_healthy()
+
+    def _promote(self) -> None:
+        try:
+            self.steps += self._membership.promote(*self._identifiers).steps
+        except QuorumError as error:
+            service = self._service.refreshed()
+            if not service.has_exited:
+                raise
+            raise QuorumError(error.code, f"{error.problem}; it exited: {service.exit_reason()}", error.fix) from error
 
     def _remove_bootstrap_file(self) -> None:
         """Remove the environment file for the first start, which older releases of this collection left behind."""

@@ -5,9 +5,11 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import contextmanager
 
 from .._core import paths
+from .._core.change import Advice
 from .._core.disk import Disk
 from .._core.errors import QuorumError
 from .._core.runner import Runner, run_checked
@@ -23,6 +25,17 @@ ETCD_STOP_SECONDS = 30  # etcd can take this long to transfer leadership when it
 def restart_kubelet(runner: Runner) -> None:
     """Restart the kubelet. Its pods keep running."""
     run_checked(runner, ["systemctl", "restart", "kubelet.service"], "E2573", KUBELET_FIX, timeout=120)
+
+
+@contextmanager
+def reported_as(advice: Advice) -> Iterator[None]:
+    """Give a failed restart in the block the caller's code and fix. The defaults are those for a changed setting."""
+    try:
+        yield
+    except QuorumError as error:
+        if error.code not in ("E2572", "E2573", "E2574"):
+            raise
+        raise advice.error(error.problem) from error
 
 
 class Restart:

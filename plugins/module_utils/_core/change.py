@@ -67,16 +67,16 @@ class Change:
     def roll_back(self, cause: QuorumError) -> None:
         """Restore and verify the previous state. Raises QuorumError with both causes if that fails."""
         problem = cause.problem.rstrip(".")
-        with reported_as(self.rollback_failed, f"{problem}. The rollback failed too: "):
+        with _reported_as(self.rollback_failed, f"{problem}. The rollback failed too: "):
             self.restore()
         advice = self.not_recovered or self.rollback_failed
-        with reported_as(advice, f"{problem}. The previous state was restored, but does not work either: "):
+        with _reported_as(advice, f"{problem}. The previous state was restored, but does not work either: "):
             self.verify_restored(cause)
         self.discard()
 
 
 @contextlib.contextmanager
-def reported_as(advice: Advice, prefix: str = "") -> Iterator[None]:
+def _reported_as(advice: Advice, prefix: str) -> Iterator[None]:
     """Give the errors of the block this code and this fix."""
     try:
         yield
@@ -101,5 +101,5 @@ def exclusive(path: str) -> Iterator[None]:
 def _as_quorum_error(error: QuorumError | OSError) -> QuorumError:
     if isinstance(error, QuorumError):
         return error
-    fix = "check the file's permissions and the free disk space, then run again"
+    fix = "correct that error, such as a full disk or a read-only file, then run again"
     return QuorumError("E2440", f"the operating system reported {error}", fix)

@@ -8,7 +8,7 @@ The settings are the environment file and the unit. The binary and the data are 
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import partial
 
 from .._core.change import Advice, Change
@@ -58,31 +58,38 @@ class Settings:
             self._restart()
         else:
             previous = checkpoint.Checkpoint([files.read(file.path) for file in desired])
-            rollback_failed = Advice("E2579", f"{self._log_fix}, repair the member, and run again")
+            rollback_failed = Advice(
+                "E2579", f"{self._log_fix}, correct the settings or repair the member, and run again"
+            )
             with Change(partial(self._roll_back, previous), rollback_failed, discard=self._discard):
                 checkpoint.save(Disk(), previous, self.checkpoint_path)
                 self.write(desired)
                 self._restart()
 
-    def recover(self) -> bool:
-        """Restore the files of a change that was never verified, and return whether there was one."""
+    def recover(self) -> list[str]:
+        """Keep an unverified change if the member works with it, else restore the files. Return the step, if any."""
         previous = checkpoint.load(Disk(), self.checkpoint_path)
         if previous is None:
-            return False
-        self._restore_files(previous)
+            return []
+        responds = self._responds()
+        works = responds and not self.service.is_older_than([file.path for file in previous.files])
+        if not works:
+            self._restore_files(previous)
         if not self.membership.dry_run:
-            # A member that works keeps running, until its restart is safe for quorum.
-            if self.service.state.running and not self._responds():
+            # A member that responds keeps running, until its restart is safe for quorum.
+            if self.service.state.running and not responds:
                 self.service.control("stop")
                 self.service.wait_until_stopped(self.membership.timeout)
             self._discard()
-        return True
+        return [f"{'keep' if works else 'roll back'} the change of an interrupted run"]
 
     def _roll_back(self, previous: checkpoint.Checkpoint) -> None:
         if self._restore_files(previous):
             if self._responds():  # another member may have failed meanwhile
                 self.membership.wait_until_restart_is_safe(self.peer_url)
             self._restart()
+        if missing := [file.path for file in previous.files if file.content is None]:
+            raise QuorumError("E2579", f"there is no previous version of {' and '.join(missing)}")
 
     def _restore_files(self, previous: checkpoint.Checkpoint) -> bool:
         """Return whether a file had changed. One that was missing stays, because etcd cannot start without it."""
@@ -96,7 +103,8 @@ class Settings:
     def _restart(self) -> None:
         """Restart the member and wait until it is healthy. Fail with its error as soon as it exits."""
         membership, old = self.membership, self.service.refreshed()
-        can_become_healthy = not self.has_peers or any(one.responds for one in membership.observe().members)
+        before = membership.observe()
+        can_become_healthy = not self.has_peers or any(one.responds for one in before.members)
         old.control("restart")
         settled_at = membership.clock() + min(SETTLE_SECONDS, membership.timeout / 2)
 
@@ -109,15 +117,20 @@ class Settings:
                 raise QuorumError("E2574", f"etcd exited after its restart: {new.exit_reason()}", fix)
             if not can_become_healthy and membership.clock() >= settled_at:
                 return []
-            return self._health_problems() if new.state.ready else ["etcd is running, but has not become ready"]
+            return self._health_problems(before) if new.state.ready else ["etcd is running, but has not become ready"]
 
         wait_until(problems, list, membership.timeout, "E2305", self._log_fix, 0.5, membership.clock, membership.sleep)
 
-    def _health_problems(self) -> list[str]:
-        """Why this member is not healthy. Other members that are down say nothing about its settings."""
+    def _health_problems(self, before: ClusterView) -> list[str]:
+        """Why this member is not healthy. Other members, and earlier alarms, say nothing about its settings."""
         view = self.membership.observe()
-        relevant = tuple(one for one in view.members if one.responds or self.peer_url in one.peer_urls)
-        return disagreements(ClusterView(relevant, view.error))
+        member = view.find(self.peer_url)
+        if member is None:
+            return [view.error or f"etcd has no member {self.peer_url}"]
+        if len({status.cluster_id for status in view.views}) > 1:
+            return ["the etcd members do not agree on the cluster ID"]
+        new_alarms = set(member.alarms).difference(*(one.alarms for one in before.members))
+        return disagreements(ClusterView((replace(member, alarms=tuple(sorted(new_alarms))),)))
 
     def _responds(self) -> bool:
         member = self.membership.observe().find(self.peer_url)

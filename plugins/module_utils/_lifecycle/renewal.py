@@ -12,9 +12,9 @@ from urllib.parse import urlsplit
 
 from .._api.kubectl import Kubectl
 from .._components import static_pods
-from .._components.restart import Restart
+from .._components.restart import Restart, reported_as
 from .._core import paths
-from .._core.change import Advice, reported_as
+from .._core.change import Advice
 from .._core.disk import Disk
 from .._core.errors import QuorumError
 from .._core.runner import Runner

@@ -11,9 +11,9 @@ from dataclasses import dataclass
 
 from .._api import config_reload
 from .._components import kubelet, static_pods
-from .._components.restart import Restart, restart_kubelet
+from .._components.restart import Restart, reported_as, restart_kubelet
 from .._core import paths
-from .._core.change import Advice, reported_as
+from .._core.change import Advice
 from .._core.disk import Disk
 from .._core.runner import Runner, run_checked
 from .._core.waiter import wait_until
@@ -47,7 +47,7 @@ class Components:
             if pods:
                 restart.stop(pods)
             if ETCD in names and ETCD not in pods:
-                run_checked(self.runner, ["systemctl", "restart", "etcd.service"], "E2913", timeout=self.timeout)
+                run_checked(self.runner, ["systemctl", "restart", "etcd.service"], "E2913", _FIX, timeout=self.timeout)
             if pods:
                 restart.wait([name for name in pods if name in static_pods.API_COMPONENTS], self._api_problems)
             if KUBELET in names:

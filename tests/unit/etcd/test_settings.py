@@ -52,7 +52,7 @@ class Member(Host):
 
 
 @pytest.fixture
-def member(tmp_path):
+def member(tmp_path, root_owns_files):
     return Member(tmp_path)
 
 
@@ -128,7 +128,7 @@ def test_the_next_run_recovers_from_an_interruption(member, text, inventory):
     assert member.change("started", inventory, dry_run=True)["changed"]
     assert member.state == (text, [text], True)
     member.converge(inventory)
-    assert member.state == (inventory, [text, inventory], False)
+    assert member.state == (inventory, list(dict.fromkeys([text, inventory])), False)
     assert ("stop" in member.systemctl()) is (text != "new")
 
 
@@ -136,3 +136,45 @@ def test_a_wrong_data_directory_is_refused_before_it_is_written(member):
     with pytest.raises(QuorumError, match="E2338"):
         member.change("started", "new", data_directory=str(member.folder / "typo"), nobody_has_data=True, in_use=True)
     assert member.state == ("old", [], False)
+
+
+def test_a_leftover_checkpoint_does_not_undo_a_manual_repair(member):
+    member.run_with("crash")
+    with pytest.raises(QuorumError, match="E2579"):
+        member.converge("isolated")
+    member.run_with("new")
+    member.change("started", "new")
+    assert member.state == ("new", [], False)
+
+
+def test_a_file_that_the_member_has_not_loaded_is_not_accepted_after_an_interruption(member):
+    def kill(*_arguments):
+        raise SystemExit
+
+    member.started_at = time.time() - 60
+    member.runner.on("systemctl --no-block restart", kill)
+    with pytest.raises(SystemExit):
+        member.converge("crash")
+    member.change("started", "crash")
+    assert member.state == ("old", [], False)
+
+
+@pytest.mark.parametrize("name", ["etcd1", "etcd3"])
+def test_an_earlier_alarm_does_not_undo_a_repair(member, name):
+    member.run_with("crash")
+    member.etcd.member(name).alarm = "NOSPACE"
+    member.converge("new")
+    assert member.state == ("new", ["new"], False)
+
+
+def test_no_rollback_is_claimed_without_a_previous_file(member):
+    member.config.unlink()
+    with pytest.raises(QuorumError, match=r"E2579 .*unexpected cipher.*etcd\.env"):
+        member.converge("crash")
+
+
+def test_a_joining_member_that_crashes_reports_the_cause(member):
+    member.run_with("crash")
+    member.etcd.member("etcd3").learner = True
+    with pytest.raises(QuorumError, match=r"E2305 .*unexpected cipher"):
+        member.apply("joined")

@@ -187,3 +187,10 @@ def test_kubeadm_error_is_reported(tmp_path: Path) -> None:
     host.runner.on("kubeadm certs renew", Result(1, "", "open ca.key: no such file"))
     with pytest.raises(QuorumError, match=r"E2542 kubeadm certs renew all failed: open ca.key"):
         host.run()
+
+
+def test_a_runtime_failure_during_the_restart_keeps_its_code(tmp_path: Path) -> None:
+    host = FakeHost(tmp_path)
+    host.runner.on("crictl ps --output", lambda *arguments: Result(1) if host.stopped else host._ps(*arguments))
+    with pytest.raises(QuorumError, match="E2541"):
+        host.run()
