@@ -8,6 +8,8 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner imp
 from ansible_collections.quorum.kubernetes.plugins.module_utils._host import files
 from ansible_collections.quorum.kubernetes.tests.unit.modules.test_etcd_service import NAMES, Host
 
+pytestmark = pytest.mark.usefixtures("root_owns_files")
+
 
 class Member(Host):
     """etcd3 exits with the settings "crash", and cannot be reached with "isolated"."""

@@ -21,6 +21,8 @@ from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeMo
 
 from tests.support.servers.company_pki import intermediate
 
+pytestmark = pytest.mark.usefixtures("root_owns_files")
+
 HOSTS = ("etcd1", "etcd2", "cp1")
 CURRENT_USER = pwd.getpwuid(os.getuid()).pw_name
 

@@ -22,6 +22,8 @@ from ansible_collections.quorum.kubernetes.tests.unit.roles.rendering import ren
 
 from tools.collection_link import ROOT
 
+pytestmark = pytest.mark.usefixtures("root_owns_files", "quick_password_hash")
+
 REPOSITORY = {
     "kube_backup_repository": "rest:http://backup.example.com/",
     "kube_backup_repository_password": PASSPHRASE,

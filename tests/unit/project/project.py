@@ -26,6 +26,7 @@ def files() -> tuple[Path, ...]:
     return tuple(path for name in names if name and (path := ROOT / name).is_file())
 
 
+@cache
 def texts(*suffixes: str) -> list[tuple[str, str]]:
     """Return the name and content of the project's text files with one of these endings, or of all."""
     found = []

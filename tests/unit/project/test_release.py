@@ -94,6 +94,7 @@ def test_a_release_is_pinned_with_its_own_libraries(monkeypatch: pytest.MonkeyPa
     monkeypatch.setattr(pins, "MODULES", tmp_path)
     monkeypatch.setattr(pins, "published", lambda version: {"GoMod": str(theirs)})
     monkeypatch.setattr(pins, "run", lambda argv, cwd, env: "")
+    monkeypatch.setattr(pins, "go_environment", lambda directory: {})
     lines = (pins.pin_kubernetes("1.99.0-rc.1") / "go.mod").read_text(encoding="utf-8").splitlines()
     assert {"go 1.27.0", "godebug default=go1.27", "require k8s.io/kubernetes v1.99.0-rc.1"} <= set(lines)
     assert [line for line in lines if "=>" in line] == ["k8s.io/api => k8s.io/api v0.99.0-rc.1"]
@@ -115,6 +116,7 @@ def test_companion_components_are_pinned_like_their_other_versions(
     monkeypatch.setattr(pins, "MODULES", tmp_path)
     monkeypatch.setattr(sources, "MODULES", tmp_path)
     monkeypatch.setattr(pins, "run", lambda argv, cwd, env: "")
+    monkeypatch.setattr(pins, "go_environment", lambda directory: {})
     component = sources.Component("etcd", "3.9.1", ("go.etcd.io/etcd/server/v3",))
     pins.pin_companion(component)
     text = (component.module / "go.mod").read_text(encoding="utf-8")

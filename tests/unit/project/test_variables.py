@@ -86,7 +86,7 @@ def test_every_variable_has_an_effect(name: str) -> None:
         path
         for path, content in texts(".yml", ".py")
         if path.startswith(("roles/", "playbooks/", "plugins/")) and path not in table
-        if re.search(rf"\b{name}\b", content)
+        if name in content and re.search(rf"\b{name}\b", content)
     ]
     if not name.startswith("kube_allow_"):  # those are read through the table of overrides
         assert readers

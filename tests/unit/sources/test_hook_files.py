@@ -45,7 +45,7 @@ import json, sys
 from ansible.plugins.loader import init_plugin_loader
 init_plugin_loader([sys.argv[1]])
 from ansible.parsing.dataloader import DataLoader
-from ansible_collections.quorum.kubernetes.plugins.plugin_utils import hook_files
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._sources import hook_files
 sources = hook_files.unusable([{"kube_hooks": {"after_join": sys.argv[2:]}}], DataLoader())
 print(json.dumps({open(path).read(): source.unresolved for path, source in sources.items()}))
 """
