@@ -17,6 +17,8 @@ from ansible_collections.quorum.kubernetes.plugins.modules.etcd_service import p
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.etcd import FakeEtcd
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeClock, FakeModule, FakeRunner
 
+pytestmark = pytest.mark.usefixtures("root_owns_files")
+
 NAMES = ("etcd1", "etcd2", "etcd3")
 
 

@@ -73,7 +73,10 @@ def test_variables_that_are_named_exist() -> None:
     others = {"kube_control_plane", "kube_node", *(role.name for role in ROLES)}
     others |= {"kube_api_anonymous_auth", "kube_encrypt_secret_data"}  # kubespray's
     others.add("kube_pod_subnets")  # the typo that the tutorial shows
-    assert named(r"\bkube_[a-z0-9_]*[a-z0-9]\b") - {*variables.VARIABLES, *codes.OVERRIDES, *of_roles, *others} == set()
+    assert (
+        named(r"\bkube_[a-z0-9_]*[a-z0-9]\b(?!\.py)") - {*variables.VARIABLES, *codes.OVERRIDES, *of_roles, *others}
+        == set()
+    )
 
 
 def test_codes_that_are_named_exist() -> None:
