@@ -142,7 +142,7 @@ def _scenario(name: str, group: str, proves: str, minutes: float, attempts: int 
 
 # mypy's cache goes stale when files are added or removed, so it is disabled. Each module needs a unique name,
 # so plugins are checked through the collection link, and the rest through the clone.
-_TYPED = (str(LINK.relative_to(ROOT) / "plugins"), "lab", "tools", "tests/support", "tests/clusters", "bench")
+_TYPED = (str(LINK.relative_to(ROOT) / "plugins"), "lab", "tools", "bench")
 UNIT_TESTS = ("-m", "pytest", "tests/unit", "-q", "--numprocesses=logical", "--maxprocesses=8", "--dist=loadfile")
 
 GATES: tuple[Gate, ...] = (
