@@ -13,12 +13,12 @@ PYTHON = sys.executable
 #: CI has 70 minutes on a new machine, including the build, so further scenarios belong in `LONG`.
 SCENARIOS = {
     "default": ("a highly available cluster builds, survives the loss of nodes, and a second run changes nothing", 30),
-    "single_node": ("one machine becomes a cluster, recovers from expired certificates, and is hardened", 20),
-    "external_etcd": ("a cluster with external etcd is built, backed up, restored and reset", 20),
+    "external_etcd": ("external etcd rolls back a wrong setting, and its cluster is backed up, restored and reset", 20),
 }
 
 #: Scenarios of `make test-long`.
 LONG = {
+    "single_node": ("one machine becomes a cluster, recovers from expired certificates, and is hardened", 20),
     "check_mode": ("check mode predicts what the real run changes, and changes nothing itself", 20),
     "local_load_balancer": ("three control planes without load balancer hosts survive the loss of one", 20),
     "compact": ("on three machines, the holder of the virtual IP is maintained, patched, killed and replaced", 40),
