@@ -5,6 +5,8 @@
 
 from __future__ import annotations
 
+from .advice import routes_of
+
 
 def one_line(text: str) -> str:
     """Collapse all whitespace into single spaces, so that a message never spans lines."""
@@ -21,6 +23,7 @@ class QuorumError(Exception):
         self.code = code
         self.problem = one_line(problem)
         self.fix = one_line(fix)
+        self.routes = routes_of(fix)
         super().__init__(str(self))
 
     def __str__(self) -> str:

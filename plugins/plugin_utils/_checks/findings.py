@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from dataclasses import dataclass, replace
+from dataclasses import asdict, dataclass, replace
 
 from .._inventory import codes
 from .._inventory.codes import ERROR, OVERWRITE, WARNING
@@ -49,6 +49,10 @@ class Finding:
         """The host, subject and file, as far as they are known."""
         place = " ".join(part for part in (self.host, self.subject) if part)
         return f"{place} ({self.file})" if self.file else place
+
+    def to_json(self) -> dict[str, str]:
+        """The fields as plain strings: Ansible does not serialize `Advice`."""
+        return asdict(replace(self, fix=str(self.fix)))
 
     def __str__(self) -> str:
         problem = " ".join(part for part in (self.observed, self.problem) if part)

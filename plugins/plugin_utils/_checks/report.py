@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from dataclasses import asdict, dataclass, replace
+from dataclasses import dataclass, replace
 from datetime import date
 from typing import TypeVar
 
@@ -165,11 +165,11 @@ class Report:
     @property
     def deferred(self) -> Deferred:
         """The downgraded errors in serialized form, for `check_hosts` to re-evaluate once facts are gathered."""
-        findings = [asdict(finding) for finding in self.downgraded]
+        findings = [finding.to_json() for finding in self.downgraded]
         return {
             "operation": self.operation,
             "findings": findings,
-            "postponed": [asdict(finding) for finding in self.postponed],
+            "postponed": [finding.to_json() for finding in self.postponed],
             "invalid": scope.invalid_variables(self.downgraded),
         }
 

@@ -1,0 +1,91 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+"""Advice as data: the ways out of a refusal. Messages are rendered from it, and tests follow it."""
+
+from __future__ import annotations
+
+import shlex
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from enum import Enum
+from typing import Union
+
+
+@dataclass(frozen=True)
+class Run:
+    """Run a playbook with extra variables. A value that only the user knows is a placeholder, such as FILE."""
+
+    playbook: str
+    variables: Mapping[str, str] = field(default_factory=dict)
+    limit: str = ""
+
+    def __str__(self) -> str:
+        options = [word for name, value in self.variables.items() for word in ("-e", f"{name}={value}")]
+        return "run " + shlex.join([f"{self.playbook}.yml", *options, *(["--limit", self.limit] if self.limit else [])])
+
+
+@dataclass(frozen=True)
+class SetVariable:
+    """Set a variable in the inventory."""
+
+    name: str
+    value: str
+
+    def __str__(self) -> str:
+        return f"set {self.name} to '{self.value}'"
+
+
+class HostAction(Enum):
+    """What only the administrator can do."""
+
+    START = "make {} reachable"
+    REPLACE = "reinstall or replace {}"
+    ADD_TO_INVENTORY = "add {} to the inventory"
+    REMOVE_FROM_INVENTORY = "remove {} from the inventory"
+
+    def of(self, *hosts: str) -> HostStep:
+        return HostStep(self, hosts)
+
+
+@dataclass(frozen=True)
+class HostStep:
+    """Without `hosts`, it applies to the host of its finding. Findings that differ only by host share one line."""
+
+    action: HostAction
+    hosts: Sequence[str]
+
+    def __str__(self) -> str:
+        return self.action.value.format(", ".join(self.hosts) or "the host")
+
+
+Step = Union[Run, SetVariable, HostStep]
+
+
+class Route:
+    """Steps to take in order. `when` introduces them: "if its data is lost", "to return to the old keys"."""
+
+    def __init__(self, *steps: Step, when: str = "") -> None:
+        self.steps, self.when = steps, when
+
+    def __str__(self) -> str:
+        return ", ".join(filter(None, [self.when, ", then ".join(map(str, self.steps))]))
+
+
+class Advice(str):
+    """The text of a fix, with the alternative `routes` from which it was rendered."""
+
+    routes: Sequence[Route] = ()
+
+
+def advise(*routes: Route | Step) -> Advice:
+    """Advice with these alternatives, the least destructive first. A single step is a route too."""
+    alternatives = [route if isinstance(route, Route) else Route(route) for route in routes]
+    advice = Advice("; or ".join(map(str, alternatives)))
+    advice.routes = alternatives
+    return advice
+
+
+def routes_of(fix: str) -> Sequence[Route]:
+    """The routes of a fix, none if it is plain text."""
+    return fix.routes if isinstance(fix, Advice) else ()
