@@ -1,6 +1,7 @@
 ---
 # Build a cluster, apply changed settings, add nodes. It can be run again at any time and only does what is missing.
 #   ansible-playbook quorum.kubernetes.cluster --tags inventory     only validates the inventory
+# During an unfinished upgrade or key rotation it only repairs hosts (plugin_utils/_plan/state.py).
 #
 # Steps that most runs skip use include_role, because Ansible loads an imported role even for a play without hosts.
 
@@ -67,7 +68,7 @@
   any_errors_fatal: true
   roles:
     - role: quorum.kubernetes.network
-      when: not ansible_check_mode or quorum_plan.can_check_cluster
+      when: (not ansible_check_mode or quorum_plan.can_check_cluster) and not quorum_plan.repair_only
 
 # These nodes join in parallel, because a new cluster has no data to protect. Their etcd members are still added one at a time.
 - name: Join the other nodes of a new cluster

@@ -42,6 +42,7 @@
       ansible.builtin.include_role:
         name: quorum.kubernetes.etcd
         tasks_from: restart
+      when: not quorum_plan.repair_only
 
 - name: Wait for etcd
   hosts: "{{ (groups['etcd'] | default([]))[:1] if 'quorum_planned' in groups else [] }}"

@@ -1,5 +1,5 @@
 ---
-# Recreate objects that kubeadm installed and that were deleted. Both plays have hosts only if something is missing.
+# Recreate objects that kubeadm installed and that were deleted, and update those that a restore has rolled back.
 
 # The first play targets all hosts and delegates its task to a control plane, so that it works even if --limit excludes that host.
 - name: Restore kubeadm's objects

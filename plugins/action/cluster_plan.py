@@ -10,7 +10,7 @@ from typing import ClassVar, cast
 from ..module_utils._core.module import Json, Result
 from ..module_utils._facts.model import HostFacts
 from ..plugin_utils._actions.controller_action import ControllerAction, read_inventory
-from ..plugin_utils._checks import report, scope
+from ..plugin_utils._checks import report
 from ..plugin_utils._checks.context import BUILD, MAINTAIN, RESTORE, UPGRADE, Context
 from ..plugin_utils._output import output
 from ..plugin_utils._plan import cluster
@@ -54,9 +54,7 @@ class ActionModule(ControllerAction):
         check_report = report.check_hosts(context)
         result = output.report_findings(check_report, "the preflight checks")
         if not result["failed"]:
-            plan = cluster.make(scope.plannable(context), facts, purpose == BUILD, context.delegates)
-            plan["restore_only"] = check_report.restore_only
-            result["plan"] = plan
+            result["plan"] = report.plan(context, check_report)
         return result
 
 

@@ -57,6 +57,7 @@ plan:
     initialized: {type: bool, description: "Whether a cluster exists."}
     is_new: {type: bool, description: "Whether all control planes are without cluster state, including restored data."}
     can_check_cluster: {type: bool, description: "Whether check mode can query the cluster."}
+    repair_only: {type: bool, description: "Whether cluster.yml only repairs hosts, and postpones all changes."}
     restore_only: {type: bool, description: "Whether restore.yml skips cluster.yml because a setting is invalid."}
     restore_keep_etcd: {type: bool, description: "C(kube_restore_keep_etcd), for play keywords, which cannot read a
       host's settings."}
@@ -68,6 +69,9 @@ plan:
       contains:
         unmanaged_network: {type: bool, description: "Whether the user manages the CNI, which may replace kube-proxy."}
         joins: {type: bool, description: "Whether a node joins in this run."}
+        version: {type: str, description: "The version to store if C(kubeadm-config) is out of date, as after a restore;
+          otherwise empty."}
+        upgrade_addons: {type: bool, description: "Whether CoreDNS and kube-proxy are upgraded to that version."}
     endpoint: {type: str, description: "API endpoint, as C(host:port)."}
     endpoint_kind: {type: str, description: "V(user), V(vip), V(load_balancer), V(local) or V(direct)."}
     former_endpoints: {type: list, elements: str, description: "Old API endpoints that the cluster still refers to."}
@@ -224,6 +228,8 @@ plan:
         roles: {type: list, elements: str, description: "One or more of V(control_plane), V(worker), V(load_balancer)
           and V(etcd)."}
         is_node: {type: bool, description: "Whether the host is a control plane or a worker."}
+        sets_up_node: {type: bool, description: "Whether the run manages packages, kernel and container runtime. A
+          repair skips intact nodes."}
         localhost_port: {type: int, description: "haproxy's additional port on 127.0.0.1, or 0."}
         has_load_balancer: {type: bool, description: "Whether the host runs haproxy."}
         state: {type: str, description: "Progress of kubeadm, V(none), V(partial), V(complete) or V(unknown)."}

@@ -39,6 +39,18 @@ options:
         nodes stay disabled, unless another object of the C(bootstrap-token) phase is missing.
     type: bool
     default: false
+  version:
+    description:
+      - Update C(kubeadm-config) after a restore has rolled it back. It gets this Kubernetes version, and those flags,
+        volumes and SANs of O(documents) that this control plane already runs with.
+    type: str
+    default: ""
+    version_added: 1.1.0
+  upgrade_addons:
+    description: Whether to upgrade CoreDNS and kube-proxy to O(version). All control planes must run that version.
+    type: bool
+    default: false
+    version_added: 1.1.0
 attributes:
   check_mode:
     support: full
@@ -80,6 +92,8 @@ class Params(TypedDict):
     documents: list[Document]
     unmanaged_network: bool
     joins: bool
+    version: str
+    upgrade_addons: bool
 
 
 def run(params: Params, check_mode: bool, runner: Runner, disk: Disk) -> Result:
@@ -89,6 +103,8 @@ def run(params: Params, check_mode: bool, runner: Runner, disk: Disk) -> Result:
     if restored and not check_mode:
         repair.restore_access()
     if not (restored and check_mode):
+        if params["version"] and repair.refresh(params["version"], params["upgrade_addons"], check_mode):
+            restored.append(cluster_objects.KUBEADM_CONFIG_MAP)
         disabled = cluster_objects.disabled_addon_phases(desired.cluster)
         missing = cluster_objects.to_restore(repair.missing(), disabled, params["unmanaged_network"], params["joins"])
         if missing and not check_mode:
@@ -104,6 +120,8 @@ def main() -> None:
             "documents": {"type": "list", "elements": "dict", "required": True},
             "unmanaged_network": {"type": "bool", "default": False},
             "joins": {"type": "bool", "default": False},
+            "version": {"type": "str", "default": ""},
+            "upgrade_addons": {"type": "bool", "default": False},
         },
         supports_check_mode=True,
     )

@@ -8,6 +8,7 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Sequence
+from dataclasses import replace
 from functools import partial
 
 from .._api.kubectl import Kubectl
@@ -18,6 +19,7 @@ from .._core.errors import QuorumError
 from .._core.long_command import RUN_DIRECTORY, masked
 from .._core.runner import Runner
 from .._core.temporary import private_file
+from .._dns import dns_patch
 from .._etcd import data_guard
 from .._kubeadm import (
     cluster_facts,
@@ -28,6 +30,7 @@ from .._kubeadm import (
     documents,
     drift,
     kubelet_patch,
+    stale_config,
 )
 from .._kubeadm.cluster_objects import ADDONS, ADMIN_BINDING, ADMINS, BOOTSTRAP_TOKEN, CLUSTER_INFO, ClusterObject
 from .._kubeadm.documents import Document
@@ -109,6 +112,30 @@ class Repair:
                 f"these objects are still missing after kubeadm recreated them: {', '.join(still_missing)}",
                 fix,
             )
+
+    def refresh(self, version: str, upgrade_addons: bool, check_mode: bool) -> bool:
+        """Store `version` and this host's settings in kubeadm-config. Returns whether it was out of date.
+
+        The add-ons come first, so that a run that is interrupted still finds the old version.
+        """
+        stored = self._configuration()
+        running = config_facts.running(self._kubectl, self._disk)
+        cluster = stale_config.refreshed(stored.cluster, self._desired.cluster, running)
+        cluster["kubernetesVersion"] = f"v{version}"
+        if cluster != stored.cluster and not check_mode:
+            if upgrade_addons:
+                self._upgrade_addons(replace(stored, cluster=cluster))
+            self._run_phase(cluster_objects.KUBEADM_CONFIG, replace(stored, cluster=cluster))
+        return cluster != stored.cluster
+
+    def _upgrade_addons(self, configuration: Configuration) -> None:
+        """Do what `kubeadm upgrade` does on the last control plane."""
+        disabled, absent = cluster_objects.disabled_addon_phases(configuration.cluster), self.missing()
+        dns_patch.write(self._kubectl, self._disk)
+        for one in cluster_objects.OBJECTS:
+            if one.is_workload and one.phase not in disabled and str(one) not in absent:
+                self._run_phase(one.phase, configuration)
+        self._disk.remove(dns_patch.PATH)
 
     def _configuration(self) -> Configuration:
         """The stored configuration, or else the running one. A repair must not apply pending inventory changes."""

@@ -4,14 +4,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
 
+from ...module_utils._api.nodes import NodeSummary
+from ...module_utils._core.versions import Version
 from ...module_utils._facts.model import HostFacts
 from ...module_utils._kubeadm.host_state import COMPLETE
 from .._inventory.model import Inventory
 from .._plan import cluster
+from .._plan import state as cluster_state
 from .._plan.model import Plan
 
 BUILD = "build"
@@ -26,6 +29,7 @@ class Context:
 
     `skipped` are hosts that the playbook does not need, such as workers in a backup. `lost` has the hosts whose
     facts could not be gathered, with the reason. `delegates` are excluded by --limit and only provide their facts.
+    `repair_only` is set by `unfinished.restrict`.
     """
 
     inventory: Inventory
@@ -35,6 +39,7 @@ class Context:
     skipped: frozenset[str] = frozenset()
     lost: Mapping[str, str] = field(default_factory=dict)
     delegates: frozenset[str] = frozenset()
+    repair_only: bool = False
 
     @property
     def operation(self) -> str:
@@ -54,7 +59,16 @@ class Context:
     @cached_property
     def plan(self) -> Plan:
         """What cluster.yml would do. Several rules read it, and computing it is expensive."""
-        return cluster.make(self.inventory, self.facts, delegates=self.delegates)
+        return cluster.make(self.inventory, self.facts, delegates=self.delegates, repair_only=self.repair_only)
+
+    @cached_property
+    def state(self) -> cluster_state.State:
+        return cluster_state.of(self.inventory, self.facts)
+
+    @cached_property
+    def version(self) -> Version | None:
+        """The cluster's Kubernetes version."""
+        return cluster_state.version(self.inventory, self.facts)
 
     def found(self, hosts: Iterable[str]) -> Iterator[tuple[str, HostFacts]]:
         """Yield (host, facts) for each of these hosts whose facts were gathered."""
@@ -87,6 +101,11 @@ class Context:
         """The facts of the first control plane, None if there is no cluster."""
         existing = self.existing()
         return self.facts[existing[0]] if existing else None
+
+    def cluster_nodes(self) -> Sequence[NodeSummary]:
+        """The Node objects, none if no API server is ready."""
+        first = self.first_control_plane()
+        return first.cluster_nodes if first else ()
 
     def ignores(self, host: str, check: str) -> bool:
         """Whether the user lets kubeadm ignore this preflight check on the host."""

@@ -15,13 +15,13 @@ from ...module_utils._kubeadm.control_plane_files import ENCRYPTION_FLAG, FileSt
 from ...module_utils._kubeadm.host_state import NONE
 from .._plan import cluster, control_plane, encryption, hardening
 from .._plan.model import Encryption
+from . import unfinished
 from .common import Rule
 from .context import BUILD, UPGRADE, Context
 from .findings import Finding
 from .scope import AFTER_RESTORE
 
 _SUBJECT = "encryption at rest"
-_APPLY_FIRST = "run cluster.yml with the cluster's current kube_version first"
 
 
 def _plan(context: Context) -> Encryption:
@@ -76,7 +76,7 @@ def check_key_files(context: Context) -> Iterator[Finding]:
         elif facts.encryption and not facts.encryption.key_name:
             problem, fix = "was edited manually", "undo the change, or copy the file from another control plane"
         elif context.purpose == UPGRADE and not facts.encryption and PATH in encryption.files_in_use(facts):
-            problem, fix = "is missing, so the API server could not restart", _APPLY_FIRST
+            problem, fix = "is missing, so the API server could not restart", unfinished.repair_first(context)
         else:
             continue
         yield Finding("E1095", PATH, "", problem, fix, host)
@@ -109,12 +109,11 @@ def check_stored_flag(context: Context) -> Iterator[Finding]:
     first = context.first_control_plane()
     if not (first and first.encryption and first.encryption.encrypts and first.stored_config.cluster):
         return
-    if not configured_file(drift.component_settings(first.stored_config.cluster, API_SERVER)):
+    if context.purpose == UPGRADE and not configured_file(
+        drift.component_settings(first.stored_config.cluster, API_SERVER)
+    ):
         problem = "is missing from the ConfigMap kubeadm-config, so kubeadm would start an API server without the key"
-        if context.purpose == UPGRADE:
-            yield Finding("E1094", _SUBJECT, "", problem, _APPLY_FIRST)
-        elif context.purpose == BUILD and (hosts := cluster.replaced_control_planes(context.inventory, context.facts)):
-            yield Finding("E1094", _SUBJECT, "", problem, f"run remove_node.yml for {', '.join(hosts)} first")
+        yield Finding("E1094", _SUBJECT, "", problem, unfinished.repair_first(context))
 
 
 def check_all_control_planes(context: Context) -> Iterator[Finding]:

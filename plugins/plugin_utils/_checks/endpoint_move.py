@@ -6,6 +6,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from ...module_utils._core.advice import SetVariable, advise
 from ...module_utils._kubeadm.drift import KUBEADM_MAP
 from .._inventory.model import parse_address
 from .._plan import cluster, endpoint, endpoint_move, load_balancer
@@ -33,6 +34,10 @@ def check_move_confirmed(context: Context) -> Iterator[Finding]:
     if desired == current or moved or address in context.moved().values():
         return
     confirmation = inventory.text("kube_confirm_endpoint")
+    if context.repair_only:
+        problem = f"cannot move from {current} to {desired} while changes are postponed"
+        yield Finding("E0440", _SUBJECT, "", problem, advise(SetVariable("kube_api_endpoint", current)))
+        return
     if confirmation == desired and context.purpose == BUILD:
         yield from _check_all_nodes_move(context, current)
         return

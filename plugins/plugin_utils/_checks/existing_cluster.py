@@ -1,13 +1,11 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Checks of an existing cluster: its members, its immutable settings, and its version."""
+"""Checks of an existing cluster: its members and its immutable settings."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping
 
-from ...module_utils._api.nodes import NodeSummary
-from ...module_utils._core import versions
 from ...module_utils._core.addresses import ETCD_CLIENT_PORT
 from ...module_utils._core.paths import API_SERVER, ETCD_DATA
 from ...module_utils._etcd import data_guard
@@ -21,9 +19,8 @@ from .._inventory.values import show
 from .._plan import authorities, changes, cluster, container_runtime, documents, predicates
 from .._plan import images as plan_images
 from .common import Rule, about, flags, nested, socket_path
-from .context import BUILD, MAINTAIN, RESTORE, UPGRADE, Context
+from .context import BUILD, MAINTAIN, RESTORE, Context
 from .findings import Finding
-from .releases import target
 
 _REBUILD_FIX = "build a new cluster and migrate the workloads"
 
@@ -88,17 +85,6 @@ def check_etcd_data_present(context: Context) -> Iterator[Finding]:
             yield Finding("E1032", "etcd data", "", problem, f"mount {missing[-1]} and run again", host)
         elif facts.data_loss and context.existing() and context.purpose == BUILD:
             yield Finding("W1033", "etcd member", "", facts.data_loss, data_guard.REJOIN_FIX, host)
-
-
-def check_postponed_changes(context: Context) -> Iterator[Finding]:
-    """Warn that changed settings are postponed while this run replaces a lost control plane."""
-    replaced = cluster.replaced_control_planes(context.inventory, context.facts) if context.purpose == BUILD else []
-    postponed = cluster.make(context.inventory, context.facts)["postponed"] if replaced else ()
-    if postponed:
-        problem = (
-            f"configuration changes on {', '.join(postponed)} are postponed until {', '.join(replaced)} has rejoined"
-        )
-        yield Finding("W1034", "cluster", "", problem, "run cluster.yml again after this run")
 
 
 def check_cluster_ca(context: Context) -> Iterator[Finding]:
@@ -250,146 +236,11 @@ def check_port_unchanged(context: Context) -> Iterator[Finding]:
             yield about(context.inventory, "E1026", "kube_api_port", problem, fix)
 
 
-def check_version_change(context: Context) -> Iterator[Finding]:
-    """Check that cluster.yml keeps the version, and that upgrade.yml goes up at most one minor version."""
-    desired = target(context.inventory)
-    first = context.first_control_plane()
-    current = versions.parse(first.cluster_version) if first else None
-    if desired is None or current is None or context.maintains:
-        return
-    kubelets = _control_plane_versions(context)
-    # An upgrade that was interrupted early may have changed only kubeadm-config. No host may join until it finishes.
-    newest = max([*kubelets.values(), *([current] if context.purpose == BUILD else [])], default=current)
-    lagging = [f"{name} is at {found}" for name, found in predicates.lagging_nodes(kubelets, newest).items()]
-    if lagging and not (context.purpose == UPGRADE and desired == newest):
-        fix = f"finish the earlier upgrade to {newest} first (upgrade.yml with kube_version '{newest}')"
-        yield about(
-            context.inventory,
-            "E0507",
-            "kube_version",
-            f"cannot be applied during an unfinished upgrade: {', '.join(lagging)}",
-            fix,
-        )
-    elif context.purpose == UPGRADE:
-        yield from _check_upgrade(context, current, desired)
-    elif desired != current:
-        yield from _check_version_mismatch(context, current, desired)
-
-
-def _control_plane_versions(context: Context) -> dict[str, versions.Version]:
-    names = {context.inventory.node_name(host) for host in context.existing()}
-    return {name: found for name, found in _kubelet_versions(context).items() if name in names}
-
-
-def _kubelet_versions(context: Context) -> dict[str, versions.Version]:
-    """Versions of the nodes' kubelets, by node name."""
-    parsed = {node["name"]: versions.parse(node["version"]) for node in _cluster_nodes(context)}
-    return {name: found for name, found in parsed.items() if found is not None}
-
-
-def _cluster_nodes(context: Context) -> Sequence[NodeSummary]:
-    first = context.first_control_plane()
-    return first.cluster_nodes if first else ()
-
-
-def _check_version_mismatch(
-    context: Context, current: versions.Version, desired: versions.Version
-) -> Iterator[Finding]:
-    joining = [host for host, _facts in context.joining()]
-    for host in joining:
-        problem = f"would join with Kubernetes {desired}, but the cluster runs {current}"
-        fix = f"set kube_version to '{current}', or upgrade the cluster first with upgrade.yml"
-        yield Finding("E0510", "", "", problem, fix, host, context.inventory.origin("kube_version"))
-    if joining:
-        return
-    if desired < current:
-        problem = f"is older than the cluster ({current}), and downgrades are not supported"
-        yield about(context.inventory, "E0505", "kube_version", problem, f"set it to '{current}'")
-    else:
-        problem = f"is newer than the cluster ({current}), and cluster.yml does not perform upgrades"
-        yield about(context.inventory, "E0511", "kube_version", problem, f"use upgrade.yml, or set it to '{current}'")
-
-
-def _check_upgrade(context: Context, current: versions.Version, desired: versions.Version) -> Iterator[Finding]:
-    reason = versions.upgrade_problem(current, desired)
-    if reason:
-        code = "E0505" if desired < current else "E0504"
-        problem = f"is not a valid upgrade from {current}: {reason}"
-        fix = (
-            f"set it to '{current}'"
-            if code == "E0505"
-            else f"upgrade to the newest {current.major}.{current.minor + 1} patch release first"
-        )
-        yield about(context.inventory, code, "kube_version", problem, fix)
-        return
-    for name, kubelet in _kubelet_versions(context).items():
-        problem = versions.kubelet_problem(desired, kubelet) or ""
-        if problem:
-            fix = f"upgrade the node to {current} first"
-            yield Finding(
-                "E0513",
-                f"node {name}",
-                f"kubelet {kubelet} would violate the version skew policy with API server {desired}:",
-                problem,
-                fix,
-            )
-    if not context.inventory.etcd_hosts:
-        yield from _check_etcd_upgrade(context, desired)
-        if not versions.rolls_back_etcd(desired):
-            problem = "has a kubeadm bug that restores etcd's data to the wrong directory if the etcd upgrade fails"
-            fix = "use a later patch release, or have a backup ready: docs/upgrade.md explains how to restore the data"
-            yield about(context.inventory, "W0516", "kube_version", problem, fix)
-
-
-def _check_etcd_upgrade(context: Context, desired: versions.Version) -> Iterator[Finding]:
-    """Check that kubeadm can upgrade its etcd in one step, by the rules of etcd's upgrade guides."""
-    parts = versions.components(desired)
-    target_etcd = versions.etcd_version(parts.etcd) if parts else None
-    first = context.first_control_plane()
-    for member in first.etcd_members if first else ():
-        running = versions.parse(member["version"] or "")
-        reason = versions.etcd_upgrade_problem(running, target_etcd) if running and target_etcd else None
-        if reason is None or running is None or target_etcd is None:
-            continue
-        is_next_minor = target_etcd[:2] == (running.major, running.minor + 1)
-        problem = f"cannot be upgraded to {target_etcd}, which comes with Kubernetes {desired}: {reason}"
-        fix = "first upgrade to the Kubernetes versions that come with the intermediate etcd versions"
-        if is_next_minor:
-            problem = (
-                f"will be upgraded directly to {target_etcd} with Kubernetes {desired}, "
-                f"contrary to etcd's upgrade guide ({reason})"
-            )
-            fix = "take a snapshot first (backup.yml); kubeadm performs this upgrade anyway"
-        yield Finding(
-            "W0509" if is_next_minor else "E0508", f"etcd member {member['name']}", str(running), problem, fix
-        )
-
-
-def check_nodes_ready(context: Context) -> Iterator[Finding]:
-    """Check that every node is Ready before an upgrade, except workers without facts."""
-    skipped = {context.inventory.node_name(host) for host in context.inventory.workers if host not in context.facts}
-    for node in _cluster_nodes(context) if context.purpose == UPGRADE else ():
-        if not node["ready"] and node["name"] not in skipped:
-            yield Finding("E1010", f"node {node['name']}", "", "is NotReady", "repair it, or run remove_node.yml")
-
-
-def check_hosts_joined(context: Context) -> Iterator[Finding]:
-    """Check that all hosts of an upgrade are nodes of the cluster, because upgrade.yml joins none."""
-    first = context.first_control_plane()
-    if first is None or context.purpose != UPGRADE:
-        return
-    names = {host: context.inventory.node_name(host) for host, _facts in context.found(context.inventory.nodes)}
-    for host in predicates.unregistered_hosts(names, {node["name"] for node in first.cluster_nodes}):
-        current = first.cluster_version.lstrip("v")
-        fix = f"join it first with cluster.yml and kube_version '{current}', or remove it from the inventory"
-        yield Finding("E1030", "", "", "has not joined the cluster, so it cannot be upgraded", fix, host)
-
-
 def nodes_not_in_inventory(context: Context) -> list[str]:
     """The names of the cluster's nodes that are not in the inventory."""
     known = {context.inventory.node_name(host) for host in context.inventory.nodes}
     known |= {facts.node_name for facts in context.facts.values()}
-    return predicates.unknown_nodes((node["name"] for node in _cluster_nodes(context)), known)
+    return predicates.unknown_nodes((node["name"] for node in context.cluster_nodes()), known)
 
 
 def check_unknown_nodes(context: Context) -> Iterator[Finding]:
@@ -420,16 +271,12 @@ RULES = (
     Rule("E1014", check_incomplete_control_planes),
     Rule("E1031", check_single_cluster),
     Rule("E1032", check_etcd_data_present),
-    Rule("W1034", check_postponed_changes),
     Rule("E1007", check_cluster_ca),
     Rule("E1008", check_role_unchanged),
     Rule("E1024", check_name_unchanged),
     Rule("E1028", check_runtime_unchanged),
     Rule("E1020", check_immutable_settings),
     Rule("E1026", check_port_unchanged),
-    Rule("E0511", check_version_change),
-    Rule("E1010", check_nodes_ready),
-    Rule("E1030", check_hosts_joined),
     Rule("W1027", check_unknown_nodes),
     Rule("W1025", check_image_repository),
 )

@@ -7,6 +7,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from ...module_utils._core import versions
+from ...module_utils._core.advice import Route, Run, SetVariable, advise
 from ...module_utils._facts.model import HostFacts
 from ...module_utils._host import apparmor
 from ...module_utils._kubeadm.host_state import COMPLETE
@@ -26,16 +27,17 @@ def _nodes_to_install(context: Context) -> Iterator[tuple[str, HostFacts]]:
     desired = str(target(context.inventory))
     for host, facts in context.found(context.inventory.nodes):
         kubelet = (facts.versions or {}).get("kubelet")
+        if context.repair_only and facts.state == COMPLETE:
+            continue
         if context.purpose == BUILD or (context.purpose == UPGRADE and kubelet != desired):
             yield host, facts
 
 
 def check_newer_kubernetes(context: Context) -> Iterator[Finding]:
     """Check that no node has a newer kubeadm, kubelet or kubectl than the run installs."""
-    inventory, first = context.inventory, context.first_control_plane()
+    inventory, running = context.inventory, context.version
     desired = target(inventory)
-    running = versions.parse(first.cluster_version) if first else None
-    if desired is None or (running and running > desired):  # E0505 reports that once
+    if desired is None or context.repair_only or (running and running > desired):  # E0505 reports that once
         return
     for host, facts in _nodes_to_install(context):
         older = versions.parse(cluster.older_kubelet(inventory, facts)) if context.purpose == BUILD else None
@@ -51,9 +53,11 @@ def check_newer_kubernetes(context: Context) -> Iterator[Finding]:
         arguments = " ".join(f"'{name}{facts.family.version_separator}{planned}-*'" for name in newer)
         downgrade = f"{facts.family.downgrade_command} {arguments}"
         if newest <= desired:
-            fix = "finish the upgrade with upgrade.yml"
+            fix = advise(Route(Run("upgrade"), when="to finish the upgrade"))
         else:
-            fix = f"run upgrade.yml with kube_version {newest}, or downgrade on the node: {downgrade}"
+            upgrade = [Run("upgrade")] if context.existing() else []
+            when = f"unless you downgrade the node ({downgrade})"
+            fix = advise(Route(SetVariable("kube_version", str(newest)), *upgrade, when=when))
         problem = f"is newer than the desired version {planned}, and packages are not downgraded"
         yield Finding("E0517", ", ".join(newer), str(newest), problem, fix, host)
 

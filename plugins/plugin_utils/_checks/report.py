@@ -12,7 +12,8 @@ from typing import TypeVar
 from .._inventory.codes import ERROR, number
 from .._inventory.model import ALWAYS, Deferred, Inventory, RawInventory
 from .._inventory.reading import inventory_of
-from .._plan import control_plane
+from .._plan import cluster, control_plane
+from .._plan.model import Plan
 from . import (
     addons,
     addresses,
@@ -61,7 +62,9 @@ from . import (
     security,
     sources,
     takeover,
+    unfinished,
     unknown_facts,
+    upgrade,
     users,
 )
 from . import variables as checks_variables
@@ -111,6 +114,19 @@ RULES: tuple[Rule[Inventory], ...] = (
     *control_plane_files.RULES,
     *security.RULES,
 )
+#: The checks of changes to a running cluster. A run that only repairs skips them.
+_CHANGE_RULES: tuple[Rule[Context], ...] = (
+    *authorities.HOST_RULES,
+    *containerd_edits.RULES,
+    *etcd_space.HOST_RULES,
+    *pod_network.RULES,
+    *addons.HOST_RULES,
+    *dns.HOST_RULES,
+    *bootstrap.HOST_RULES,
+    *takeover.CHANGE_RULES,
+    *control_plane_files.HOST_RULES,
+    *encryption.RULES,
+)
 HOST_RULES: tuple[Rule[Context], ...] = (
     *machines.RULES,
     *packages.RULES,
@@ -119,25 +135,18 @@ HOST_RULES: tuple[Rule[Context], ...] = (
     *constraints.HOST_RULES,
     *lists.HOST_RULES,
     *secrets.HOST_RULES,
-    *authorities.HOST_RULES,
     *firewalls.HOST_RULES,
     *reachability.RULES,
-    *rotation.HOST_RULES,
     *patching.HOST_RULES,
     *existing_cluster.RULES,
-    *containerd_edits.RULES,
+    *unfinished.RULES,
+    *upgrade.RULES,
     *docker.HOST_RULES,
     *etcd_data.RULES,
-    *etcd_space.HOST_RULES,
-    *pod_network.RULES,
-    *addons.HOST_RULES,
-    *dns.HOST_RULES,
-    *bootstrap.HOST_RULES,
     *endpoint_move.RULES,
     *takeover.RULES,
-    *control_plane_files.HOST_RULES,
-    *encryption.RULES,
     *unknown_facts.RULES,
+    *_CHANGE_RULES,
 )
 
 Subject = TypeVar("Subject")
@@ -276,18 +285,29 @@ def _check_all(context: Context) -> Report:
 
     Errors that the inventory check downgraded are reported again if the state of the hosts makes them blocking.
     """
-    inventory = context.inventory
-    operation = context.operation
+    context = unfinished.restrict(context)
+    inventory, operation = context.inventory, context.operation
+    rules = [rule for rule in HOST_RULES if not (context.repair_only and rule in _CHANGE_RULES)]
     run_scope = scope.on_hosts(operation, context)
     deferred = scope.downgrade_errors(
         (Finding(**one) for one in inventory.deferred.get("findings", ())), run_scope, inventory
     )
     # An invalid variable falls back to its default, so findings about it would be misleading.
-    found = [one for one in run_rules(HOST_RULES, context) if one.subject not in inventory.invalid]
+    found = [one for one in run_rules(rules, context) if one.subject not in inventory.invalid]
     # The keys and flags of an unfinished rotation would be mistaken for manual changes.
-    found = [one for one in found if one.code == rotation.IN_PROGRESS and run_scope.concerns(one, inventory)] or found
+    if refusal := tuple(one for one in found if one.code == unfinished.ROTATING):
+        return Report(refusal, (), operation)
     result = report(inventory, [*(one for one in deferred if not one.downgrade_reason), *found], run_scope, operation)
     is_after_restore = operation == scope.AFTER_RESTORE and context.purpose == BUILD
     return replace(
         result, restore_only=is_after_restore and scope.prevents_changes([*deferred, *result.downgraded], inventory)
     )
+
+
+def plan(context: Context, accepted: Report) -> Plan:
+    """The plan of a run that `check_hosts` has accepted."""
+    context = unfinished.restrict(context)
+    builds = context.purpose == BUILD
+    result = cluster.make(scope.plannable(context), context.facts, builds, context.delegates, context.repair_only)
+    result["restore_only"] = accepted.restore_only
+    return result

@@ -181,7 +181,7 @@ SCOPES: dict[str, Scope] = {
     # It finishes like cluster.yml: it sets labels and taints, waits for the endpoint and fetches the kubeconfig.
     "renew_certs": Scope(
         MAINTAIN,
-        _codes(_GROUP_ERRORS, _HOST_ERRORS, _MEMBERSHIP_ERRORS, _ADDRESS_ERRORS, "E1222"),
+        _codes(_GROUP_ERRORS, _HOST_ERRORS, _MEMBERSHIP_ERRORS, _ADDRESS_ERRORS),
         _variables(
             _FACT_VARIABLES,
             "renew_days cluster_name cluster_configuration kubeconfig_path api_vip node_labels node_taints runtimes",
@@ -248,5 +248,5 @@ def plannable(context: Context) -> Inventory:
     if "kube_version" not in context.inventory.invalid:
         return context.inventory
     first = context.first_control_plane()
-    running = (first.cluster_version or (first.versions or {}).get("kubelet")) if first else ""
-    return context.inventory.with_value("kube_version", (running or str(DEFAULT)).lstrip("v"))
+    running = (context.version or (first.versions or {}).get("kubelet")) if first else ""
+    return context.inventory.with_value("kube_version", str(running or DEFAULT).lstrip("v"))

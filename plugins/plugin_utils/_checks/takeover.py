@@ -8,6 +8,7 @@ import re
 from collections.abc import Iterator
 
 from ...module_utils._core import log_lines, versions
+from ...module_utils._core.advice import Run, advise
 from ...module_utils._core.paths import API_SERVER, ETCD_DATA
 from ...module_utils._etcd import data_guard
 from ...module_utils._facts.model import HostFacts
@@ -248,18 +249,20 @@ def check_kubelet_versions(context: Context) -> Iterator[Finding]:
             problem = (
                 f"is older than the cluster ({desired}) and is not upgraded, because only upgrade.yml drains nodes"
             )
-            yield Finding("W1057", "kubelet", older, problem, "run upgrade.yml", host)
+            yield Finding("W1057", "kubelet", older, problem, advise(Run("upgrade")), host)
 
 
 RULES = (
     Rule("E1055", check_distribution),
-    Rule("E1050", check_unmanaged_settings),
-    Rule("E1070", check_edited_manifests),
     Rule("W1074", check_data_directory),
     Rule("W1075", check_graceful_shutdown),
-    Rule("W1051", check_api_downtime),
     Rule("E1052", check_shared_load_balancers),
-    Rule("E1053", check_existing_cni),
     Rule("E1054", check_containerd_package),
+)
+CHANGE_RULES = (
+    Rule("E1050", check_unmanaged_settings),
+    Rule("E1070", check_edited_manifests),
+    Rule("W1051", check_api_downtime),
+    Rule("E1053", check_existing_cni),
     Rule("W1057", check_kubelet_versions),
 )

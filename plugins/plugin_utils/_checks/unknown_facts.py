@@ -8,6 +8,7 @@ from collections.abc import Iterator, Mapping
 
 from ...module_utils._kubeadm.cluster_objects import ADMIN_BINDING, KUBEADM_CONFIG_MAP, KUBELET_CONFIG_MAP
 from .._plan import repair
+from . import unfinished
 from .common import Rule
 from .context import BUILD, UPGRADE, Context
 from .findings import Finding
@@ -15,7 +16,6 @@ from .findings import Finding
 # Without these queries the plan would miss changes and errors. The token query is optional: cleanup runs without it.
 _REQUIRED_QUERIES = ("nodes", "configuration", "objects", "network", "flannel")
 _KUBECTL = "kubectl --kubeconfig /etc/kubernetes/admin.conf get nodes,configmaps,daemonsets -n kube-system"
-_RESTORE_FIX = "run cluster.yml with the cluster's current kube_version first, to recreate the missing objects"
 
 
 def check_failed_queries(context: Context) -> Iterator[Finding]:
@@ -63,12 +63,12 @@ def check_deleted_objects(context: Context) -> Iterator[Finding]:
         problem = f"denies access to admin.conf, which suggests that the {ADMIN_BINDING} is missing ({reason})"
     is_config_unreadable = not {ADMIN_BINDING, KUBEADM_CONFIG_MAP, KUBELET_CONFIG_MAP}.isdisjoint(found)
     if context.purpose == UPGRADE and is_config_unreadable:
-        yield Finding("E1081", "cluster", "", problem, _RESTORE_FIX)
+        yield Finding("E1081", "cluster", "", problem, unfinished.repair_first(context))
     elif context.purpose == BUILD:
         later = "; until then --check cannot show changed settings" if is_config_unreadable else ""
         yield Finding("W1083", "cluster", "", problem, f"run cluster.yml to recreate the missing objects{later}")
     else:
-        yield Finding("W1083", "cluster", "", problem, _RESTORE_FIX)
+        yield Finding("W1083", "cluster", "", problem, unfinished.repair_first(context))
 
 
 RULES = (Rule("E1080", check_failed_queries), Rule("W1082", check_failed_probes), Rule("W1083", check_deleted_objects))

@@ -41,6 +41,7 @@ from . import (
     repair,
     runtimes,
     snapshots,
+    state,
 )
 from . import changes as plan_changes
 from . import documents as plan_documents
@@ -60,6 +61,9 @@ NO_ACTION = "none"
 #: The kubeadm command that each action runs.
 _COMMANDS = {INIT: "init", JOIN_CONTROL_PLANE: "join", JOIN_WORKER: "join"}
 UNKNOWN = "unknown"
+#: Host groups whose plays a repair skips: on all hosts, and on those that are intact.
+_CLUSTER_CHANGES = ("manifests", "dns", "addons", "pod_security", "encryption")
+_HOST_CHANGES = ("baseline", "tools", "etcd_snapshot", "renewal_timer")
 
 
 def node_addresses(inventory: Inventory, host: str, facts: HostFacts | None) -> list[str]:
@@ -243,26 +247,38 @@ def stored_changes(first: HostFacts, configuration: Sequence[dict[str, object]])
 
 
 def make(
-    inventory: Inventory, facts: Mapping[str, HostFacts], builds: bool = True, delegates: Collection[str] = ()
+    inventory: Inventory,
+    facts: Mapping[str, HostFacts],
+    builds: bool = True,
+    delegates: Collection[str] = (),
+    repair_only: bool = False,
 ) -> Plan:
     """The plan. `builds` is true if the playbook initializes, joins and reconfigures hosts.
 
     `facts` come from `correct_states`. Unreachable hosts have none: their state is `unknown` and they have no action.
-    `delegates` are excluded by --limit: they have facts, but are not changed.
+    `delegates` are excluded by --limit: they have facts, but are not changed. `repair_only` postpones all changes.
     """
-    return _Planner(inventory, facts, builds, delegates).plan()
+    return _Planner(inventory, facts, builds, delegates, repair_only).plan()
 
 
 class _Planner:
     """Computes the cluster-wide values once, and builds the plan of the cluster and of each host from them."""
 
-    def __init__(self, inventory: Inventory, facts: Mapping[str, HostFacts], builds: bool, delegates: Collection[str]):
+    def __init__(
+        self,
+        inventory: Inventory,
+        facts: Mapping[str, HostFacts],
+        builds: bool,
+        delegates: Collection[str],
+        repair_only: bool,
+    ):
         self.inventory, self.facts, self.is_build, self.delegates = inventory, facts, builds, delegates
         self.initialized = initialized = bool(existing_control_planes(inventory, facts))
         self.is_new = all(facts[host].state == NONE for host in inventory.control_planes if host in facts)
         self.first_host = first = first_control_plane(inventory, facts)
         self.replaced = replaced_control_planes(inventory, facts)
-        self.needs_repair = builds and bool(repair.objects(inventory, facts, first))
+        self.repair_only, postpones = repair_only, repair_only or bool(self.replaced)
+        self.intact = facts.keys() - state.hosts_to_repair(inventory, facts) if repair_only else set()
         self.images = plan_images.required_images(inventory)
         self.addresses = addresses = first_addresses(inventory, facts)
         self.node_subnets = proxy.networks(addresses.values())
@@ -291,7 +307,9 @@ class _Planner:
         self.changes = plan_changes.hosts(inventory, facts, first if initialized else "", self.configuration)
         # Workers read the kubelet configuration from the cluster, and only a control plane can store it there.
         cannot_store = first in delegates and drift.KUBELET_MAP in stored_changes(facts[first], self.configuration)
-        self.changing: Collection[str] = () if self.replaced or cannot_store else self.changes
+        self.changing: Collection[str] = () if postpones or cannot_store else self.changes
+        self.repair = repair.options(inventory, facts, first, self.configuration if postpones else ())
+        self.needs_repair = builds and bool(self.repair["version"] or repair.objects(inventory, facts, first))
 
         keeps_old = initialized and endpoint_move.keeps_old_listeners(inventory, facts, endpoint)
         previous_listeners = (
@@ -301,12 +319,12 @@ class _Planner:
         self.load_balancer = load_balancer.settings(inventory, facts, addresses, previous_listeners, unneeded_services)
         self.haproxy_hosts = set(self.load_balancer["hosts"])
         self.rollout = Rollout(inventory, facts, addresses, self.haproxy_hosts, previous_listeners)
-        can_move = initialized and not self.replaced
+        can_move = initialized and not postpones
         self.stale_kubeconfigs = endpoint_move.kubeconfigs(inventory, facts, self.configuration) if can_move else []
-        self.stale_listeners = set() if self.replaced or keeps_old else {*unneeded_services, *previous_listeners}
+        self.stale_listeners = set() if postpones or keeps_old else {*unneeded_services, *previous_listeners}
         self.firewalls = Firewalls(inventory, facts, facts[first] if initialized else None, self._node_ips)
         # Postponed changes and nodes that were not inspected may still use old ports.
-        self.may_close_ports = builds and not (self.replaced or keeps_old or cannot_store)
+        self.may_close_ports = builds and not (postpones or keeps_old or cannot_store)
 
     def plan(self) -> Plan:
         inventory, facts, first = self.inventory, self.facts, self.facts.get(self.first_host)
@@ -317,19 +335,22 @@ class _Planner:
         changed_nodes = [inventory.node_name(host) for host in self.changing if host not in self.delegates]
         # In check mode, the API cannot be queried if kubeadm init did not finish on the first control plane.
         can_query = first is not None and first.state != PARTIAL and not repair.is_locked_out(first)
-        final_steps = handover.final_steps(nodes, changed_nodes, first, facts.get(admin_host), self.is_new)
+        intact_nodes = set(map(inventory.node_name, self.intact))
+        to_label = [node for node in nodes if node["name"] not in intact_nodes]
+        final_steps = handover.final_steps(to_label, changed_nodes, first, facts.get(admin_host), self.is_new)
         return {
             "first_control_plane": self.first_host,
             "initialized": self.initialized,
             "is_new": self.is_new,
             "can_check_cluster": self.is_build and can_query,
-            "restore_only": False,  # the action plugin sets it from the result of the checks
+            "restore_only": False,  # `report.plan` sets it from the result of the checks
             "restore_keep_etcd": inventory.flag("kube_restore_keep_etcd"),
             "upgrade_batch": inventory.text("kube_upgrade_batch"),
             "own_variables": sorted(
                 {name for host in inventory.values for name in inventory.strings("kube_own_variables", host)}
             ),
-            "repair": repair.options(inventory, facts),
+            "repair": self.repair,
+            "repair_only": self.repair_only,
             "endpoint": str(self.endpoint),
             "endpoint_kind": self.endpoint.kind,
             "former_endpoints": self.former_endpoints,
@@ -357,7 +378,7 @@ class _Planner:
             "etcd": self.etcd,
             "versions": plan_images.component_versions(inventory),
             "nodes": nodes,
-            "runtime_classes": runtimes.classes(inventory, first) if self.is_build else None,
+            "runtime_classes": runtimes.classes(inventory, first) if self.is_build and not self.repair_only else None,
             "left_to_hand_over": final_steps if self.is_build else {},
             "kubelets": addons.allowed_kubelet_ips(inventory, first, self._node_ips),
             "control_planes_take_pods": any(map(inventory.takes_pods, inventory.control_planes)),
@@ -394,6 +415,7 @@ class _Planner:
             "node_ips": addresses,
             "roles": [role for role, has_role in roles.items() if has_role],
             "is_node": is_node,
+            "sets_up_node": is_node and host not in self.intact,
             "has_load_balancer": host in self.haproxy_hosts,
             "localhost_port": load_balancer.localhost_port(inventory, host, host_facts),
             "state": host_facts.state if host_facts else UNKNOWN,
@@ -407,7 +429,7 @@ class _Planner:
             "router_interfaces": list(host_facts.router_interfaces or ()) if host_facts else [],
             "packages": packages.extra_packages(inventory, self.haproxy_hosts, host),
             "containerd_version": packages.containerd_line(inventory, self.facts, host),
-            "allow_downgrade": packages.allows_downgrade(host_facts),
+            "allow_downgrade": packages.allows_downgrade(host_facts) or (clean and self.repair_only),
             "sysctls": packages.sysctls(inventory, self.facts, host),
             "baseline": node_settings.baseline_steps(inventory, host, host_facts),
             "firewall": self.firewalls.options(host),
@@ -466,7 +488,8 @@ class _Planner:
             "repair": self.needs_repair and host_facts is not None,
             **(self._security_groups(host, action) if self.is_build and self.inventory.is_control_plane(host) else {}),
         }
-        return [f"quorum_{name}" for name, is_member in groups.items() if is_member]
+        skipped = (*(_CLUSTER_CHANGES if self.repair_only else ()), *(_HOST_CHANGES if host in self.intact else ()))
+        return [f"quorum_{name}" for name, is_member in groups.items() if is_member and name not in skipped]
 
     def _security_groups(self, host: str, action: str) -> dict[str, bool]:
         """The dynamic host groups that select this control plane for the file, Pod Security and encryption plays."""

@@ -130,6 +130,8 @@ class Repair(TypedDict):
 
     unmanaged_network: bool  # Whether the user manages the CNI, which may replace kube-proxy.
     joins: bool  # Whether a node joins in this run.
+    version: str  # The version to store if C(kubeadm-config) is out of date, as after a restore; otherwise empty.
+    upgrade_addons: bool  # Whether CoreDNS and kube-proxy are upgraded to that version.
 
 
 class OperatingSystem(TypedDict, total=False):
@@ -209,6 +211,7 @@ class HostPlan(TypedDict):
     node_ips: list[str]  # Node IPs, one for each IP family.
     roles: list[str]  # One or more of V(control_plane), V(worker), V(load_balancer) and V(etcd).
     is_node: bool  # Whether the host is a control plane or a worker.
+    sets_up_node: bool  # Whether the run manages packages, kernel and container runtime. A repair skips intact nodes.
     localhost_port: int  # haproxy's additional port on 127.0.0.1, or 0.
     has_load_balancer: bool  # Whether the host runs haproxy.
     state: str  # Progress of kubeadm, V(none), V(partial), V(complete) or V(unknown).
@@ -245,6 +248,7 @@ class Plan(TypedDict):
     initialized: bool  # Whether a cluster exists.
     is_new: bool  # Whether all control planes are without cluster state, including restored data.
     can_check_cluster: bool  # Whether check mode can query the cluster.
+    repair_only: bool  # Whether cluster.yml only repairs hosts, and postpones all changes.
     restore_only: bool  # Whether restore.yml skips cluster.yml because a setting is invalid.
     restore_keep_etcd: bool  # C(kube_restore_keep_etcd), for play keywords, which cannot read a host's settings.
     upgrade_batch: str  # C(kube_upgrade_batch), for play keywords.

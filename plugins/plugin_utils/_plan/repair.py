@@ -4,13 +4,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 
+from ...module_utils._core import versions
+from ...module_utils._core.module import Json
 from ...module_utils._facts.model import HostFacts
-from ...module_utils._kubeadm import cluster_objects
+from ...module_utils._kubeadm import cluster_objects, drift, stale_config
 from ...module_utils._kubeadm.cluster_objects import ADMIN_BINDING, ClusterObject
+from ...module_utils._kubeadm.documents import Document
 from ...module_utils._kubeadm.host_state import COMPLETE
 from .._inventory.model import Inventory
+from . import state
 from .model import Repair
 
 
@@ -42,9 +46,29 @@ def objects(inventory: Inventory, facts: Mapping[str, HostFacts], first_control_
     )
 
 
-def options(inventory: Inventory, facts: Mapping[str, HostFacts]) -> Repair:
-    """The options of kubeadm_repair, other than the kubeadm configuration."""
-    return {"unmanaged_network": has_unmanaged_network(inventory), "joins": _has_joining_nodes(inventory, facts)}
+def options(
+    inventory: Inventory,
+    facts: Mapping[str, HostFacts],
+    first_control_plane: str,
+    postponed: Sequence[Document],
+) -> Repair:
+    """The options of kubeadm_repair. `postponed` is the inventory's configuration if this run will not store it."""
+    first, version = facts.get(first_control_plane, HostFacts()), state.version(inventory, facts)
+    stored = first.stored_config.cluster
+    has_old_version = bool(stored) and versions.parse(first.cluster_version) != version
+    is_stale = has_old_version or (bool(postponed) and refreshed(first, postponed) != stored)
+    return {
+        "unmanaged_network": has_unmanaged_network(inventory),
+        "joins": _has_joining_nodes(inventory, facts),
+        "version": str(version) if version and is_stale else "",
+        "upgrade_addons": has_old_version and set(state.kubelet_versions(inventory, facts).values()) == {version},
+    }
+
+
+def refreshed(server: HostFacts, configuration: Sequence[Document]) -> Json:
+    """The stored ClusterConfiguration, with the settings that this control plane runs with."""
+    desired = drift.desired_configuration(configuration)
+    return stale_config.refreshed(server.stored_config.cluster, desired.cluster, server.running_config)
 
 
 def _has_joining_nodes(inventory: Inventory, facts: Mapping[str, HostFacts]) -> bool:

@@ -1,6 +1,6 @@
 ---
 # quorum_plan and quorum_host come from the preflight role, which plans the run (see the cluster_plan module).
-kube_packages_node: "{{ quorum_host.is_node | default(true) }}"
+kube_packages_node: "{{ quorum_host.sets_up_node | default(true) }}"
 kube_packages_required: "{{ quorum_host.packages | default([]) }}"
 # Additional packages to install.
 kube_packages_more: []

@@ -149,6 +149,8 @@ def node_versions(**versions: str) -> Change:
             cluster["nodes"] = [
                 node(one["name"], versions.get(one["name"], one["version"].lstrip("v"))) for one in cluster["nodes"]
             ]
+        for host, version in versions.items():
+            made.facts[host]["versions"].update(kubeadm=version, kubelet=version)
 
     return change
 

@@ -13,6 +13,7 @@ from typing import Any
 
 import pytest
 import yaml
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.advice import SetVariable, routes_of
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks.findings import Finding
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks.report import Report
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.variables import HOST, VARIABLES
@@ -60,6 +61,10 @@ def write(made: World, finding: Finding, name: str, key: str, value: Any) -> Non
 
 def ways(finding: Finding, made: World) -> Iterator[Change]:
     """Yield what the message itself says to write, rename, remove or add, each as a change."""
+    if routes := routes_of(finding.fix):  # tests/unit/recovery follows those that run playbooks
+        for route in (one for one in routes if all(isinstance(step, SetVariable) for step in one.steps)):
+            yield both(*(partial(World.set, name=step.name, value=step.value) for step in route.steps))
+        return
     subject = finding.subject if finding.subject in (*VARIABLES, "ansible_host") else ""
     whole = made.inventory.value(subject) if subject in VARIABLES else None
     observed = finding.observed.split(" ")[0]  # of a dict it is the key

@@ -14,7 +14,13 @@ import yaml
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core import long_command, paths
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
-from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm import cluster_facts, documents, kubelet_patch
+from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm import (
+    cluster_facts,
+    config_facts,
+    documents,
+    drift,
+    kubelet_patch,
+)
 from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm.cluster_objects import ADDONS, OBJECTS
 from ansible_collections.quorum.kubernetes.plugins.modules import kubeadm_repair
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import API_SERVER, KUBELET_CONF, Host
@@ -62,10 +68,16 @@ class Cluster:
         self.runner.on("create -f -", self._create).on("create clusterrolebinding", self._bind)
         self.runner.on("rollout restart").on("patch configmap")
 
-    def repair(self, check: bool = False, **settings: Any) -> dict[str, Any]:
+    def repair(self, check: bool = False, refresh: str = "", **settings: Any) -> dict[str, Any]:
         """Run the module."""
         wanted = documents.cluster_documents({"version": "1.37.1", **settings})
-        params = {"documents": wanted, "unmanaged_network": False, "joins": False}
+        params = {
+            "documents": wanted,
+            "unmanaged_network": False,
+            "joins": False,
+            "version": refresh,
+            "upgrade_addons": True,
+        }
         return kubeadm_repair.run(params, check, self.runner, self.host.disk)
 
     def ran(self, words: str) -> list[Any]:
@@ -172,3 +184,16 @@ def test_what_is_not_restored_fails_the_run(
     cluster.runner.on(command, result)
     with pytest.raises(QuorumError, match=code):
         cluster.repair()
+
+
+def test_addons_are_upgraded_before_the_version_is_stored(tmp_path, monkeypatch):
+    monkeypatch.setattr(config_facts, "running", lambda *_: drift.Running())
+    cluster = Cluster(tmp_path)
+    assert cluster.repair(check=True, refresh="1.37.1")["restored"] == [KUBEADM]
+    assert not cluster.configs
+    cluster.runner.on("get deployment coredns")
+    cluster.repair(refresh="1.37.1")
+    assert list(cluster.configs) == ["addon coredns", "addon kube-proxy", "upload-config kubeadm"]
+    assert {documents.find(one, "ClusterConfiguration")["kubernetesVersion"] for one in cluster.configs.values()} == {
+        "v1.37.1"
+    }

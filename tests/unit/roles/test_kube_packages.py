@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 from ansible_collections.quorum.kubernetes.tests.unit.roles.rendering import render
 
-BALANCER = {"is_node": False, "packages": [{"name": "haproxy"}, {"name": "keepalived"}]}
+BALANCER = {"sets_up_node": False, "packages": [{"name": "haproxy"}, {"name": "keepalived"}]}
 
 
 def packages(**given: Any) -> dict[str, dict[str, Any]]:
@@ -21,7 +21,7 @@ def packages(**given: Any) -> dict[str, dict[str, Any]]:
 
 @pytest.mark.parametrize("is_node", [True, False])
 def test_additional_packages_do_not_replace_the_required_ones(is_node: bool) -> None:
-    found = packages(quorum_host={**BALANCER, "is_node": is_node}, kube_packages_more=[{"name": "open-iscsi"}])
+    found = packages(quorum_host={**BALANCER, "sets_up_node": is_node}, kube_packages_more=[{"name": "open-iscsi"}])
     assert {"haproxy", "keepalived", "open-iscsi"} <= set(found)
 
 

@@ -50,7 +50,9 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.cases import (
     security,
     sources,
     takeover,
+    unfinished,
     unknown_facts,
+    upgrade,
     users,
     variables,
 )
@@ -67,6 +69,8 @@ FILES = (
     reachability,
     releases,
     existing_cluster,
+    upgrade,
+    unfinished,
     etcd_data,
     etcd_space,
     pod_network,

@@ -9,7 +9,6 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import (
     configured,
     fact,
     repaired,
-    reset,
     unset,
     value,
 )
@@ -78,7 +77,6 @@ WRONG = [
     ),
     Case("E1096", both(value(SWITCH, False), unlisted_control_plane), "encryption", "cp9", encrypted, repaired),
     Case("E1094", both(ROLLED_BACK, upgraded), "encryption", "kubeadm-config", encrypted, repaired),
-    Case("E1094", both(ROLLED_BACK, reset("cp3")), "encryption", "remove_node.yml", encrypted, repaired),
     Case("E1094", both(restored_with_generated_key, OWN_FLAG), "cp1", "backup", fix=unset(API)),
     Case("E1095", fact("cp1", "cluster", "encryption", "key-0"), "encryption.yaml", "key-0", encrypted, repaired),
     Case("W1097", unset(SWITCH), SWITCH, "false", encrypted, value(SWITCH, False)),

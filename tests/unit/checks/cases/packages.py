@@ -36,7 +36,7 @@ WRONG = [
         "E0517",
         both(fact("w1", "versions", "kubelet", "1.36.3"), package("kubelet", "1.36.3"), package("kubeadm", "1.37.1")),
         "w1 kubeadm",
-        "finish the upgrade with upgrade.yml",
+        "run upgrade.yml",
         deployed,
         fix=repaired,
     ),

@@ -2,15 +2,8 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Cases of _checks/rotation.py."""
 
-from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import Case, fact, value
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import behind_a_vip, deployed, world
-
-JOURNAL = {"rotation_id": "1", "names": ["ca"], "finished": "trust"}
-
-
-def running():
-    return deployed(behind_a_vip())
-
+from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import Case, value
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import world
 
 WRONG = [
     Case("E1220", value("kube_rotate", "ca,etcd"), "kube_rotate", "etcd-ca", fix=value("kube_rotate", "all")),
@@ -21,7 +14,6 @@ WRONG = [
         "=kubernetes",
         fix=value("kube_confirm_rotate", "kubernetes"),
     ),
-    Case("E1222", fact("cp2", "rotation", JOURNAL), "cluster", "switch", running, fact("cp2", "rotation", None)),
 ]
 
 RIGHT = {"several keys to rotate": lambda: world().set("kube_rotate", "ca, etcd-ca")}

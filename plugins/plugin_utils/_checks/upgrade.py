@@ -1,0 +1,173 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Checks of kube_version against a running cluster, and of what an upgrade requires."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from ...module_utils._core import versions
+from ...module_utils._core.advice import HostAction, Route, Run, SetVariable, advise
+from ...module_utils._kubeadm import drift
+from .._plan import predicates, repair, state
+from . import unfinished
+from .common import Rule, about
+from .context import BUILD, UPGRADE, Context
+from .findings import Finding
+from .releases import target
+
+
+def check_version_change(context: Context) -> Iterator[Finding]:
+    """Check that cluster.yml keeps the version, and that upgrade.yml goes up at most one minor version."""
+    desired, current = target(context.inventory), context.version
+    if desired is None or current is None or context.maintains or context.repair_only:
+        return
+    kubelets = state.kubelet_versions(context.inventory, context.facts)
+    # An upgrade that was interrupted early may have changed only kubeadm-config.
+    newest = max([*kubelets.values(), *([current] if context.purpose == BUILD else [])], default=current)
+    lagging = [f"{name} is at {found}" for name, found in predicates.lagging_nodes(kubelets, newest).items()]
+    if lagging and not (context.purpose == UPGRADE and desired == newest):
+        fix = advise(Route(SetVariable("kube_version", str(newest)), Run("upgrade"), when="to finish it"))
+        yield about(
+            context.inventory,
+            "E0507",
+            "kube_version",
+            f"cannot be applied during an unfinished upgrade: {', '.join(lagging)}",
+            fix,
+        )
+    elif context.purpose == UPGRADE:
+        yield from _check_upgrade(context, current, desired)
+    elif desired != current:
+        yield from _check_version_mismatch(context, current, desired)
+
+
+def _kubelet_versions(context: Context) -> dict[str, versions.Version]:
+    """Versions of the nodes' kubelets, by node name."""
+    parsed = {node["name"]: versions.parse(node["version"]) for node in context.cluster_nodes()}
+    return {name: found for name, found in parsed.items() if found is not None}
+
+
+def _check_version_mismatch(
+    context: Context, current: versions.Version, desired: versions.Version
+) -> Iterator[Finding]:
+    inventory, keep = context.inventory, SetVariable("kube_version", str(current))
+    joining = [host for host, _facts in context.joining()]
+    for host in joining:
+        problem = f"would join with Kubernetes {desired}, but the cluster runs {current}"
+        yield Finding("E0510", "", "", problem, advise(keep), host, inventory.origin("kube_version"))
+    if joining:
+        return
+    if desired < current:
+        problem = f"is older than the cluster ({current}), and downgrades are not supported"
+        yield about(inventory, "E0505", "kube_version", problem, advise(keep))
+    else:
+        problem = f"is newer than the cluster ({current}), and cluster.yml does not perform upgrades"
+        yield about(inventory, "E0511", "kube_version", problem, advise(Run("upgrade"), keep))
+
+
+def _check_upgrade(context: Context, current: versions.Version, desired: versions.Version) -> Iterator[Finding]:
+    reason = versions.upgrade_problem(current, desired)
+    if reason:
+        code = "E0505" if desired < current else "E0504"
+        problem = f"is not a valid upgrade from {current}: {reason}"
+        fix = (
+            advise(SetVariable("kube_version", str(current)))
+            if code == "E0505"
+            else f"upgrade to the newest {current.major}.{current.minor + 1} patch release first"
+        )
+        yield about(context.inventory, code, "kube_version", problem, fix)
+        return
+    for name, kubelet in _kubelet_versions(context).items():
+        problem = versions.kubelet_problem(desired, kubelet) or ""
+        if problem:
+            fix = f"upgrade the node to {current} first"
+            yield Finding(
+                "E0513",
+                f"node {name}",
+                f"kubelet {kubelet} would violate the version skew policy with API server {desired}:",
+                problem,
+                fix,
+            )
+    if not context.inventory.etcd_hosts:
+        yield from _check_etcd_upgrade(context, desired)
+        if not versions.rolls_back_etcd(desired):
+            problem = "has a kubeadm bug that restores etcd's data to the wrong directory if the etcd upgrade fails"
+            fix = "use a later patch release, or have a backup ready: docs/upgrade.md explains how to restore the data"
+            yield about(context.inventory, "W0516", "kube_version", problem, fix)
+
+
+def _check_etcd_upgrade(context: Context, desired: versions.Version) -> Iterator[Finding]:
+    """Check that kubeadm can upgrade its etcd in one step, by the rules of etcd's upgrade guides."""
+    parts = versions.components(desired)
+    target_etcd = versions.etcd_version(parts.etcd) if parts else None
+    first = context.first_control_plane()
+    for member in first.etcd_members if first else ():
+        running = versions.parse(member["version"] or "")
+        reason = versions.etcd_upgrade_problem(running, target_etcd) if running and target_etcd else None
+        if reason is None or running is None or target_etcd is None:
+            continue
+        is_next_minor = target_etcd[:2] == (running.major, running.minor + 1)
+        problem = f"cannot be upgraded to {target_etcd}, which comes with Kubernetes {desired}: {reason}"
+        fix = "first upgrade to the Kubernetes versions that come with the intermediate etcd versions"
+        if is_next_minor:
+            problem = (
+                f"will be upgraded directly to {target_etcd} with Kubernetes {desired}, "
+                f"contrary to etcd's upgrade guide ({reason})"
+            )
+            fix = "take a snapshot first (backup.yml); kubeadm performs this upgrade anyway"
+        yield Finding(
+            "W0509" if is_next_minor else "E0508", f"etcd member {member['name']}", str(running), problem, fix
+        )
+
+
+def check_nodes_ready(context: Context) -> Iterator[Finding]:
+    """Check that every node is Ready before an upgrade, except workers without facts and the hosts of E1030."""
+    if context.purpose != UPGRADE:
+        return
+    inventory = context.inventory
+    hosts = {inventory.node_name(host): host for host in inventory.nodes}
+    skipped = {*(set(inventory.workers) - context.facts.keys()), *state.hosts_to_repair(inventory, context.facts)}
+    for name in (node["name"] for node in context.cluster_nodes() if not node["ready"]):
+        host = hosts.get(name, name)
+        if host not in skipped:
+            listed = [] if name in hosts else [HostAction.ADD_TO_INVENTORY.of(name)]
+            replace = Route(
+                *listed, HostAction.REPLACE.of(host), *unfinished.repair_steps(context), when="if it is lost"
+            )
+            remove = Route(*listed, Run("remove_node", {"kube_remove_hosts": host}))
+            fix = advise(Route(Run("check"), when="to find the cause"), replace, remove)
+            yield Finding("E1010", f"node {name}", "", "is NotReady", fix)
+
+
+def check_hosts_joined(context: Context) -> Iterator[Finding]:
+    """Check that no host needs a repair, which upgrade.yml does not do. One working load balancer is enough."""
+    if context.purpose != UPGRADE or not context.cluster_nodes():
+        return
+    inventory = context.inventory
+    hosts = state.hosts_to_repair(inventory, context.facts)
+    has_endpoint = not set(inventory.load_balancers) <= {*hosts, *context.lost}
+    for host in hosts:
+        if host in inventory.nodes or host in inventory.etcd_hosts or not has_endpoint:
+            problem = "has not joined the cluster, and upgrade.yml does not set up hosts"
+            yield Finding("E1030", "", "", problem, unfinished.repair_first(context), host)
+
+
+def check_stored_settings(context: Context) -> Iterator[Finding]:
+    """Check that kubeadm-config has the settings that cluster.yml applied. kubeadm upgrade drops all others."""
+    first = context.first_control_plane()
+    if first is None or context.purpose != UPGRADE:
+        return
+    stored, current = first.stored_config.cluster, repair.refreshed(first, context.plan["configuration"])
+    for name, applied in first.running_config.applied.items():
+        missing = set(drift.component_settings(current, name)).difference(drift.component_settings(stored, name))
+        if missing.intersection(applied):
+            problem = f"lacks settings that {name} runs with, as after a restore; the upgrade would remove them"
+            yield Finding("E1081", "kubeadm-config", "", problem, unfinished.repair_first(context))
+
+
+RULES = (
+    Rule("E0511", check_version_change),
+    Rule("E1010", check_nodes_ready),
+    Rule("E1030", check_hosts_joined),
+    Rule("E1081", check_stored_settings),
+)

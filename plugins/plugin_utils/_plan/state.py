@@ -1,0 +1,133 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""The state of a cluster, derived from the facts, and what each playbook may do in it.
+
+A repair brings a host to the version, keys and configuration that the cluster has now. A change moves the cluster to
+the inventory. An unfinished operation postpones changes, but never repairs.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from enum import Enum
+
+from ...module_utils._core import versions
+from ...module_utils._core.addresses import ETCD_CLIENT_PORT
+from ...module_utils._core.versions import Version
+from ...module_utils._etcd.release import default_version
+from ...module_utils._facts.model import HostFacts
+from ...module_utils._facts.records import Unknown
+from ...module_utils._kubeadm.host_state import COMPLETE
+from ...module_utils._rotation.stages import Journal
+from .._inventory.model import Inventory
+
+Facts = Mapping[str, HostFacts]
+
+
+class State(Enum):
+    """The operation that is unfinished."""
+
+    STEADY = "none"
+    UPGRADING = "upgrade"
+    ROTATING = "key rotation"
+
+
+class Permission(Enum):
+    RUN = "runs"
+    REPAIR = "only repairs"
+    REFUSE = "refuses"
+
+
+_RUN, _REPAIR, _REFUSE = Permission
+#: What each playbook may do, in the order of `State`. `make docs` writes this table into docs/safety.md.
+TABLE: Mapping[str, tuple[Permission, ...]] = {
+    "cluster": (_RUN, _REPAIR, _REPAIR),
+    "upgrade": (_RUN, _RUN, _REFUSE),
+    "renew_certs": (_RUN, _RUN, _REFUSE),
+    **dict.fromkeys(("rotate", "remove_node", "patch", "maintenance", "defrag", "backup"), (_RUN, _RUN, _RUN)),
+    **dict.fromkeys(("restore", "check", "kubeconfig", "reset"), (_RUN, _RUN, _RUN)),
+}
+
+
+def permission(playbook: str, state: State) -> Permission:
+    return TABLE[playbook][list(State).index(state)]
+
+
+def of(inventory: Inventory, facts: Facts) -> State:
+    """The cluster's state. If several operations are unfinished, it names the one that has to finish first."""
+    if journals(inventory, facts):
+        return State.ROTATING
+    return State.UPGRADING if upgrade_target(inventory, facts) else State.STEADY
+
+
+def journals(inventory: Inventory, facts: Facts) -> list[Journal]:
+    """The progress of a key rotation. Workers do not count: one may have missed the end of a rotation."""
+    servers = (facts[host] for host in (*inventory.control_planes, *inventory.etcd_hosts) if host in facts)
+    return [server.rotation for server in servers if server.rotation]
+
+
+def version(inventory: Inventory, facts: Facts) -> Version | None:
+    """The Kubernetes version of the cluster, at which hosts join. None if no API server reports one.
+
+    A restore rolls kubeadm-config back, so the control planes can be newer. A package or an image that was upgraded
+    manually does not count: both kubeadm and the API server must have the version.
+    """
+    found = []
+    for server in _joined(inventory.control_planes, facts).values():
+        running = (server.cluster.running_configuration or {}) if server.cluster else {}
+        image, kubeadm = versions.parse(str(running.get("kubernetesVersion", ""))), _installed(server, "kubeadm")
+        found += [versions.parse(server.cluster_version), min(image, kubeadm) if image and kubeadm else None]
+    return max(filter(None, found), default=None)
+
+
+def kubelet_versions(inventory: Inventory, facts: Facts) -> dict[str, Version]:
+    """The kubelet version of each control plane. Node objects are not used, because a restore rolls them back."""
+    servers = _joined(inventory.control_planes, facts)
+    return {host: found for host, server in servers.items() if (found := _installed(server, "kubelet"))}
+
+
+def upgrade_target(inventory: Inventory, facts: Facts) -> Version | None:
+    """The version of an unfinished upgrade. Its first step installs kubeadm on all nodes, and its last the kubelet."""
+    current = version(inventory, facts)
+    if current is None:
+        return None
+    targets = [current for kubelet in kubelet_versions(inventory, facts).values() if kubelet < current]
+    for node in _joined(inventory.nodes, facts).values():
+        kubeadm, kubelet = _installed(node, "kubeadm"), _installed(node, "kubelet")
+        if kubeadm and kubelet and kubeadm > min(kubelet, current):
+            targets.append(max(kubeadm, current))
+    return max(targets, default=None)
+
+
+def hosts_to_repair(inventory: Inventory, facts: Facts) -> list[str]:
+    """The reachable hosts that lack a role which the inventory gives them: node, etcd member or load balancer."""
+    nodes = set(inventory.nodes)
+
+    def needs_repair(host: str, found: HostFacts) -> bool:
+        lacks_etcd = not isinstance(found.ports, Unknown) and str(ETCD_CLIENT_PORT) not in found.ports
+        lacks_haproxy = not isinstance(found.load_balancer, Unknown) and not found.load_balancer["binds"]
+        return (
+            (host in nodes and found.state != COMPLETE)
+            or (host in inventory.etcd_hosts and lacks_etcd)
+            or (host in inventory.load_balancers and lacks_haproxy)
+        )
+
+    return [host for host in inventory.hosts if host in facts and needs_repair(host, facts[host])]
+
+
+def with_running_versions(inventory: Inventory, facts: Facts) -> Inventory:
+    """The inventory for a repair: with the versions of Kubernetes and external etcd that the cluster runs."""
+    members = (member for server in facts.values() for member in server.etcd_members if inventory.etcd_hosts)
+    running = max(filter(None, (versions.parse(member["version"] or "") for member in members)), default="")
+    desired = inventory.text("kube_etcd_version") or default_version(inventory.text("kube_version"))
+    # A checksum in the inventory verifies only the inventory's version.
+    etcd = desired if inventory.text("kube_etcd_archive_checksum") else str(running) or desired
+    return inventory.with_value("kube_version", str(version(inventory, facts))).with_value("kube_etcd_version", etcd)
+
+
+def _joined(hosts: Iterable[str], facts: Facts) -> dict[str, HostFacts]:
+    return {host: facts[host] for host in hosts if host in facts and facts[host].state == COMPLETE}
+
+
+def _installed(host_facts: HostFacts, binary: str) -> Version | None:
+    return versions.parse((host_facts.versions or {}).get(binary, ""))
