@@ -79,6 +79,7 @@ from ..module_utils._drain.drain_preview import preview_drains
 from ..module_utils._drain.eviction import Policy
 from ..module_utils._kubeadm import cluster_facts
 from ..module_utils._lifecycle import upgrade_plan
+from ..module_utils._lifecycle.upgrade import proxy_version
 
 NAMESPACE = "kube-system"
 
@@ -106,7 +107,9 @@ def plan(params: Params, kubectl: Kubectl) -> Result:
     target = upgrade_plan.Target.of(params["version"], params["images"])
     objects = kubectl.list("pods,deployments.apps,daemonsets.apps", NAMESPACE)
     components = upgrade_plan.running_tags(of_kind(objects, Pod))
-    planned = upgrade_plan.steps(params["hosts"], kubectl.nodes(), components, configured_version(kubectl), target)
+    planned = upgrade_plan.steps(
+        params["hosts"], kubectl.nodes(), components, configured_version(kubectl), target, proxy_version(kubectl)
+    )
     policy = Policy(params["empty_dir"], params["unmanaged"])
     pods, blocked = preview_drains(kubectl, {step.host: step.node for step in planned if step.drain}, policy)
     workloads = of_kind(objects, Workload, "Deployment", "DaemonSet")

@@ -127,7 +127,11 @@ def read_versions(runner: Runner, disk: Disk) -> kubeadm_upgrade.Versions:
     control_planes = cast(list[Node], kubectl.list("nodes", selector=nodes.CONTROL_PLANE_LABEL))
     kubelet_versions = tuple(nodes.summary(node)["version"] for node in control_planes)
     return kubeadm_upgrade.Versions(
-        manifests, kubelet_version, cluster_facts.configured_version(kubectl), kubelet_versions
+        manifests,
+        kubelet_version,
+        cluster_facts.configured_version(kubectl),
+        kubelet_versions,
+        kubeadm_upgrade.proxy_version(kubectl),
     )
 
 

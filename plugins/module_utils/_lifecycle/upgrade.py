@@ -12,10 +12,11 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
+from .._api.kubectl import Kubectl
 from .._core.paths import API_SERVER, COMPONENTS
-from .._kubeadm import pod_manifest
+from .._kubeadm import cluster_objects, config_facts, pod_manifest
 from .._kubeadm.documents import API_VERSION, Document
-from .upgrade_plan import tag
+from .upgrade_plan import has_outdated_addons, tag
 
 APPLY = "apply"
 NODE = "node"
@@ -36,13 +37,14 @@ class Versions:
     """The versions on a host: each component's image tag, and the kubelet version.
 
     On a control plane, `configured` is the version in the stored ClusterConfiguration, and `control_planes` has the
-    kubelet versions of all control plane nodes.
+    kubelet versions of all control plane nodes. For `proxy`, see `proxy_version`.
     """
 
     manifests: Mapping[str, str]
     kubelet: str
     configured: str = ""
     control_planes: tuple[str, ...] = ()
+    proxy: str = ""
 
     @property
     def control_plane(self) -> bool:
@@ -53,6 +55,18 @@ class Versions:
 def manifest_tag(text: str) -> str:
     """The tag of the first image in a static pod's manifest, "" if there is none."""
     return next(map(tag, pod_manifest.images(text)), "")
+
+
+def proxy_version(kubectl: Kubectl) -> str:
+    """The image tag of kube-proxy, "" unless kubeadm upgrades it."""
+    daemon_set = kubectl.workload("daemonset", "kube-proxy", cluster_objects.SYSTEM)
+    if daemon_set is None:
+        return ""
+    stored = config_facts.stored(kubectl)
+    is_managed = stored.proxy and cluster_objects.KUBE_PROXY not in cluster_objects.disabled_addon_phases(
+        stored.cluster
+    )
+    return tag(daemon_set["spec"]["template"]["spec"]["containers"][0].get("image", "")) if is_managed else ""
 
 
 def reasons(versions: Versions, version: str) -> list[str]:
@@ -69,6 +83,8 @@ def reasons(versions: Versions, version: str) -> list[str]:
         outdated.append(f"the version in kubeadm-config is {versions.configured or 'missing'}")
     if versions.kubelet != version:
         outdated.append(f"the kubelet is {versions.kubelet or 'not installed'}")
+    if has_outdated_addons(versions.proxy, versions.control_planes, version):
+        outdated.append(f"kube-proxy is at version {versions.proxy}")
     return outdated
 
 

@@ -10,11 +10,12 @@ pods and its kubelet have the new version. That also holds after an interruption
 from __future__ import annotations
 
 import math
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 
 from .._api import nodes
 from .._api.schema import Node, Pod, Workload
+from .._core import versions
 from .._core.paths import COMPONENTS
 from .._drain.eviction import RUN, UNSCHEDULABLE, Blocker, Cordon
 from .._kubeadm.host_state import CONTROL_PLANE, WORKER
@@ -72,17 +73,24 @@ def running_tags(pods: Sequence[Pod]) -> dict[str, dict[str, str]]:
     return tags
 
 
+def has_outdated_addons(proxy: str, control_planes: Iterable[str], version: str) -> bool:
+    """kubeadm upgrades the add-ons with the last control plane, so never if that one is replaced or removed."""
+    current, desired = versions.parse(proxy), versions.parse(version)
+    return bool(current and desired and current < desired) and set(control_planes) == {version}
+
+
 def steps(
     hosts: Mapping[str, str],
     node_objects: Sequence[Node],
     components: Mapping[str, Mapping[str, str]],
     configured: str,
     target: Target,
+    proxy: str = "",
 ) -> list[HostStep]:
     """The steps in order: control planes, then workers, each in the order of `hosts` (host to node name).
 
-    `configured` is the version in kubeadm's ClusterConfiguration. If it differs from the target, the first
-    control plane gets a step even if all of its components are up to date.
+    `configured` is the version in kubeadm's ClusterConfiguration. If it or the version of kube-`proxy` is outdated,
+    the first control plane gets a step even if all of its components are up to date.
     """
     by_name = {node["metadata"]["name"]: node for node in node_objects}
     planned = []
@@ -99,7 +107,9 @@ def steps(
         )
         planned.append(HostStep(host, name, CONTROL_PLANE if control_plane else WORKER, can_drain, changes))
     planned.sort(key=lambda step: step.kind != CONTROL_PLANE)
-    config_covered = configured == target.version or any(step.changes for step in planned if step.kind == CONTROL_PLANE)
+    kubelets = (one["version"] for one in map(nodes.summary, node_objects) if nodes.CONTROL_PLANE_ROLE in one["roles"])
+    is_current = configured == target.version and not has_outdated_addons(proxy, kubelets, target.version)
+    config_covered = is_current or any(step.changes for step in planned if step.kind == CONTROL_PLANE)
     return [
         step if step.changes or (index == 0 and not config_covered) else HostStep(step.host, step.node, DONE, False, ())
         for index, step in enumerate(planned)

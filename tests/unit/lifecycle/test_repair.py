@@ -191,9 +191,9 @@ def test_addons_are_upgraded_before_the_version_is_stored(tmp_path, monkeypatch)
     cluster = Cluster(tmp_path)
     assert cluster.repair(check=True, refresh="1.37.1")["restored"] == [KUBEADM]
     assert not cluster.configs
-    cluster.runner.on("get deployment coredns")
+    cluster.runner.on("get deployment coredns", Result(1, "", 'Error from server (NotFound): "coredns" not found'))
     cluster.repair(refresh="1.37.1")
-    assert list(cluster.configs) == ["addon coredns", "addon kube-proxy", "upload-config kubeadm"]
+    assert list(cluster.configs) == ["addon kube-proxy", "addon coredns", "upload-config kubeadm"]
     assert {documents.find(one, "ClusterConfiguration")["kubernetesVersion"] for one in cluster.configs.values()} == {
         "v1.37.1"
     }

@@ -46,3 +46,12 @@ def test_an_interrupted_upgrade_of_the_first_control_plane_is_repeated_in_full(
     """kubeadm stores the new version in the cluster's configuration before its other cluster-wide steps."""
     seen = Versions(dict.fromkeys(COMPONENTS, "1.36.3"), "1.36.3", configured, kubelets)
     assert kubeadm_upgrade.command(seen, "1.37.1", "/c")[:3] == ["kubeadm", "upgrade", command]
+
+
+@pytest.mark.parametrize(
+    ("proxy", "other_kubelet", "is_due"),
+    [("1.36.3", "1.37.3", True), ("1.36.3", "1.36.3", False), ("1.37.4", "1.37.3", False), ("", "1.37.3", False)],
+)
+def test_addons_that_the_last_control_plane_missed_are_upgraded(proxy, other_kubelet, is_due):
+    found = Versions({"kube-apiserver": "1.37.3"}, "1.37.3", "1.37.3", ("1.37.3", other_kubelet), proxy)
+    assert bool(kubeadm_upgrade.reasons(found, "1.37.3")) == is_due

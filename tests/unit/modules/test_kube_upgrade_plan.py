@@ -29,6 +29,7 @@ def kubectl(workload: Json, configuration: str = "kubernetesVersion: v1.36.3\n")
     budgets = [budget("web", {"matchLabels": {"app": "web"}})]
     return Kubectl(
         FakeRunner()
+        .on("get daemonset", Result(1, "", "(NotFound)"))
         .on("kubectl get nodes", Result(0, json.dumps({"items": nodes})))
         .on("kubectl get pods,deployments.apps,daemonsets.apps", Result(0, json.dumps({"items": [deployment]})))
         .on("kubectl get configmap kubeadm-config", Result(0, json.dumps(config)))

@@ -80,6 +80,7 @@ class FakeHost:
             .on("kubeadm version", Result(0, "v1.37.1\n"))
             .on("kubectl get configmap kubeadm-config", self._configmap)
             .on("kubectl get nodes", self._nodes)
+            .on("get daemonset", Result(1, "", "(NotFound)"))
             .on("get deployment", Result(1, "", "(NotFound)"))
             .on("kubectl get configmap kubeadm-config kubelet-config", self._configmaps)
             .on("kubectl get configmap cluster-info", Result(0, "{}"))
