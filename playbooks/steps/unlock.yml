@@ -1,5 +1,5 @@
 ---
-# The task is delegated, because --limit may exclude the control plane that holds the lock.
+# Releases the lock on all control planes. A run that does not get here releases it when ansible-playbook exits.
 - name: Release the cluster lock
   hosts: "{{ groups['quorum_planned'] | default([]) }}"
   gather_facts: false

@@ -11,6 +11,7 @@ version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Acquires a lock on this host. If another run holds it, the module fails and reports who holds it and since when.
+  - With O(keep_alive), the lock lasts as long as the run. The playbooks hold it this way on all control planes.
   - The lock of a killed run expires with its lease. If that run was started on the same controller, the next run sees
     that its process has ended and acquires the lock immediately.
   - If the host has the certificate renewal timer, the lock is also recorded in the Lease C(quorum-cluster-lock), where
@@ -22,9 +23,32 @@ options:
     choices: [present, absent]
     default: present
   lease:
-    description: Seconds after which the lock expires. A longer run must renew it.
+    description: Seconds after which the lock expires. A longer run must renew it. Ignored with O(keep_alive).
     type: int
     default: 7200
+  keep_alive:
+    description:
+      - Renew the lock in the background, and release it when C(ansible-playbook) exits. If the run loses the lock, the
+        collection's modules refuse further changes.
+      - This also applies to the run's later tasks of this module. O(state=absent) then releases the lock on all hosts.
+    type: bool
+    default: false
+    version_added: 1.1.0
+  required:
+    description: If V(false), succeed without the lock if the host is unreachable or cannot run modules.
+    type: bool
+    default: true
+    version_added: 1.1.0
+  wait:
+    description: Wait for a certificate renewal that is in progress.
+    type: bool
+    default: true
+    version_added: 1.1.0
+  break_lock:
+    description: The ID of a lock to take over. Set by the action plugin from the extra variable C(kube_break_lock).
+    type: str
+    default: ''
+    version_added: 1.1.0
   shared:
     description: Also store the lock in the Lease that certificate renewal timers check, even if this host has no timer.
     type: bool
@@ -93,14 +117,19 @@ def acquire_or_release(module: AnsibleModule, lock_file: run_lock.LockFile, now:
         result["holder"] = asdict(lock)
     if params["state"] == "absent":
         if held_by_this_run and not module.check_mode:
-            lock_file.release()
+            lock_file.release(params["run_id"])
         return result
-    error = run_lock.refusal(lock, params["run_id"], params["dead_run"], now)
-    if error:
+    since = lock.since if lock and held_by_this_run else now
+    seconds, renewed = (run_lock.KEEP_ALIVE_SECONDS, now) if params["keep_alive"] else (params["lease"], 0)
+    desired = run_lock.Lock(params["run_id"], params["who"], since, now + seconds, shared, renewed)
+    if lock_file.is_revoked(desired):
+        raise run_lock.lost("another run took it over")
+    is_stale = lock and (lock.run_id == params["dead_run"] or lock.name == params["break_lock"])
+    if lock and lock.blocks(desired.run_id, now) and not is_stale:
+        error = run_lock.refusal(lock)
         return dict(result, failed=True, msg=str(error), code=error.code)
     if not module.check_mode:
-        since = lock.since if lock and held_by_this_run else now
-        lock_file.take(run_lock.Lock(params["run_id"], params["who"], since, now + params["lease"], shared), lock)
+        lock_file.take(desired, lock)
     return result
 
 
@@ -124,7 +153,9 @@ def run(
         return acquire_or_release(module, lock_file, clock())
 
     def renewing(lock: run_lock.Lock | None) -> list[str]:
-        return [f"{lock.who} holds the cluster lock"] if lock and lock.is_timer and lock.blocks(run_id, clock()) else []
+        if module.params["wait"] and lock and lock.is_timer and lock.blocks(run_id, clock()):
+            return [f"{lock.who} holds the cluster lock"]
+        return []
 
     def wait_for_timer(holder: Callable[[], run_lock.Lock | None]) -> None:
         fix = f"check journalctl -u {paths.RENEWAL_UNIT} on that host, and run again"
@@ -132,13 +163,20 @@ def run(
 
     wait_for_timer(lock_file.held)
     result = acquire_or_release(module, lock_file, clock(), module.params["shared"] or has_timer or was_shared)
+    if result.get("failed"):
+        return result
     acquired = lock_file.held()
-    if acquired and acquired.shared and not result.get("failed"):
+    if previous and previous.name == module.params["break_lock"]:
+        # If that run is still alive, it starts no change after this time.
+        sleep(min(max(0, previous.renewed + run_lock.VALID_SECONDS - clock()), run_lock.VALID_SECONDS))
+    if acquired and acquired.shared:
+        # The next control plane may yet refuse this run. So another playbook keeps the Lease until the first renewal.
+        take_over = previous is not None or not module.params["keep_alive"]
         try:
-            wait_for_timer(lambda: lease.take(acquired))
+            wait_for_timer(lambda: lease.take(acquired, take_over))
         except QuorumError as error:
             if error.code == TIMER_IS_BUSY:
-                lock_file.release()
+                lock_file.release(run_id)
                 raise
             result["warnings"] = [f"Renewal timers on other hosts cannot see the cluster lock: {error.problem}"]
     return result
@@ -149,6 +187,10 @@ def main() -> None:
         argument_spec={
             "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
             "lease": {"type": "int", "default": 7200},
+            "keep_alive": {"type": "bool", "default": False},
+            "required": {"type": "bool", "default": True},
+            "wait": {"type": "bool", "default": True},
+            "break_lock": {"type": "str", "default": ""},
             "shared": {"type": "bool", "default": False},
             "run_id": {"type": "str"},
             "who": {"type": "str", "default": "somebody"},

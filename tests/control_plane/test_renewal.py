@@ -26,6 +26,7 @@ def lease(plane: ControlPlane) -> cluster_lock.LockLease:
 def playbook_lock(plane: ControlPlane, directory: Path, state: str) -> None:
     """Run kube_lock on another control plane, whose lock file is in `directory`."""
     params = {"state": state, "run_id": "run", "who": "ann", "lease": 600, "dead_run": "", "shared": False}
+    params |= {"keep_alive": False, "wait": True, "break_lock": ""}
     module = SimpleNamespace(params=params, check_mode=False)
     assert not {"failed", "warnings"} & set(kube_lock.run(module, LockFile(str(directory)), lease(plane), True))
 

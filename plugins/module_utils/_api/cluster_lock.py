@@ -3,8 +3,9 @@
 
 """The Lease that makes the cluster lock visible to the timers on all control planes.
 
-A lock file on one control plane prevents concurrent playbook runs, even without an API server. Timers on other hosts
-cannot see that file, so a playbook copies its lock into the Lease. A timer holds the Lease and its host's lock file.
+Lock files on the control planes prevent concurrent playbook runs, even without an API server. A host that has just
+rebooted, or that the run cannot reach, has no such file, so a playbook copies its lock into the Lease. A timer holds
+the Lease and its host's lock file.
 """
 
 from __future__ import annotations
@@ -48,11 +49,11 @@ class LockLease:
         self._kubectl = kubectl
         self._clock = clock
 
-    def take(self, lock: Lock) -> Lock | None:
+    def take(self, lock: Lock, take_over: bool = True) -> Lock | None:
         """Acquire the Lease and return None, or return the holder that prevents it.
 
-        A playbook may take the Lease from another playbook: it already holds the lock file, so the other holder is
-        stale. That happens after a killed run, and after a restore, because backups are taken under the lock.
+        With `take_over`, a playbook takes the Lease from another playbook: it holds the lock files, so the other one
+        is stale. That happens after a killed run, and after a restore, because backups are taken under the lock.
         """
         spec = {
             "holderIdentity": lock.run_id,
@@ -62,7 +63,8 @@ class LockLease:
         for _attempt in range(ATTEMPTS):
             lease = self._read()
             holder = holder_of(lease)
-            if holder and holder.blocks(lock.run_id, self._clock()) and (holder.is_timer or lock.is_timer):
+            is_stale = take_over and holder and not (holder.is_timer or lock.is_timer)
+            if holder and holder.blocks(lock.run_id, self._clock()) and not is_stale:
                 return holder
             if self._write(lease, spec, lock.who):
                 return None

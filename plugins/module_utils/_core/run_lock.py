@@ -3,15 +3,18 @@
 
 """The cluster lock on a host: a file on a tmpfs that records the holder, the start time and the expiry time.
 
-A reboot removes it. If its holder dies, the lock expires.
+A run holds it on every control plane. A reboot removes it until the next renewal. If its holder dies, the lock expires.
 """
 
 from __future__ import annotations
 
+import contextlib
 import fcntl
+import hashlib
 import json
 import os
 import time
+from collections.abc import Iterator
 from dataclasses import asdict, dataclass
 
 from .disk import Disk
@@ -21,6 +24,11 @@ from .long_command import RUN_DIRECTORY, remove_files, write_private
 FILE = "lock.json"
 #: The run ID of a timer is this prefix and its node name. Its lock expires after TIMER_SECONDS.
 TIMER_PREFIX, TIMER_SECONDS = "timer/", 900
+#: A lock that its run keeps alive expires this long after the last renewal.
+KEEP_ALIVE_SECONDS = 300
+#: A run starts changes only this long after a renewal. A run that breaks the lock waits until that time is over.
+VALID_SECONDS = 60
+HELD, LOST = "E2251", "E2252"
 
 
 @dataclass(frozen=True)
@@ -32,6 +40,12 @@ class Lock:
     since: float
     expires: float
     shared: bool = False  # also recorded in the Lease of _api/cluster_lock.py
+    renewed: float = 0  # 0 unless its run keeps it alive
+
+    @property
+    def name(self) -> str:
+        """A short form of `run_id` that needs no quotes in a shell or in YAML."""
+        return "run-" + hashlib.sha256(self.run_id.encode()).hexdigest()[:8]
 
     @property
     def is_timer(self) -> bool:
@@ -46,20 +60,27 @@ def parse(text: str) -> Lock | None:
     try:
         stored = json.loads(text)
         since, expires = float(stored["since"]), float(stored["expires"])
-        return Lock(str(stored["run_id"]), str(stored["who"]), since, expires, bool(stored.get("shared")))
+        shared, renewed = bool(stored.get("shared")), float(stored.get("renewed", 0))
+        return Lock(str(stored["run_id"]), str(stored["who"]), since, expires, shared, renewed)
     except (ValueError, KeyError, TypeError):
         return None
 
 
-def refusal(held: Lock | None, run_id: str, dead_run: str, now: float) -> QuorumError | None:
-    """The error if another run holds the lock. None if it is free, expired, or held by `run_id` or `dead_run`."""
-    if held is None or held.run_id == dead_run or not held.blocks(run_id, now):
-        return None
+def refusal(held: Lock) -> QuorumError:
+    """The error for a run that needs this lock."""
+    renewed = f", and last renewed it at {format_time(held.renewed)}" if held.renewed else ""
     return QuorumError(
-        "E2251",
-        f"{held.who} has held the cluster lock since {format_time(held.since)} (run {held.run_id})",
-        f"wait for that run to finish; if it was killed, the lock expires at {format_time(held.expires)}",
+        HELD,
+        f"{held.who} has held the cluster lock since {format_time(held.since)}{renewed}",
+        f"wait for that run to finish; if it was killed, run again with -e kube_break_lock={held.name} "
+        f"or after the lock expires at {format_time(held.expires)}",
     )
+
+
+def lost(reason: str) -> QuorumError:
+    """The error for a run that no longer holds the lock."""
+    fix = "run the playbook again when the control planes are reachable and no other run is active"
+    return QuorumError(LOST, f"this run has lost the cluster lock: {reason}", fix)
 
 
 def format_time(timestamp: float) -> str:
@@ -73,20 +94,43 @@ class LockFile:
     def __init__(self, directory: str = RUN_DIRECTORY) -> None:
         self._directory = directory
         self._path = os.path.join(directory, FILE)
+        self._revoked = self._path + ".revoked"
 
     def held(self) -> Lock | None:
         """The current lock, or None."""
         return parse(Disk().read(self._path))
 
     def take(self, lock: Lock, previous: Lock | None) -> None:
-        """Acquire the lock. Raises QuorumError if the file has changed since the caller read `previous` from it."""
+        """Acquire or renew the lock. Raises QuorumError if another run has done so since the caller read `previous`."""
+        with self._guard():
+            held = self.held()
+            if held and held.run_id != lock.run_id:
+                if held != previous:
+                    raise refusal(held)
+                if held.renewed:
+                    _replace(self._revoked, f"{Disk().read(self._revoked)}{held.name}\n")
+            _replace(self._path, json.dumps(asdict(lock)))
+
+    def is_revoked(self, lock: Lock) -> bool:
+        """Whether another run has taken this lock over, even if that run has finished since."""
+        return lock.name in Disk().read(self._revoked).split()
+
+    def release(self, run_id: str) -> None:
+        """Remove the lock if this run holds it."""
+        with self._guard():
+            held = self.held()
+            if held and held.run_id == run_id:
+                remove_files([self._path])
+
+    @contextlib.contextmanager
+    def _guard(self) -> Iterator[None]:
         os.makedirs(self._directory, mode=0o700, exist_ok=True)
         with open(self._path + ".guard", "w") as guard:
             fcntl.flock(guard, fcntl.LOCK_EX)
-            if self.held() != previous:
-                raise QuorumError("E2251", "another run has just acquired the cluster lock", "wait for it to finish")
-            write_private(self._path, json.dumps(asdict(lock)))
+            yield
 
-    def release(self) -> None:
-        """Remove the lock."""
-        remove_files([self._path])
+
+def _replace(path: str, content: str) -> None:
+    """Write atomically, because readers do not hold the guard."""
+    write_private(path + ".new", content)
+    os.replace(path + ".new", path)

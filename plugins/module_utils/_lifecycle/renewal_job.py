@@ -143,7 +143,7 @@ class Job:
                 yield has_lease
         finally:
             if self._file.held() == lock:
-                self._file.release()
+                self._file.release(lock.run_id)
             with contextlib.suppress(QuorumError):  # an unreleased Lease expires by itself
                 self._lease.release(lock.run_id)
 

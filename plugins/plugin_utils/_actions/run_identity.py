@@ -10,16 +10,31 @@ import os
 import socket
 
 SEPARATOR = ":"
+HOST_NAME = socket.gethostname()  # read once, because a laptop's name can change with its network during a run
 
 
-def start_time(pid: int) -> str:
-    """The start time of a process in clock ticks since boot (proc(5), field 22 of stat); "" if it is unknown."""
+def _stat_field(pid: int, number: int) -> str:
+    """A field of /proc/PID/stat, numbered as in proc(5); "" if it is unknown."""
     try:
         with open(f"/proc/{pid}/stat") as stream:
             # The name in parentheses may contain spaces; the fields after it do not.
-            return stream.read().rpartition(")")[2].split()[19]
+            return stream.read().rpartition(")")[2].split()[number - 3]
     except (OSError, IndexError):
         return ""
+
+
+def start_time(pid: int) -> str:
+    """The start time of a process in clock ticks since boot; "" if it is unknown."""
+    return _stat_field(pid, 22)
+
+
+def is_running(pid: int) -> bool:
+    """Whether a process of this user exists. Without /proc, a zombie counts too."""
+    try:
+        os.kill(pid, 0)
+    except OSError:
+        return False
+    return _stat_field(pid, 3) != "Z"
 
 
 def boot_id() -> str:
@@ -41,7 +56,7 @@ def pid_namespace() -> str:
 
 def run_id(pid: int) -> str:
     """The id of the run with this main process: host name, boot id, PID namespace, PID and start time."""
-    return SEPARATOR.join([socket.gethostname(), boot_id(), pid_namespace(), str(pid), start_time(pid)])
+    return SEPARATOR.join([HOST_NAME, boot_id(), pid_namespace(), str(pid), start_time(pid)])
 
 
 def who() -> str:
@@ -50,18 +65,19 @@ def who() -> str:
         user = getpass.getuser()
     except (KeyError, OSError):
         user = str(os.getuid())
-    return f"{user}@{socket.gethostname()}"
+    return f"{user}@{HOST_NAME}"
 
 
 def is_gone(run: str) -> bool:
     """Whether a run on this controller has exited. False for runs on other controllers, which cannot be inspected.
 
     Containers can share host name and boot id without seeing each other's processes, so the PID namespace must match.
+    So must the boot id, because two machines can have the same name.
     """
     parts = run.split(SEPARATOR)
     if len(parts) != 5:
         return False
     host, run_boot, run_namespace, pid, run_start = parts
-    if host != socket.gethostname() or run_namespace != pid_namespace() or not run_start or not pid.isdigit():
+    if (host, run_boot, run_namespace) != (HOST_NAME, boot_id(), pid_namespace()) or not run_start or not pid.isdigit():
         return False
-    return run_boot != boot_id() or start_time(int(pid)) != run_start
+    return start_time(int(pid)) != run_start

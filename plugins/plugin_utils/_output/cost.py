@@ -24,7 +24,7 @@ class Cost:
         self.results[host] += 1
         self.changed[host] += bool(result.get("changed"))
         if connected:
-            self.round_trips[host] += executions(result)
+            self.round_trips[host] += not result.get("skipped")
 
     def as_dict(self, elapsed: float, cpu: float) -> dict[str, object]:
         """Return the counts, the elapsed time and the controller's CPU time, for the JSON file."""
@@ -46,13 +46,3 @@ class Cost:
         hosts = max(len(self.results), 1)
         totals = f"{elapsed:.1f} s, {cpu:.1f} s of controller CPU time, {cpu / hosts:.2f} s per host"
         return [f"Cost: {totals}", *columns(rows)]
-
-
-def executions(result: Mapping[str, object]) -> int:
-    """Return how often a module ran for a result: once per loop item, not counting skipped ones."""
-    if result.get("skipped"):
-        return 0
-    items = result.get("results")
-    if isinstance(items, list) and items and all(isinstance(item, Mapping) for item in items):
-        return sum(executions(item) for item in items)
-    return 1

@@ -6,6 +6,5 @@
 - name: End | Release the cluster lock on all control planes
   quorum.kubernetes.kube_lock:
     state: absent
-  delegate_to: "{{ item }}"
-  loop: "{{ __patch_control_planes }}"
+  delegate_to: "{{ quorum_plan.first_control_plane }}"
   run_once: true

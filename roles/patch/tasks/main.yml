@@ -1,11 +1,4 @@
 ---
-# While one control plane reboots, another run would look for the lock on the next one.
-- name: Hold the cluster lock on all control planes
-  quorum.kubernetes.kube_lock:
-  delegate_to: "{{ item }}"
-  loop: "{{ __patch_control_planes }}"
-  run_once: true
-
 - name: Check etcd before the first change
   ansible.builtin.import_tasks: quorum.yml
 

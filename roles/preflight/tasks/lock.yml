@@ -1,13 +1,13 @@
 ---
-# Another run may hold the lock on any reachable control plane.
-- name: Acquire the lock
+# All runs lock the control planes in the same order, and stop at the first refusal. So if two start at once, one proceeds.
+- name: Acquire the cluster lock
   quorum.kubernetes.kube_lock:
+    keep_alive: true
+    required: "{{ item in __preflight_lock_required | default([]) }}"
+  delegate_to: "{{ item }}"
+  loop: "{{ __preflight_lock_hosts | default(preflight_control_planes) | sort }}"
+  loop_control:
+    break_when: __preflight_lock is failed or __preflight_lock is unreachable
   register: __preflight_lock
-  failed_when: false
-  when: inventory_hostname in preflight_control_planes
-
-- name: Fail if another run holds the lock
-  ansible.builtin.fail:
-    msg: "{{ __preflight_lock_errors | first }}"
-  run_once: true
-  when: __preflight_lock_errors | length > 0
+  run_once: true  # a refusal fails the task for all hosts
+  ignore_unreachable: false  # if the connection to a required host is lost now, the run must fail

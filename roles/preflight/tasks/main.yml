@@ -45,11 +45,10 @@
   loop: "{{ ansible_play_hosts }}"
   changed_when: false
 
-# If another run holds the lock, run_once makes this task fail for all hosts.
-- name: Acquire the cluster lock
-  quorum.kubernetes.kube_lock:
-  delegate_to: "{{ quorum_plan.first_control_plane }}"
-  run_once: true
-  # If the connection to this control plane is lost now, the run must fail.
-  ignore_unreachable: false
-  when: quorum_plan.hosts[quorum_plan.first_control_plane].state != 'unknown'
+# Control planes that --limit excludes are locked too, or two runs with different limits would not exclude each other.
+- name: Lock the control planes
+  ansible.builtin.import_tasks: lock.yml
+  vars:
+    __preflight_lock_hosts: >-
+      {{ __preflight_control_planes | map(attribute='key') | difference(ansible_play_hosts_all) | union(__preflight_lock_required) }}
+    __preflight_lock_required: "{{ __preflight_control_planes | rejectattr('value.state', 'eq', 'unknown') | map(attribute='key') }}"

@@ -19,7 +19,5 @@ __preflight_ports:
   - 10259
 __preflight_endpoint_name: "{{ [preflight_endpoint | regex_replace(':[0-9]+$', '')] if preflight_endpoint else [] }}"
 __preflight_names: "{{ [inventory_hostname, ansible_host | default(inventory_hostname)] + __preflight_endpoint_name }}"
-__preflight_lock_errors: >-
-  {{ preflight_control_planes | map('extract', hostvars) | selectattr('__preflight_lock.code', 'defined')
-     | map(attribute='__preflight_lock.msg') | list }}
+__preflight_control_planes: "{{ quorum_plan.hosts | dict2items | selectattr('value.roles', 'contains', 'control_plane') }}"
 __preflight_unreachable: "{{ ansible_play_hosts_all | difference(ansible_play_hosts) | sort }}"

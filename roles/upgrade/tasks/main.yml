@@ -1,7 +1,7 @@
 ---
 # upgrade_speaker is the control plane to which API calls are delegated.
-# The lock is renewed for each batch, because upgrading many workers may take longer than its lease.
-- name: Renew the cluster lock
+# If the lock is lost, run_once stops the whole batch, before the user's hooks run.
+- name: Check that this run still holds the cluster lock
   quorum.kubernetes.kube_lock:
   delegate_to: "{{ upgrade_speaker }}"
   run_once: true

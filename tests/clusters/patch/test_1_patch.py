@@ -63,6 +63,7 @@ def kill_after_the_reboot_of_the_lock_holder(site: PatchSite) -> None:
             return "" if "ok: [cp1]" in after_reboot else "cp1 has not rebooted"
 
         wait_until(missing, timeout=900, what="the reboot of cp1")
+        remote.on_all(site.inventory.control_planes, f"test -s {LOCK}")
         run.end(signal.SIGKILL)
 
 
@@ -76,7 +77,6 @@ def test_all_hosts_are_patched_under_load_although_the_run_is_killed(site: Patch
         kill_after_the_reboot_of_the_lock_holder(site)
         assert site.rebooted_since(boots) == {"lb1", "lb2", "cp1"}
         assert site.cordoned() == {"cp1", "cp3"}
-        remote.on_all(site.inventory.control_planes, f"test -s {LOCK}")
         boots = site.on_all(BOOT_ID)
         assert site.run("patch.yml", minutes=20)[1] == ""
         seconds, service, api = time.monotonic() - begin, client.report(begin), watch.seen()

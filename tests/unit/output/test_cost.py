@@ -2,25 +2,9 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.callback.cost import needs_connection
-from ansible_collections.quorum.kubernetes.plugins.plugin_utils._output.cost import Cost, executions
-
-
-@pytest.mark.parametrize(
-    ("result", "expected"),
-    [
-        ({"changed": True}, 1),
-        ({"skipped": True}, 0),
-        ({"results": [{"changed": True}, {"skipped": True}, {}]}, 2),
-        ({"results": []}, 1),
-        ({"results": ["a line of a package manager"]}, 1),
-    ],
-)
-def test_executions(result: dict[str, Any], expected: int) -> None:
-    assert executions(result) == expected
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._output.cost import Cost
 
 
 @pytest.mark.parametrize(
