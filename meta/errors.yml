@@ -1405,8 +1405,13 @@ The cluster lock:
   E2251:
     title: Another run holds the cluster lock
     explanation: >-
-      Only one run may change a cluster at a time. Wait for it to finish. If it was killed, its lock expires at the time in the
-      message.
+      Only one run may change a cluster at a time. Wait for it to finish. If it was killed, pass the `-e kube_break_lock=ID` from the
+      message, or wait until the lock expires. See [the cluster lock](lock.md).
+  E2252:
+    title: This run has lost the cluster lock
+    explanation: >-
+      Another run took the lock over, or no control plane could renew it for three minutes. The run stopped before its next change.
+      Run the playbook again when the control planes are reachable and no other run is active.
 
 etcd members:
   E2301:

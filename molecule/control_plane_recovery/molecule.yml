@@ -9,6 +9,7 @@ scenario:
     - syntax
     - create
     - converge
+    - verify ../../tests/clusters/lock
     - verify ../../tests/clusters/etcd
     - verify ../../tests/clusters/restore
     - verify ../../tests/clusters/recovery

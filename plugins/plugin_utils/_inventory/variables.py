@@ -770,6 +770,13 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
         Variable("kube_check_page", "str", "", "File on the controller for the HTML report of check.yml."),
         Variable("kube_support_bundle", "str", "", "File on the controller for the support bundle of check.yml."),
         Variable(
+            "kube_break_lock",
+            "str",
+            "",
+            "ID of a killed run's cluster lock to take over, as printed by E2251. Only effective with `-e`.",
+            needed_by=None,
+        ),
+        Variable(
             "kube_confirm_reset",
             "str",
             "",

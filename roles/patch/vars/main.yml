@@ -1,8 +1,5 @@
 ---
 __patch_is_control_plane: "{{ 'control_plane' in quorum_host.roles }}"
-__patch_control_planes: >-
-  {{ quorum_plan.hosts | dict2items | selectattr('value.roles', 'contains', 'control_plane')
-     | selectattr('value.state', 'equalto', 'complete') | map(attribute='key') }}
 # --limit may exclude a load balancer because it is down.
 __patch_load_balancers: >-
   {{ quorum_plan.hosts | dict2items | selectattr('value.rollout.probes.load_balancer', 'defined')
