@@ -82,6 +82,13 @@ options:
       - A scheduler or controller manager in CrashLoopBackOff is restarted once, as soon as the API server is ready.
     type: bool
     default: false
+  record_version:
+    description:
+      - Whether to store the collection's version in the label C(quorum.kubernetes/collection-version) of the control
+        plane nodes, once the conditions are met. A higher version is kept.
+    type: bool
+    default: false
+    version_added: 1.1.0
   timeout:
     description: Seconds to wait.
     type: int
@@ -138,7 +145,7 @@ from functools import partial
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils._api import health, heartbeats, nodes, pods
+from ..module_utils._api import collection_version, health, heartbeats, nodes, pods
 from ..module_utils._api.direct import DirectKubectl
 from ..module_utils._api.health import Observation, Requirements
 from ..module_utils._api.kubectl import Kubectl
@@ -363,7 +370,22 @@ def check_health(module: AnsibleModule, kubectl: Kubectl, disk: Disk, containers
     if required.needs_objects:
         result["nodes"] = [nodes.summary(node) for node in state.nodes.values()]
         result["next"] = health.next_steps(required, state)
-    return dict(result, changed=bool(moved), elapsed=round(time.monotonic() - started, 1))
+    result["changed"] = bool(moved)
+    if module.params["record_version"]:
+        result.update(record_version(kubectl, state, module.check_mode))
+    return dict(result, elapsed=round(time.monotonic() - started, 1))
+
+
+def record_version(kubectl: Kubectl, state: Observation, check_mode: bool) -> Result:
+    """A failure is only a warning, because an admission policy may forbid the label."""
+    try:
+        summaries = [nodes.summary(node) for node in state.nodes.values() or kubectl.nodes()]
+        if not collection_version.record(kubectl, summaries, check_mode):
+            return {}
+    except QuorumError as error:
+        return {"warnings": [f"the collection's version was not recorded: {error.problem}"]}
+    label = f"{collection_version.LABEL}={collection_version.CURRENT}"
+    return {"changed": True, "diff": {"before": "", "after": f"control plane label {label}\n"}}
 
 
 def main() -> None:
@@ -381,6 +403,7 @@ def main() -> None:
             "kube_proxy": {"type": "bool", "default": False},
             "etcd": {"type": "bool", "default": False},
             "static_pods": {"type": "bool", "default": False},
+            "record_version": {"type": "bool", "default": False},
             "timeout": {"type": "int", "default": 300},
             "kubeconfig": {"type": "path", "default": "/etc/kubernetes/admin.conf"},
         },

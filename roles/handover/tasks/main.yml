@@ -22,6 +22,7 @@
     kube_proxy: "{{ __handover_has_network }}"
     daemon_set: "{{ __handover_cni_daemon_sets[handover_network_plugin] | default('') }}"
     cloud_timeout: "{{ handover_cloud_timeout | int if quorum_plan.cloud_provider | default(false) else 0 }}"
+    record_version: true
     timeout: "{{ handover_timeout }}"
   register: __handover_health
 

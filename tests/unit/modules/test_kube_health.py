@@ -42,6 +42,7 @@ PARAMS: dict[str, Any] = {
     "daemon_set": "",
     "etcd": False,
     "static_pods": False,
+    "record_version": False,
     "timeout": 0,
     "kubeconfig": "/",
 }
