@@ -16,7 +16,7 @@ from ...module_utils._kubeadm.host_state import COMPLETE
 from ...module_utils._pki.kubeconfigs import differences
 from .._inventory.model import Inventory, in_subnet, parse_address
 from . import load_balancer
-from .endpoint import USER, Endpoint, haproxy_port
+from .endpoint import LOCAL, USER, Endpoint, haproxy_port, is_loopback, split_host_port
 from .load_balancer import listeners
 from .model import Listeners
 from .sans import endpoint_host, endpoint_sans
@@ -28,6 +28,18 @@ def old_endpoints(facts: Mapping[str, HostFacts], desired: Endpoint) -> list[str
         one for host_facts in facts.values() if host_facts.state == COMPLETE for one in host_facts.endpoints.values()
     }
     return sorted(in_use - {str(desired)}) if desired.host else []
+
+
+def current_endpoint(control_planes: Sequence[HostFacts], desired: Endpoint) -> Endpoint:
+    """The endpoint that the cluster serves. That is `desired` as soon as a move to it has reached a control plane."""
+    in_use = [one.endpoints.get(source) for source in (drift.KUBEADM_MAP, "admin.conf") for one in control_planes]
+    if str(desired) in in_use:
+        return desired
+    try:
+        host, port = split_host_port(next(filter(None, in_use), ""))
+    except ValueError:  # there is no cluster, or its endpoint is unknown
+        return desired
+    return Endpoint(LOCAL if is_loopback(host) else USER, host, port)
 
 
 def stored_sans(first_cp: HostFacts) -> list[str]:
