@@ -13,7 +13,8 @@ description:
   - Runs on a control plane that is not being removed. Returns the order of removal and the steps that each host needs.
   - An unreachable host counts as failed if its node is NotReady or its Lease expires, which takes up to 40 seconds to
     detect. All other hosts are drained.
-  - Fails if no healthy control plane would remain, or if a step would endanger etcd's quorum.
+  - Fails if no healthy control plane would remain, or if a step would endanger etcd's quorum. When a healthy control
+    plane is removed, another one that is in maintenance counts as down.
 extends_documentation_fragment:
   - quorum.kubernetes.kube_api
 options:
@@ -77,6 +78,7 @@ from ..module_utils._core.disk import Disk
 from ..module_utils._core.errors import QuorumError
 from ..module_utils._core.module import Result, finish
 from ..module_utils._core.runner import SubprocessRunner
+from ..module_utils._drain.eviction import MAINTENANCE, Cordon
 from ..module_utils._etcd import client as etcd_client
 from ..module_utils._etcd.quorum import ControlPlane, MemberView
 from ..module_utils._kubeadm import cluster_facts, disk_facts, host_state
@@ -142,7 +144,10 @@ def plan(
     removed: list[str], planned: dict[str, PlannedHost], kubectl: Kubectl, etcd: list[MemberView], port: str
 ) -> Result:
     """Plan the removal of all hosts. `port` is the API servers' port."""
-    summaries = [nodes.summary(node) for node in kubectl.nodes()]
+    objects = kubectl.nodes()
+    summaries = [nodes.summary(node) for node in objects]
+    in_maintenance = [node["metadata"]["name"] for node in objects if Cordon.of(node).purpose == MAINTENANCE]
+    names = {entry["node_name"]: host for host, entry in planned.items()}
     hosts = {host: host_to_remove(host, planned[host]) for host in removed}
     unreachable = {host.name for host in hosts.values() if not host.reachable}
     # The node of a host that has just failed is still Ready, but its pods would never terminate in a drain.
@@ -161,7 +166,7 @@ def plan(
             "peer_urls": [hosts[removal.host].peer_url] if hosts[removal.host].address else [],
             "balancers": balancers(removal.host, removed, planned),
         }
-        for removal in removal_plan.plan(list(hosts.values()), summaries, etcd, control_planes)
+        for removal in removal_plan.plan(list(hosts.values()), summaries, etcd, control_planes, in_maintenance, names)
     }
     return {"changed": False, "removals": removals, "next": next_steps(removed, planned)}
 

@@ -19,9 +19,11 @@ class Run:
     playbook: str
     variables: Mapping[str, str] = field(default_factory=dict)
     limit: str = ""
+    tags: str = ""
 
     def __str__(self) -> str:
         options = [word for name, value in self.variables.items() for word in ("-e", f"{name}={value}")]
+        options += ["--tags", self.tags] if self.tags else []
         return "run " + shlex.join([f"{self.playbook}.yml", *options, *(["--limit", self.limit] if self.limit else [])])
 
 

@@ -28,6 +28,8 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Literal, TypeVar
 
+from .._core.advice import Advice, HostAction, Route, Run, advise
+
 Action = Literal["add", "promote", "remove", "restart"]
 
 ACTIONS: tuple[Action, ...] = ("add", "promote", "remove", "restart")
@@ -35,7 +37,10 @@ ACTIONS: tuple[Action, ...] = ("add", "promote", "remove", "restart")
 LIST_MEMBERS = "check the name as root with etcdctl member list; this needs etcdctl in kube_tools"
 
 NOSPACE = "NOSPACE"
-NOSPACE_FIX = "run defrag.yml, which frees space in etcd and clears the NOSPACE alarm"
+NOSPACE_FIX = advise(Route(Run("defrag"), when="to free space in etcd and clear the NOSPACE alarm"))
+RESET_CLUSTER = Route(Run("reset"), when="to delete the whole cluster")
+DATA_NEEDED = "this host cannot be reset: no etcd member reports a quorum, and its data may be needed to regain one"
+DATA_NEEDED_FIX = advise(Route(Run("check"), when="to see how to recover etcd"), RESET_CLUSTER)
 
 
 @dataclass(frozen=True)
@@ -97,6 +102,13 @@ def majority(voters: int) -> int:
     return voters // 2 + 1
 
 
+def repair_routes(unhealthy: Sequence[str], role: str = "etcd member") -> list[Route]:
+    """How to get another healthy host while etcd has quorum. This works for stacked and external etcd."""
+    if not unhealthy:
+        return [Route(HostAction.ADD_TO_INVENTORY.of("NEW_HOST"), Run("cluster"), when=f"to add another {role}")]
+    return [Route(action.of(*unhealthy), Run("cluster")) for action in (HostAction.START, HostAction.REPLACE)]
+
+
 def find_member(members: Sequence[MemberT], key: str) -> MemberT | None:
     """Return the member whose ID, name or peer URL is ``key``."""
     for member in members:
@@ -138,7 +150,8 @@ def _check_member_list(members: Sequence[MemberView], subject: MemberView | None
             "an earlier etcd membership change is unfinished, and left a learner (non-voting member): "
             f"{', '.join(other_learners)}."
         )
-        return Decision(False, reason, "promote the learner once it has caught up, or remove it, then run again")
+        down = [member.name or "the learner's host" for member in members if member.learner and not member.responds]
+        return Decision(False, reason, advise(*repair_routes(down)) if down else advise(Run("cluster")))
     return None
 
 
@@ -146,7 +159,7 @@ def _decide_for_only_voter(voter: MemberView, step: Step) -> Decision:
     """The only voting member may be restarted, but not removed."""
     if step.action == "remove":
         reason = f"{voter.label} is the last voting etcd member. Removing it would destroy the cluster."
-        return Decision(False, reason, "use reset.yml to remove the whole cluster")
+        return Decision(False, reason, advise(RESET_CLUSTER))
     reason = f"{voter.label} is the only etcd member: etcd is unavailable while it restarts, but no data is lost."
     return Decision(True, reason, voters=1, quorum=1, healthy=0)
 
@@ -161,7 +174,7 @@ def _check_current_quorum(voters: Sequence[MemberView], step: Step) -> Decision 
     return Decision(
         False,
         f"etcd has no quorum: {responding} of {len(voters)} voting members respond, but quorum requires {needed}.",
-        f"start the unavailable members ({_unhealthy_labels(voters)}), or restore a backup",
+        _repair_advice(voters),
     )
 
 
@@ -179,7 +192,8 @@ def _check_control_planes(
         if affected
         else "no control plane is fully healthy."
     )
-    return Decision(False, reason, "repair or add a control plane first")
+    others = [host.name for host in control_planes if host.name != affected]
+    return Decision(False, reason, advise(*repair_routes(others, "control plane")))
 
 
 def _check_future_quorum(voters: Sequence[MemberView], subject: MemberView | None, step: Step) -> Decision:
@@ -199,10 +213,22 @@ def _check_future_quorum(voters: Sequence[MemberView], subject: MemberView | Non
         return Decision(True, f"{verb} {name} is safe: {counts}.", "", target, quorum, healthy)
     unhealthy_labels = _unhealthy_labels([voter for voter in remaining if voter != subject])
     detail = f" (unhealthy: {unhealthy_labels})" if unhealthy_labels else ""
-    fix = "repair or remove the unhealthy members first" if unhealthy_labels else "add another etcd member first"
-    if any(NOSPACE in voter.alarms for voter in remaining):
-        fix = NOSPACE_FIX
+    fix = _repair_advice(voters)
     return Decision(False, f"{verb} {name} would risk etcd's quorum: {counts}{detail}.", fix, target, quorum, healthy)
+
+
+def _repair_advice(voters: Sequence[MemberView]) -> Advice:
+    """How to regain fault tolerance. Without quorum no member serves reads, so the failed ones are not known here."""
+    down = [voter.label for voter in voters if not voter.responds]
+    if len(voters) - len(down) < majority(len(voters)):
+        return advise(
+            HostAction.START.of(*down),
+            Route(Run("check"), when="to find a member from which etcd can be recovered"),
+            Route(Run("restore", {"kube_restore_backup": "FILE"}), when="to return to a backup"),
+        )
+    if any(NOSPACE in voter.alarms for voter in voters):
+        return NOSPACE_FIX
+    return advise(*repair_routes([voter.label for voter in voters if not voter.healthy]))
 
 
 def _unhealthy_labels(members: Sequence[MemberView]) -> str:

@@ -9,13 +9,14 @@ Each step is checked against the quorum as if the earlier steps were done.
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from dataclasses import dataclass
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass, replace
 
 from .._api.nodes import CONTROL_PLANE_ROLE, NodeSummary
 from .._core.addresses import etcd_peer_url
+from .._core.advice import Run, advise, routes_of
 from .._core.errors import QuorumError
-from .._etcd.quorum import ControlPlane, MemberView, Step, decide, find_member
+from .._etcd.quorum import RESET_CLUSTER, ControlPlane, MemberView, Step, decide, find_member, repair_routes
 from .._kubeadm.host_state import CONTROL_PLANE, WORKER
 
 DEAD_CONTROL_PLANE = "dead_control_plane"
@@ -58,16 +59,37 @@ def plan(
     nodes: Sequence[NodeSummary],
     members: Sequence[MemberView],
     control_planes: Sequence[ControlPlane],
+    in_maintenance: Collection[str] = (),
+    inventory_names: Mapping[str, str] | None = None,
 ) -> list[Removal]:
-    """The removals in order. `members` is empty with external etcd.
+    """The removals in order. `members` is empty with external etcd. `inventory_names` maps node names to hosts.
 
-    Raises QuorumError E1002 for the last control plane, and E1003 if a step would endanger etcd's quorum.
+    Raises QuorumError E1002 for the last control plane, E1003 if a step would endanger etcd's quorum, and E2504 if
+    either would happen once the nodes `in_maintenance` are powered off.
     """
+    host_of = inventory_names or {}
     by_name = {node["name"]: node for node in nodes}
     removals = [_removal(host, by_name.get(host.name), members) for host in hosts]
     removals.sort(key=lambda removal: ORDER.index(removal.kind))
-    _require_control_plane(hosts, removals, nodes, control_planes)
-    _check_quorum({host.host: host for host in hosts}, removals, members, control_planes)
+
+    def check(down: Collection[str]) -> None:
+        etcd = [replace(one, responds=False) if one.name in down else one for one in members]
+        servers = [replace(one, healthy=False) if one.name in down else one for one in control_planes]
+        _require_control_plane(hosts, removals, nodes, servers)
+        _check_quorum({host.host: host for host in hosts}, removals, etcd, servers, host_of)
+
+    check(())
+    leaving = {host.name for host in hosts}
+    drained = [one.name for one in control_planes if one.name in in_maintenance and one.name not in leaving]
+    # Removing only failed control planes never lowers the fault tolerance.
+    if drained and any(removal.kind == CONTROL_PLANE for removal in removals):
+        try:
+            check(drained)
+        except QuorumError as error:
+            names = ",".join(host_of.get(name, name) for name in drained)
+            problem = f"{names} is in maintenance and may be powered off, but the remaining cluster would depend on it"
+            fix = advise(Run("maintenance", {"kube_maintenance_hosts": names}, tags="end"))
+            raise QuorumError("E2504", problem, fix) from error
     return removals
 
 
@@ -104,7 +126,7 @@ def _require_control_plane(
             "E1002",
             f"no healthy control plane would remain after removing {' and '.join(removed)}"
             + (f" (unhealthy: {', '.join(remaining)})" if remaining else ""),
-            "repair or add a control plane first, or reset the whole cluster with reset.yml",
+            advise(*repair_routes(remaining, "control plane"), RESET_CLUSTER),
         )
 
 
@@ -113,6 +135,7 @@ def _check_quorum(
     removals: Sequence[Removal],
     members: Sequence[MemberView],
     control_planes: Sequence[ControlPlane],
+    host_of: Mapping[str, str],
 ) -> None:
     """Check the removal of each etcd member as if the earlier ones were already removed."""
     remaining = list(members)
@@ -123,6 +146,19 @@ def _check_quorum(
             continue
         decision = decide(remaining, Step("remove", member.member_id), healthy)
         if not decision.allowed:
-            raise QuorumError("E1003", f"{removal.host} cannot be removed: {decision.reason}", decision.fix)
+            fix = advise(*routes_of(decision.fix), *_remove_failed_first(members, control_planes, host_of))
+            raise QuorumError("E1003", f"{removal.host} cannot be removed: {decision.reason}", fix)
         remaining = [one for one in remaining if one != member]
         healthy = [one for one in healthy if one.name != member.name]
+
+
+def _remove_failed_first(
+    members: Sequence[MemberView], control_planes: Sequence[ControlPlane], host_of: Mapping[str, str]
+) -> list[Run]:
+    """The run that removes the failed members, if the quorum rule allows it."""
+    failed = [
+        host_of.get(one.name, one.name)
+        for one in members
+        if one.name and not one.responds and decide(members, Step("remove", one.member_id), control_planes).allowed
+    ]
+    return [Run("remove_node", {"kube_remove_hosts": ",".join(failed)})] if failed else []

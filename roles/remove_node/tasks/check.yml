@@ -12,8 +12,9 @@
   ansible.builtin.assert:
     that: __remove_node_unknown | length == 0
     fail_msg: >-
-      E1001 {{ __remove_node_unknown | join(', ') }} is not in the cluster (members: {{ remove_node_nodes | join(' ') }}):
-      nothing to remove
+      E1001 {{ __remove_node_unknown | join(', ') }} is not a node in the inventory (nodes: {{ remove_node_nodes | join(' ') }}).
+      Fix: add a node to the inventory before you remove it, even if it is unreachable.
+      If it is a failed etcd host or load balancer, reinstall or replace it, then run cluster.yml
     quiet: true
   run_once: true
 

@@ -27,7 +27,7 @@ class Cluster:
         ]
         self.control_planes = [ControlPlane(name, name not in dead) for name in names]
 
-    def plan(self, *hosts: str | HostToRemove) -> list[removal_plan.Removal]:
+    def plan(self, *hosts: str | HostToRemove, **options: Any) -> list[removal_plan.Removal]:
         """Plan the removal of these hosts."""
         leaving = [
             host
@@ -35,7 +35,7 @@ class Cluster:
             else HostToRemove(host, host, reachable=host not in self.dead, control_plane=host.startswith("cp"))
             for host in hosts
         ]
-        return removal_plan.plan(leaving, self.nodes, self.members, self.control_planes)
+        return removal_plan.plan(leaving, self.nodes, self.members, self.control_planes, **options)
 
     def _node(self, name: str, roles: list[str]) -> Json:
         return {"name": name, "roles": roles, "ready": name not in self.dead}
@@ -120,3 +120,31 @@ def test_a_member_that_never_started_is_found_by_its_address() -> None:
 
 def test_ipv6_addresses_are_in_brackets() -> None:
     assert HostToRemove("a", "a", "fd00::1").peer_url == "https://[fd00::1]:2380"
+
+
+@pytest.mark.parametrize("external", [False, True])
+def test_the_remaining_cluster_must_not_depend_on_a_control_plane_in_maintenance(external):
+    cluster = Cluster(2 if external else 3)
+    cluster.members = [] if external else cluster.members
+    with pytest.raises(QuorumError, match=r"E2504 .* kube_maintenance_hosts=second --tags end"):
+        cluster.plan("cp1", in_maintenance=["cp2"], inventory_names={"cp2": "second"})
+
+
+@pytest.mark.parametrize(
+    ("cluster", "host"), [(Cluster(), "w1"), (Cluster(), "cp2"), (Cluster(5), "cp1"), (Cluster(dead=("cp3",)), "cp3")]
+)
+def test_maintenance_does_not_block_a_harmless_removal(cluster, host):
+    assert cluster.plan(host, in_maintenance=["cp2"]) == cluster.plan(host)
+
+
+@pytest.mark.parametrize(
+    ("dead", "playbooks"), [(("cp3",), {"cluster", "remove_node"}), (("cp2", "cp3"), {"check", "restore"})]
+)
+def test_a_membership_change_is_advised_only_with_quorum(dead, playbooks):
+    cluster = Cluster(dead=dead)
+    with pytest.raises(QuorumError, match="E1003") as refusal:
+        cluster.plan("cp2")
+    runs = {step.playbook: step for route in refusal.value.routes for step in route.steps if hasattr(step, "playbook")}
+    assert runs.keys() == playbooks
+    if "remove_node" in runs:
+        assert cluster.plan(runs["remove_node"].variables["kube_remove_hosts"])[0].member
