@@ -29,6 +29,14 @@
         tasks_from: lock
       vars:
         preflight_control_planes: "{{ __control_planes }}"
+    - name: Ask etcd for its members
+      ansible.builtin.import_role:
+        name: quorum.kubernetes.reset
+        tasks_from: members
+      vars:
+        __reset_members: "{{ __etcd_hosts or __control_planes }}"
+        __reset_nodes: "{{ __control_planes + groups['kube_node'] | default([]) }}"
+        __reset_is_external: "{{ __etcd_hosts | length > 0 }}"
   roles:
     - role: quorum.kubernetes.reset
       reset_node: "{{ __is_node }}"

@@ -35,6 +35,11 @@ options:
     type: list
     elements: str
     default: []
+  list_nodes:
+    description: Whether to return RV(nodes).
+    type: bool
+    default: false
+    version_added: 1.1.0
   step:
     description: A planned membership change or restart. The task fails if it would endanger etcd's quorum.
     type: dict
@@ -125,15 +130,23 @@ versions:
   returned: success
   type: list
   elements: str
+nodes:
+  description: Names of the Kubernetes nodes that etcd stores. Empty if no member is healthy.
+  returned: when O(list_nodes) is set
+  type: list
+  elements: str
+  version_added: 1.1.0
 decision:
   description: Why the step is safe.
   returned: when O(step) is given
   type: str
 """
 
+from functools import partial
 
 from ansible.module_utils.basic import AnsibleModule
 
+from ..module_utils._core.advice import routes_of
 from ..module_utils._core.errors import QuorumError
 from ..module_utils._core.module import Result, finish
 from ..module_utils._core.waiter import wait_until
@@ -160,13 +173,14 @@ def unmet_conditions(module: AnsibleModule, view: ClusterView) -> list[str]:
     return reasons if decision is None or decision.allowed else [*reasons, decision.reason]
 
 
+def stored_nodes(view: ClusterView, gateway: etcd_client.Gateway) -> list[str]:
+    healthy = next((member for member in view.members if member.healthy), None)
+    return etcd_client.kubernetes_nodes(gateway, healthy.client_urls[0]) if healthy else []
+
+
 def require_only_nodes(only_nodes: list[str], view: ClusterView, gateway: etcd_client.Gateway) -> None:
     """Raise QuorumError if etcd holds Kubernetes nodes other than these."""
-    healthy = next((member for member in view.members if member.healthy), None)
-    if not only_nodes or healthy is None:
-        return
-    nodes = etcd_client.kubernetes_nodes(gateway, healthy.client_urls[0])
-    unexpected = [name for name in nodes if name not in only_nodes]
+    unexpected = [name for name in stored_nodes(view, gateway) if name not in only_nodes] if only_nodes else []
     if unexpected:
         raise QuorumError(
             "E2335",
@@ -179,16 +193,19 @@ def require_only_nodes(only_nodes: list[str], view: ClusterView, gateway: etcd_c
 def run(module: AnsibleModule, gateway: etcd_client.Gateway) -> Result:
     """Wait for the requested conditions, and return the status of the cluster."""
     params = module.params
-    view = wait_until(
-        lambda: etcd_client.query_cluster(gateway, params["endpoints"]),
-        lambda current: unmet_conditions(module, current),
-        params["timeout"],
-        "E2305",
-        "check the etcd log on the affected members; to replace a member, see docs/etcd.md",
-    )
+    query = partial(etcd_client.query_cluster, gateway, params["endpoints"])
+    fix = "check the etcd log on the affected members; to replace a member, see docs/etcd.md"
+    try:
+        view = wait_until(query, partial(unmet_conditions, module), params["timeout"], "E2305", fix)
+    except QuorumError as error:
+        decision = step_decision(module, query()) if params["step"] else None
+        if decision and routes_of(decision.fix):
+            raise QuorumError(error.code, error.problem, decision.fix) from error
+        raise
     decision = step_decision(module, view)
     require_only_nodes(params["only_nodes"], view, gateway)
-    return {"changed": False, **view.as_dict(), **({"decision": decision.reason} if decision else {})}
+    nodes = {"nodes": stored_nodes(view, gateway)} if params["list_nodes"] else {}
+    return {"changed": False, **view.as_dict(), **nodes, **({"decision": decision.reason} if decision else {})}
 
 
 def main() -> None:
@@ -204,6 +221,7 @@ def main() -> None:
             "healthy": {"type": "bool", "default": False},
             "members": {"type": "list", "elements": "str", "default": []},
             "only_nodes": {"type": "list", "elements": "str", "default": []},
+            "list_nodes": {"type": "bool", "default": False},
             "step": {"type": "dict", "options": step},
             "timeout": {"type": "float", "default": 0},
         },

@@ -20,6 +20,11 @@ options:
       - Use V(false) to remove the whole cluster.
     type: bool
     default: true
+  quorum_lost:
+    description: Whether etcd has no quorum. With O(leave_cluster), the module then fails if the host has etcd data.
+    type: bool
+    default: false
+    version_added: 1.1.0
   service:
     description: Name of the systemd service.
     type: str
@@ -82,10 +87,11 @@ from ..module_utils._core.paths import (
 )
 from ..module_utils._core.runner import Runner, SubprocessRunner, run_checked
 from ..module_utils._etcd import client as etcd_client
-from ..module_utils._etcd import data_directory
+from ..module_utils._etcd import data_directory, data_guard
 from ..module_utils._etcd import release as etcd_release
 from ..module_utils._etcd.client import Credentials, Gateway, HttpGateway
 from ..module_utils._etcd.options import LOCAL_ENDPOINT
+from ..module_utils._etcd.quorum import DATA_NEEDED, DATA_NEEDED_FIX
 
 UNIT_DIRECTORY = "/etc/systemd/system"
 SETTINGS_FILE = "etcd.env"
@@ -133,6 +139,8 @@ def run(module: AnsibleModule, runner: Runner, gateway: Gateway, disk: Disk | No
         # This etcd is unmanaged, so the role can only have installed client certificates here.
         installed, data_dir, bin_dir = False, "", ""
     if installed and params["leave_cluster"]:
+        if params["quorum_lost"] and data_dir and data_guard.has_wal(disk, os.path.join(data_dir, data_guard.WAL)):
+            raise QuorumError("E2337", DATA_NEEDED, DATA_NEEDED_FIX)
         refuse_active_member(gateway)
     paths = managed_paths(disk, config_dir, data_dir, bin_dir)
     directories = emptied_directories(disk, (config_dir, data_dir), paths)
@@ -159,6 +167,7 @@ def main() -> None:
     module = AnsibleModule(
         argument_spec={
             "leave_cluster": {"type": "bool", "default": True},
+            "quorum_lost": {"type": "bool", "default": False},
             "service": {"type": "str", "default": "etcd"},
             "data_directory": {"type": "path", "default": ETCD_DATA},
             "configuration": {"type": "path", "default": EXTERNAL_ETCD},

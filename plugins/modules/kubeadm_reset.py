@@ -26,6 +26,11 @@ options:
       - Set it to V(false) to reset the whole cluster.
     type: bool
     default: true
+  quorum_lost:
+    description: Whether etcd has no quorum. With O(leave_cluster), the module then fails if the host has etcd data.
+    type: bool
+    default: false
+    version_added: 1.1.0
   timeout:
     description: Seconds after which C(kubeadm reset) is stopped.
     type: int
@@ -77,6 +82,7 @@ from ..module_utils._runtime import runtime_backends
 
 class Params(TypedDict):
     leave_cluster: bool
+    quorum_lost: bool
     timeout: int
 
 
@@ -86,7 +92,7 @@ def reset(params: Params, check_mode: bool, runner: Runner, disk: Disk, long_com
     leftovers = cleanup.find(runner, disk)
     removed = leftovers.describe()
     if removed and params["leave_cluster"]:
-        cleanup.refuse_voting_member(disk)
+        cleanup.refuse_voting_member(disk, params["quorum_lost"])
     if removed and not check_mode:
         cleanup.reset(runner, disk, long_command, leftovers, params["timeout"])
     host = HostConfig(runner, KernelView(disk.path("/")), check_mode)
@@ -109,6 +115,7 @@ def main() -> None:
     module = AnsibleModule(
         argument_spec={
             "leave_cluster": {"type": "bool", "default": True},
+            "quorum_lost": {"type": "bool", "default": False},
             "timeout": {"type": "int", "default": 300},
         },
         supports_check_mode=True,

@@ -27,6 +27,7 @@ from .._core.runner import Runner, run_checked
 from .._dns import dns_patch
 from .._etcd import client as etcd_client
 from .._etcd import data_directory, data_guard
+from .._etcd.quorum import DATA_NEEDED, DATA_NEEDED_FIX
 from .._host import network
 from .._host.runtime import Runtime
 from .._kubeadm import cluster_facts, disk_facts, host_state
@@ -156,13 +157,15 @@ def find(runner: Runner, disk: Disk) -> Leftovers:
     )
 
 
-def refuse_voting_member(disk: Disk) -> None:
+def refuse_voting_member(disk: Disk, quorum_lost: bool = False) -> None:
     """Raise QuorumError if this host is still a voting etcd member. The member must be removed before its data.
 
-    If the local etcd is unreachable, the check passes: the caller has already queried the other members.
+    If the local etcd is unreachable, only `quorum_lost` counts, for which the caller has queried the other members.
     """
     manifest = disk.read(core_paths.API_SERVER_MANIFEST)
     on_disk = disk_facts.read(disk)
+    if quorum_lost and on_disk.observed.local_etcd and on_disk.observed.etcd_data:
+        raise QuorumError("E2113", DATA_NEEDED, DATA_NEEDED_FIX)
     connection = etcd_client.api_server_connection(manifest)
     if not (on_disk.observed.local_etcd and on_disk.observed.etcd_data and connection and on_disk.api):
         return

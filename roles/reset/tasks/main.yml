@@ -15,6 +15,7 @@
 - name: Remove Kubernetes
   quorum.kubernetes.kubeadm_reset:
     leave_cluster: "{{ reset_leave_cluster }}"
+    quorum_lost: "{{ __reset_quorum_lost | default(false) }}"
     timeout: "{{ reset_timeout }}"
   when: reset_node | bool
 
@@ -25,6 +26,7 @@
   vars:
     etcd_is_member: "{{ reset_etcd_member }}"
     etcd_leave_cluster: "{{ reset_leave_cluster }}"
+    __etcd_quorum_lost: "{{ __reset_quorum_lost | default(false) }}"
   when: reset_etcd | bool
 
 - name: Remove the credentials of private registries

@@ -24,3 +24,16 @@ __reset_keepalived_packages:
     unmanaged_pattern: "{{ (__reset_keepalived_unmanaged_patterns | first).pattern }}"
     service: keepalived
 __reset_load_balancer_packages: "{{ (__reset_keepalived_packages if reset_vip else []) + __reset_haproxy_packages }}"
+
+# Hosts that were unreachable are no longer in ansible_play_hosts. A reset of workers does not concern etcd.
+__reset_members_to_query: >-
+  {{ __reset_members | reject('in', ansible_play_hosts_all | difference(ansible_play_hosts)) | list
+     if __reset_members | intersect(ansible_play_hosts) else [] }}
+__reset_member_status: "{{ __reset_etcd.results | default([]) | map(attribute='members', default=[]) | flatten }}"
+__reset_has_quorum: "{{ __reset_member_status | rejectattr('is_learner') | selectattr('leader') | rejectattr('error') | length > 0 }}"
+# With --limit, a member that responds is not reset.
+__reset_etcd_remains: "{{ __reset_members | difference(ansible_play_hosts) | length > 0 or __reset_member_status | length > 1 }}"
+__reset_node_names: "{{ __reset_nodes + __reset_nodes | map('extract', hostvars) | map(attribute='kube_node_name', default='') | list }}"
+__reset_unlisted: >-
+  {{ (__reset_etcd.results | default([]) | map(attribute='nodes', default=[]) | flatten
+      + __reset_member_status | map(attribute='name') | select | list) | difference(__reset_node_names + __reset_members) | sort }}

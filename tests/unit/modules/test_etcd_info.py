@@ -21,6 +21,7 @@ def options(etcd: FakeEtcd, **overrides: Any) -> dict[str, Any]:
         "healthy": False,
         "members": [],
         "only_nodes": [],
+        "list_nodes": False,
         "step": None,
         "timeout": 0,
         "control_planes": None,

@@ -36,6 +36,7 @@ def params(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> dict[str, Any]:
     folders = {"data_directory": "data", "configuration": "etc", "programs": "bin"}
     return {
         "leave_cluster": False,
+        "quorum_lost": False,
         "service": "etcd",
         **{name: str(tmp_path / folder) for name, folder in folders.items()},
     }
@@ -124,3 +125,12 @@ def test_data_in_use_is_not_removed(params: dict[str, Any], tmp_path: Path) -> N
     assert (tmp_path / "data/member/wal/0").exists()
     apply(params, FakeRunner().on("systemctl"))
     assert not (tmp_path / "data").exists()
+
+
+def test_a_stopped_member_with_data_is_kept_while_etcd_has_no_quorum(params, tmp_path):
+    etcd, lost = LocalEtcd("etcd1", "etcd2", "etcd3"), {**params, "leave_cluster": True, "quorum_lost": True}
+    etcd.member("etcd1").up = False
+    assert apply(lost, FakeRunner(), True, etcd)
+    (tmp_path / "data/member/wal/0.wal").write_text("entries")
+    with pytest.raises(QuorumError, match="E2337"):
+        apply(lost, FakeRunner(), False, etcd)

@@ -18,7 +18,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.fakes.long_command import 
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
 from ansible_collections.quorum.kubernetes.tests.unit.lifecycle.test_cleanup import programs, used_host
 
-PARAMS: dict[str, Any] = {"leave_cluster": False, "timeout": 60}
+PARAMS: dict[str, Any] = {"leave_cluster": False, "quorum_lost": False, "timeout": 60}
 VOTERS = [
     {"name": f"cp{number}", "peer_urls": [f"https://10.0.0.1{number}:2380"], "is_learner": False} for number in (1, 2)
 ]
@@ -74,3 +74,14 @@ def test_voting_member_is_refused(tmp_path: Path, monkeypatch: pytest.MonkeyPatc
     assert not command.started and host.files() == before
     monkeypatch.setattr(etcd_client, "describe", lambda *_unused, **_also: {"members": VOTERS[:1]})
     assert reset(leaving, check_mode, FakeRunner(), host.disk, command)["changed"]
+
+
+def test_a_stopped_member_is_kept_while_etcd_has_no_quorum(tmp_path, monkeypatch):
+    host, lost = Host(tmp_path).control_plane(), {**PARAMS, "leave_cluster": True, "quorum_lost": True}
+    before = host.files()
+    monkeypatch.setattr(etcd_client, "describe", lambda *_unused, **_also: {"members": []})
+    with pytest.raises(QuorumError, match="E2113"):
+        reset(lost, False, FakeRunner(), host.disk, FakeLongCommand())
+    assert host.files() == before
+    for option in ("leave_cluster", "quorum_lost"):
+        assert reset({**lost, option: False}, True, FakeRunner(), host.disk, FakeLongCommand())["changed"]
