@@ -9,4 +9,5 @@ scenario:
     - destroy
     - create
     - verify ../../tests/clusters/defrag
+    - verify ../../tests/clusters/lost_worker
     - destroy

@@ -46,6 +46,13 @@ options:
     type: bool
     default: false
     version_added: 1.1.0
+  skip_unavailable:
+    description:
+      - Whether to warn instead of failing if the host is unreachable, or haproxy does not respond or lacks the server.
+      - A host in C(quorum_plan.unreachable) is then not contacted.
+    type: bool
+    default: false
+    version_added: 1.1.0
   timeout:
     description: Seconds to wait until the server is up again. With V(0), the module does not wait.
     type: float
@@ -164,6 +171,7 @@ def main() -> None:
             "grace": {"type": "float", "default": 3},
             "cut": {"type": "bool", "default": True, "aliases": ["close_connections"]},
             "exclusive": {"type": "bool", "default": False},
+            "skip_unavailable": {"type": "bool", "default": False},  # see the action plugin
             "timeout": {"type": "float", "default": 120},
             "socket": {"type": "path", "default": DEFAULT_SOCKET},
             "master_socket": {"type": "path", "default": "/run/haproxy-master.sock"},

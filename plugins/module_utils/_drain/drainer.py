@@ -24,7 +24,7 @@ from urllib.parse import quote
 from .._api import nodes
 from .._api.kubectl import Kubectl, is_not_found, kubectl_error
 from .._api.pods import is_terminating
-from .._api.schema import Pod, PodDisruptionBudget
+from .._api.schema import Pod, PodDisruptionBudget, condition
 from .._core.errors import QuorumError
 from . import controller_manager, dns_budget, eviction
 from .eviction import Blocker, Cordon, Policy, full_name
@@ -127,6 +127,12 @@ class Drainer:
                 message = f"the drain of {self.node} was aborted: another drain took over, or the node was uncordoned"
                 raise QuorumError("E2505", message, "check that nobody else is changing the node, then run again")
             pods = eviction.to_evict(self._pods(), initial_uids)
+            if pods and all(map(is_terminating, pods)) and self._is_down_for_maintenance():
+                self.warnings.append(
+                    f"W2982 the kubelet of {self.node} does not respond, so its evicted pods stay in Terminating, and "
+                    "those of StatefulSets are not replaced. Fix: start the host, or remove it with remove_node.yml."
+                )
+                pods = []
             if not pods:
                 return list(evicted.values())
             initial_uids = initial_uids or frozenset(map(eviction.uid, pods))
@@ -140,6 +146,11 @@ class Drainer:
                 raise self._timeout_error(pods)
             self.sleep(pause)
             pause = min(pause * 2, LONGEST_PAUSE) if refused else FIRST_PAUSE
+
+    def _is_down_for_maintenance(self) -> bool:
+        """Only the kubelet can finish the deletion of a pod. Other drains precede work that needs a running node."""
+        node = self.kubectl.node(self.node) if self.purpose == eviction.MAINTENANCE else None
+        return node is not None and condition(node.get("status"), "Ready").get("status") == "Unknown"
 
     def _evict(self, pods: Sequence[Pod]) -> bool:
         """Evict pods in parallel, and return whether any eviction was refused."""

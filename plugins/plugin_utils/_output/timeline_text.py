@@ -15,6 +15,7 @@ STDERR_LINES = 5
 # The password prompt of Ubuntu's new sudo: https://github.com/ansible/ansible/issues/86441
 SUDO_TIMEOUT = re.compile("waiting for (privilege escalation|become success)")
 SUDO_FIX = "Fix: on Ubuntu 25.10 and later, set ansible_become_exe: sudo.ws. Otherwise check sudo on the host."
+UNREACHABLE = "E2981 the host is unreachable. Fix: restore its connection or replace it, then run the playbook again."
 CENSORED = "the output is hidden because the task handles a secret (no_log)"
 RECAP = ("ok", "changed", "unreachable", "failed", "skipped", "rescued", "ignored")
 
@@ -92,7 +93,10 @@ def failure_lines(result: Mapping[str, object]) -> list[str]:
     lines = [line for line in str(result.get("msg") or "").splitlines() if line.strip()] or [
         "the task returned no error message"
     ]
-    lines += [SUDO_FIX] if SUDO_TIMEOUT.search(lines[0]) else []
+    if SUDO_TIMEOUT.search(lines[0]):
+        lines.append(SUDO_FIX)
+    elif result.get("unreachable"):
+        lines.append(UNREACHABLE)
     stderr = str(result.get("stderr") or result.get("module_stderr") or "").rstrip().splitlines()
     lines += [f"  {line}" for line in stderr[-STDERR_LINES:] if line.strip() and line.strip() not in "\n".join(lines)]
     if len(lines) > FAILURE_LINES:

@@ -20,8 +20,9 @@
         paths: ["{{ __backup_etcd_ca }}.crt", "{{ __backup_etcd_ca }}.key"]
         passphrase: "{{ (quorum_backup_repository | from_json).password }}"
       delegate_to: "{{ item }}"
-      loop: "{{ __backup_etcd_hosts }}"
+      loop: "{{ __backup_etcd_hosts | reject('in', quorum_plan.unreachable | default([])) }}"
       register: __backup_etcd_files
+      any_errors_fatal: false  # it would override ignore_unreachable
       ignore_unreachable: true  # only the host with the key is needed
 
     - name: Schedule | Check that a host has the CA key

@@ -4,6 +4,7 @@
   quorum.kubernetes.load_balancer_server:
     name: "{{ control_plane_node_name }}"
     state: ready
+    skip_unavailable: true
     timeout: "{{ control_plane_return_timeout }}"
   delegate_to: "{{ item }}"
   loop: "{{ control_plane_load_balancers }}"

@@ -23,6 +23,7 @@
       quorum.kubernetes.load_balancer_server:
         name: "{{ control_plane_node_name }}"
         state: drained
+        skip_unavailable: true
         exclusive: true
         close_connections: false  # the API server closes its connections itself when it stops
       delegate_to: "{{ item }}"

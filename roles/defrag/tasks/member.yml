@@ -5,6 +5,7 @@
       quorum.kubernetes.load_balancer_server:
         name: "{{ __defrag_member.name }}"
         state: drained
+        skip_unavailable: true
         exclusive: true
         close_connections: "{{ __defrag_member.db_size_in_use >= defrag_disconnect_mib | int * 1024 * 1024 }}"
       delegate_to: "{{ item }}"
@@ -21,6 +22,7 @@
       quorum.kubernetes.load_balancer_server:
         name: "{{ __defrag_member.name }}"
         state: ready
+        skip_unavailable: true
         timeout: "{{ defrag_timeout }}"
       delegate_to: "{{ item }}"
       loop: "{{ __defrag_drain_from }}"

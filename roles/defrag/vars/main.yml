@@ -9,5 +9,4 @@ __defrag_hosts: >-
           | zip(__defrag_servers | map(attribute='key'))) }}
 # Only a stacked member has its own API server. The recovery of a full etcd must not depend on load balancers or API servers.
 __defrag_drain_from: >-
-  {{ defrag_load_balancers | reject('in', __defrag_absent) | list
-     if defrag_stacked | bool and __defrag_member.name in __defrag_hosts and not __defrag_compaction.full else [] }}
+  {{ defrag_load_balancers if defrag_stacked | bool and __defrag_member.name in __defrag_hosts and not __defrag_compaction.full else [] }}

@@ -5,8 +5,3 @@ __maintenance_chosen_control_planes: "{{ __maintenance_hosts | select('in', main
 __maintenance_is_control_plane: "{{ inventory_hostname in maintenance_control_planes }}"
 __maintenance_example: "{{ maintenance_nodes | last | default('w1') }}"
 __maintenance_has_peers: "{{ quorum_host.rollout.probes.load_balancer_peers | default([]) | length > 0 }}"
-# A host that --limit excludes has no quorum_host, and may be reachable.
-__maintenance_unreachable: >-
-  {{ quorum_plan.load_balancer.hosts | map('extract', hostvars) | selectattr('quorum_host', 'defined')
-     | selectattr('quorum_host.state', 'equalto', 'unknown') | map(attribute='inventory_hostname') }}
-__maintenance_load_balancers: "{{ quorum_plan.load_balancer.hosts | reject('in', __maintenance_unreachable) }}"

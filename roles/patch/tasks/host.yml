@@ -33,7 +33,6 @@
     name: quorum.kubernetes.control_plane
     tasks_from: leave
   vars:
-    control_plane_load_balancers: "{{ __patch_load_balancers }}"
     control_plane_gate_timeout: "{{ patch_gate_timeout }}"
     __control_plane_may_repair: "{{ __patch_step.resumed }}"
   when: __patch_is_control_plane
@@ -65,7 +64,6 @@
         name: quorum.kubernetes.control_plane
         tasks_from: come_back
       vars:
-        control_plane_load_balancers: "{{ __patch_load_balancers }}"
         control_plane_return_timeout: "{{ patch_gate_timeout | int if __patch_health.nodes is defined else 0 }}"
       when: __patch_is_control_plane
 

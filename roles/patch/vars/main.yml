@@ -1,9 +1,5 @@
 ---
 __patch_is_control_plane: "{{ 'control_plane' in quorum_host.roles }}"
-# --limit may exclude a load balancer because it is down.
-__patch_load_balancers: >-
-  {{ quorum_plan.hosts | dict2items | selectattr('value.rollout.probes.load_balancer', 'defined')
-     | selectattr('value.has_load_balancer') | map(attribute='key') }}
 # rollout_order has the holder of the virtual IP after the other load balancers.
 __patch_order: "{{ (quorum_plan.rollout_order + ansible_play_hosts) | unique(case_sensitive=true) | select('in', ansible_play_hosts) }}"
 __patch_step: "{{ __patch_plan.steps | selectattr('host', 'equalto', inventory_hostname) | first }}"

@@ -39,12 +39,11 @@
   quorum.kubernetes.load_balancer_server:
     name: "{{ __remove_node_steps.name }}"
     state: drained
+    skip_unavailable: true
     exclusive: true
-  register: __remove_node_backend
-  # A haproxy that is stopped, or that lacks this backend server, sends it no traffic.
-  failed_when: __remove_node_backend is failed and __remove_node_backend.code | default('') not in ['E2530', 'E2531']
   delegate_to: "{{ item }}"
-  loop: "{{ remove_node_load_balancers | select('in', __remove_node_steps.balancers) }}"
+  # The other hosts to remove may have been reset already.
+  loop: "{{ remove_node_load_balancers | reject('in', __remove_node_hosts | difference([inventory_hostname])) }}"
   when: __remove_node_steps.kind == 'control_plane'
 
 - name: Remove the etcd member

@@ -298,3 +298,13 @@ def test_uncordon_can_keep_a_foreign_cordon(
     drainer.uncordon(own_cordon_only)
     assert host.cordoned is stays_cordoned
     assert bool(drainer.steps) is (cordoned and not stays_cordoned)
+
+
+@pytest.mark.parametrize(("purpose", "ready"), [(MAINTENANCE, "Unknown"), (MAINTENANCE, "False"), (RUN, "Unknown")])
+def test_only_maintenance_does_not_wait_for_a_kubelet_that_is_down(purpose, ready):
+    fake = FakeNode(pod("web"), lifetime=30)
+    fake.node["status"]["conditions"] = [{"type": "Ready", "status": ready}]
+    drainer = fake.drainer(purpose=purpose)
+    assert drainer.drain() == ["default/web"]
+    is_down = (purpose, ready) == (MAINTENANCE, "Unknown")
+    assert (bool(fake.pods), "W2982" in "".join(drainer.warnings), fake.cordoned) == (is_down, is_down, True)

@@ -295,3 +295,13 @@ def test_unsupported_version_change_is_refused(host: Host) -> None:
 def test_unknown_member_is_refused(host: Host) -> None:
     with pytest.raises(QuorumError, match="E2334 etcd9 "):
         host.apply("started", name="etcd9")
+
+
+@pytest.mark.parametrize(("down", "needs"), [(["etcd3"], ""), (["etcd1"], "restart"), (["etcd1", "etcd3"], "restart")])
+def test_an_unhealthy_member_restarts_first_if_the_others_have_quorum(host, down, needs):
+    host.give_data()
+    host.running = True
+    for name in down:
+        host.etcd.member(name).up = False
+    assert host.apply("started")["needs"] == needs
+    assert host.systemctl() == ([] if needs else ["restart"])

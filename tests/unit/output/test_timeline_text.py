@@ -113,3 +113,7 @@ def test_the_recap_has_the_standard_format() -> None:
     totals = {"ok": 3, "changed": 0, "unreachable": 0, "failures": 1, "skipped": 2, "rescued": 0, "ignored": 0}
     line = text.recap_line("cp1", 4, totals)
     assert line == "cp1  : ok=3    changed=0    unreachable=0    failed=1    skipped=2    rescued=0    ignored=0"
+
+
+def test_a_connection_error_gets_a_code():
+    assert text.failure_lines({"msg": "No route to host", "unreachable": True})[-1].startswith("E2981 ")
