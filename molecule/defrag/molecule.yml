@@ -9,5 +9,4 @@ scenario:
     - destroy
     - create
     - verify ../../tests/clusters/defrag
-    - verify ../../tests/clusters/lost_worker
     - destroy

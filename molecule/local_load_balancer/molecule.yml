@@ -3,3 +3,15 @@
 ansible:
   env:
     LAB_TOPOLOGY: local-lb
+scenario:
+  test_sequence:
+    - destroy
+    - syntax
+    - create
+    - prepare
+    - converge
+    - side_effect
+    - idempotence
+    - verify
+    - verify ../../tests/clusters/lost_worker
+    - destroy
