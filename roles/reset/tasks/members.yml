@@ -1,5 +1,5 @@
 # Asks etcd for its members and Nodes, because the inventory may be outdated and --limit hides hosts.
-# The playbook sets __reset_members (the hosts with etcd), __reset_nodes and __reset_is_external.
+# The playbook sets __reset_members (the hosts with etcd), __reset_node_names and __reset_is_external.
 ---
 # Inside the loop, the registered variable holds the result of the previous item.
 - name: Members | Query etcd until a member reports a quorum

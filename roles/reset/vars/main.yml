@@ -33,7 +33,6 @@ __reset_member_status: "{{ __reset_etcd.results | default([]) | map(attribute='m
 __reset_has_quorum: "{{ __reset_member_status | rejectattr('is_learner') | selectattr('leader') | rejectattr('error') | length > 0 }}"
 # With --limit, a member that responds is not reset.
 __reset_etcd_remains: "{{ __reset_members | difference(ansible_play_hosts) | length > 0 or __reset_member_status | length > 1 }}"
-__reset_node_names: "{{ __reset_nodes + __reset_nodes | map('extract', hostvars) | map(attribute='kube_node_name', default='') | list }}"
 __reset_unlisted: >-
   {{ (__reset_etcd.results | default([]) | map(attribute='nodes', default=[]) | flatten
       + __reset_member_status | map(attribute='name') | select | list) | difference(__reset_node_names + __reset_members) | sort }}

@@ -61,7 +61,7 @@ def test_facts_are_gathered_although_excluded_servers_are_unavailable(run):
 def test_a_reset_assumes_no_quorum_if_the_other_members_are_unavailable(run):
     query = {"import_role": {"name": "quorum.kubernetes.reset", "tasks_from": "members"}}
     tasks = [query, {"assert": {"that": "__reset_quorum_lost"}}]
-    run("blank,w1", tasks, __reset_members=["blank", "dead"], __reset_nodes=[], __reset_is_external=False)
+    run("blank,w1", tasks, __reset_members=["blank", "dead"], __reset_is_external=False)
 
 
 @pytest.mark.parametrize("error", ["", "context deadline exceeded"])
@@ -70,7 +70,6 @@ def test_a_reset_takes_quorum_and_hosts_from_etcd(error):
     variables = {
         "__reset_etcd": {"results": [{"unreachable": True}, {"members": members, "nodes": ["first", "w1", "w2"]}]},
         "__reset_members": ["cp1"],
-        "__reset_nodes": ["cp1", "w1"],
-        "hostvars": {"cp1": {"kube_node_name": "first"}, "w1": {}},
+        "__reset_node_names": ["first", "w1"],
     }
     assert render("reset", "[__reset_has_quorum, __reset_unlisted]", **variables) == [not error, ["cp2", "w2"]]
