@@ -820,7 +820,7 @@ Variables and their values:
 
 The existing cluster:
   E1001:
-    title: The node to remove is not in the cluster
+    title: The host to remove is not a node in the inventory
     explanation: Correct the name. The message lists the nodes that can be removed.
   E1002:
     title: The removal would leave no healthy control plane node
@@ -1253,6 +1253,18 @@ Before an adoption:
   E1325:
     title: The API on localhost needs the node-local load balancer
     explanation: With load balancer hosts or your own endpoint, workers run no haproxy that could serve that port.
+
+The cluster's endpoint and collection version:
+  E1340:
+    title: The API endpoint depends on the hosts to remove
+    explanation: Move the endpoint first, or add another load balancer behind its virtual IP or DNS name.
+  W1341:
+    title: The inventory's API endpoint is not the cluster's
+    explanation: Only cluster.yml moves the endpoint. Other playbooks write the current one into the admin kubeconfig.
+  E1342:
+    title: A newer version of the collection manages the cluster
+    explanation: >-
+      An older version would remove the settings that it does not know. [Update this controller](support.md#update-from-an-earlier-version).
 
 The API server and kubectl:
   E2011:
@@ -2238,3 +2250,16 @@ Adoption of a kubespray cluster:
   E2973:
     title: The backup is from before the adoption
     explanation: It would bring back kubespray's etcd settings and API endpoint, with which no control plane could join or be upgraded.
+
+Unavailable hosts:
+  W2980:
+    title: A load balancer was skipped
+    explanation: >-
+      If its haproxy still runs, only health checks keep clients away from an API server that restarts, and a server that
+      was drained before may stay drained there. cluster.yml repairs the load balancer and re-enables all servers.
+  E2981:
+    title: A host is unreachable
+    explanation: The preceding line has the error of the connection.
+  W2982:
+    title: The pods of an unreachable node stay in Terminating
+    explanation: Only the kubelet can confirm that a pod has stopped, so maintenance.yml does not wait for these pods.

@@ -54,7 +54,8 @@ class ActionModule(ControllerAction):
         check_report = report.check_hosts(context)
         result = output.report_findings(check_report, "the preflight checks")
         if not result["failed"]:
-            result["plan"] = report.plan(context, check_report)
+            unreachable = [*context.lost, *(str(info["item"]) for info in items if not info.get("host"))]
+            result["plan"] = {**report.plan(context, check_report), "unreachable": unreachable}
         return result
 
 

@@ -145,6 +145,7 @@ from ..module_utils._etcd import options as etcd_options
 from ..module_utils._etcd import release as etcd_release
 from ..module_utils._etcd.members import ClusterView, disagreements
 from ..module_utils._etcd.membership import Membership
+from ..module_utils._etcd.quorum import Step, decide
 from ..module_utils._etcd.service import Service
 from ..module_utils._etcd.settings import Settings, pending
 from ..module_utils._host import files as host_files
@@ -225,6 +226,11 @@ class LocalMember:
             self._settings.apply(new_files)
             self.steps.append("start the member")
             return ""
+        if self._service.state.ready and self._needs_restart and self._is_unhealthy_minority():
+            self._check_version()
+            self._settings.apply(new_files)
+            self.steps.append("restart the unhealthy member")
+            return ""
         if not new_files:
             self._settings.write(self.files)  # their owner and mode may differ, or the unit may be disabled
         if not self._service.state.running:
@@ -232,6 +238,12 @@ class LocalMember:
         elif self._service.state.ready:
             self._remove_bootstrap_file()
         return "restart" if self._needs_restart else ""
+
+    def _is_unhealthy_minority(self) -> bool:
+        """Whether this member serves no reads, while the others keep quorum without it."""
+        view = self._membership.observe()
+        member = view.find(self._peer_url)
+        return bool(member and not member.responds and decide(view.members, Step("restart", self._peer_url)).allowed)
 
     def join(self) -> None:
         """Add a member without data to the cluster, start it and promote it."""

@@ -137,8 +137,11 @@ class Membership:
             decision = decide(view.for_quorum(), Step("restart", key), self.control_planes)
             return [] if decision.allowed else [decision.reason]
 
-        fix = "repair the other members first"
-        wait_until(self.query, blockers, self.timeout, "E2307", fix, clock=self.clock, sleep=self.sleep)
+        try:
+            wait_until(self.query, blockers, self.timeout, "E2307", clock=self.clock, sleep=self.sleep)
+        except QuorumError as error:
+            fix = error.fix or decide(self.observe().for_quorum(), Step("restart", key), self.control_planes).fix
+            raise QuorumError(error.code, error.problem, fix or "run again") from error
 
     def _request(self, path: str, body: dict[str, object], excluded_id: str, view: ClusterView) -> None:
         """Send a membership change to a voting member other than ``excluded_id``."""

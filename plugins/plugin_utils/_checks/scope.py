@@ -133,7 +133,7 @@ SCOPES: dict[str, Scope] = {
     AFTER_RESTORE: Scope(BUILD, _codes(_MEMBERSHIP_ERRORS, "E1012 E1013 E1014 E1015 E1080"), only_servers=True),
     ROTATE: Scope(
         MAINTAIN,
-        _codes(_GROUP_ERRORS, _HOST_ERRORS, _MEMBERSHIP_ERRORS, _ADDRESS_ERRORS),
+        _codes(_GROUP_ERRORS, _HOST_ERRORS, _MEMBERSHIP_ERRORS, _ADDRESS_ERRORS, "E1342"),
         _variables(_FACT_VARIABLES, _BACKUP_VARIABLES, "drain_timeout drain_empty_dir")
         | _variables(
             "certificate_authorities confirm_rotate kubeconfig_path kubeconfig_endpoint api_vip upgrade_batch"
@@ -162,7 +162,7 @@ SCOPES: dict[str, Scope] = {
     ),
     "patch": Scope(
         MAINTAIN,
-        _codes(_GROUP_ERRORS, _HOST_ERRORS, _MEMBERSHIP_ERRORS, _ADDRESS_ERRORS, "E1015 E1102"),
+        _codes(_GROUP_ERRORS, _HOST_ERRORS, _MEMBERSHIP_ERRORS, _ADDRESS_ERRORS, "E1015 E1102 E1342"),
         _variables(
             _FACT_VARIABLES,
             _DRAIN_VARIABLES,
@@ -174,14 +174,14 @@ SCOPES: dict[str, Scope] = {
     ),
     "remove_node": Scope(
         MAINTAIN,
-        _codes(_GROUP_ERRORS, _HOST_ERRORS, _MEMBERSHIP_ERRORS, _ADDRESS_ERRORS),
+        _codes(_GROUP_ERRORS, _HOST_ERRORS, _MEMBERSHIP_ERRORS, _ADDRESS_ERRORS, "E1340 E1342"),
         _variables(_DRAIN_VARIABLES, "remove_hosts cluster_name api_endpoint"),
         _variables(_FACT_VARIABLES),
     ),
     # It finishes like cluster.yml: it sets labels and taints, waits for the endpoint and fetches the kubeconfig.
     "renew_certs": Scope(
         MAINTAIN,
-        _codes(_GROUP_ERRORS, _HOST_ERRORS, _MEMBERSHIP_ERRORS, _ADDRESS_ERRORS),
+        _codes(_GROUP_ERRORS, _HOST_ERRORS, _MEMBERSHIP_ERRORS, _ADDRESS_ERRORS, "E1342"),
         _variables(
             _FACT_VARIABLES,
             "renew_days cluster_name cluster_configuration kubeconfig_path api_vip node_labels node_taints runtimes",

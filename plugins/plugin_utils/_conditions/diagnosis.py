@@ -87,7 +87,7 @@ class Problem:
 
     @property
     def fix(self) -> str:
-        return self.fault.fix or self.condition.fix
+        return str(self.fault.fix or self.condition.fix)  # Ansible does not serialize `Advice`
 
     @property
     def sort_key(self) -> tuple[bool, int]:

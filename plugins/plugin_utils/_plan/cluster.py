@@ -328,7 +328,12 @@ class _Planner:
 
     def plan(self) -> Plan:
         inventory, facts, first = self.inventory, self.facts, self.facts.get(self.first_host)
-        admin_host = plan_endpoint.admin_host(inventory, facts)
+        existing = existing_control_planes(inventory, facts)
+        # Only a build moves the endpoint, or gives a blank control plane its admin.conf.
+        endpoint = endpoint_move.current_endpoint(
+            [] if self.is_build else [facts[one] for one in existing], self.endpoint
+        )
+        admin_host = plan_endpoint.admin_host(inventory, facts if self.is_build else existing or facts)
         nodes = handover.nodes(inventory, facts.keys() - self.delegates)
         if self.is_build:  # other playbooks do not install and verify runtimes
             runtimes.add_labels(nodes, inventory, first)
@@ -345,18 +350,19 @@ class _Planner:
             "can_check_cluster": self.is_build and can_query,
             "restore_only": False,  # `report.plan` sets it from the result of the checks
             "restore_keep_etcd": inventory.flag("kube_restore_keep_etcd"),
+            "unreachable": [],  # only the action plugin can tell them from the hosts that were not queried
             "upgrade_batch": inventory.text("kube_upgrade_batch"),
             "own_variables": sorted(
                 {name for host in inventory.values for name in inventory.strings("kube_own_variables", host)}
             ),
             "repair": self.repair,
             "repair_only": self.repair_only,
-            "endpoint": str(self.endpoint),
+            "endpoint": str(endpoint),
             "endpoint_kind": self.endpoint.kind,
-            "former_endpoints": self.former_endpoints,
+            "former_endpoints": self.former_endpoints if endpoint == self.endpoint else [],
             "renewal": renewal.settings(inventory),
             "admin_endpoint": str(
-                plan_endpoint.admin_kubeconfig_endpoint(inventory, self.endpoint, self.addresses, admin_host)
+                plan_endpoint.admin_kubeconfig_endpoint(inventory, endpoint, self.addresses, admin_host)
             ),
             "kubeconfig_hints": plan_endpoint.kubeconfig_hints(inventory, self.addresses, admin_host),
             "admin_host": admin_host,

@@ -251,6 +251,7 @@ class Plan(TypedDict):
     repair_only: bool  # Whether cluster.yml only repairs hosts, and postpones all changes.
     restore_only: bool  # Whether restore.yml skips cluster.yml because a setting is invalid.
     restore_keep_etcd: bool  # C(kube_restore_keep_etcd), for play keywords, which cannot read a host's settings.
+    unreachable: list[str]  # Hosts that were queried, but reported no facts. No task is delegated to them.
     upgrade_batch: str  # C(kube_upgrade_batch), for play keywords.
     own_variables: list[str]  # The names that C(kube_own_variables) lists on any host.
     repair: Repair  # Options for restoring deleted kubeadm objects.

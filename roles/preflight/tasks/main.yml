@@ -19,9 +19,12 @@
     paths: "{{ preflight_paths }}"
     controller_time: "{{ now().timestamp() }}"
   delegate_to: "{{ item }}"
-  loop: "{{ __preflight_delegates | default([]) }}"
+  loop: "{{ __preflight_delegates | default([]) if inventory_hostname == ansible_play_hosts[0] else [] }}"
   register: __preflight_delegated
-  run_once: true
+  # With run_once or any_errors_fatal, an unreachable delegate would end the play despite ignore_unreachable.
+  run_once: "{{ __preflight_delegates | default([]) | length == 0 }}"
+  any_errors_fatal: false
+  failed_when: false  # a reinstalled host may lack Python
   ignore_unreachable: true  # the plan needs only one reachable control plane
 
 - name: Run preflight checks and compute the plan

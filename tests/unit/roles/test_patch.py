@@ -84,13 +84,13 @@ def test_an_external_etcd_member_reboots_under_the_quorum_rule(run: Run) -> None
     assert calls[3][1]["containerd_version"] == ""
 
 
-def test_a_control_plane_leaves_the_reachable_local_load_balancers(run: Run) -> None:
+def test_a_control_plane_also_leaves_the_load_balancers_outside_the_run(run: Run) -> None:
     cluster = deployed(world())
     del cluster.facts["w2"]
     calls, _output = run(cluster, "cp2")
     for state in ("drained", "ready"):
         hosts = [args["on"] for call, args in calls if call == f"cp2 load_balancer_server {state}"]
-        assert hosts == ["cp1", "cp2", "cp3", "w1"]
+        assert hosts == ["cp1", "cp2", "cp3", "w1", "w2"]
     assert [args["on"] for call, args in calls if call == "cp2 kube_lock"] == ["cp1", "cp2"]
 
 
