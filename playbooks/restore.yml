@@ -3,12 +3,14 @@
 # lost. Every host verifies the whole backup before anything changes. Workers keep running.
 #   ansible-playbook quorum.kubernetes.restore -e kube_restore_backup=FILE -e kube_confirm_restore=NAME
 #   ansible-playbook quorum.kubernetes.restore --tags list     only lists the backups in kube_backup_repository
+#
+# plugin_utils/_plan/restore.py selects the hosts of each phase.
 
 - name: Validate the inventory
   ansible.builtin.import_playbook: steps/inventory.yml
   vars:
     __operation: restore
-    __confirmations: [kube_confirm_restore, restore_confirm]
+    __confirmations: [kube_confirm_restore, restore_confirm, kube_confirm_lost]
   tags: [list]
 
 - name: List the backups in the repository
@@ -27,70 +29,67 @@
   vars:
     __purpose: restore
 
-# Ansible validates role arguments regardless of tags. With --tags list, the affected plays therefore target no hosts.
+- name: Keep the plan of the restore
+  hosts: "{{ groups['quorum_planned'] | default([]) }}"
+  gather_facts: false
+  tasks:
+    - name: Keep the plan
+      ansible.builtin.include_role:
+        name: quorum.kubernetes.restore
+        tasks_from: plan
+
 - name: Verify the backup
-  hosts: "{{ [] if 'list' in ansible_run_tags else '~^(kube_control_plane|etcd)$' }}"
+  hosts: "{{ groups['quorum_restore_servers'] | default([]) }}"
   gather_facts: false
   become: true
   any_errors_fatal: true
   vars:
-    __hosts: "{{ (groups['kube_control_plane'] + groups['etcd'] | default([])) | unique }}"
-    __states: "{{ quorum_plan.hosts | dict2items }}"
-    # The CA hash of the running cluster, or the one that the workers of a lost cluster trust.
-    __infos: "{{ groups['all'] | map('extract', hostvars, '__preflight_info') | select('defined') }}"
-    __ca_hashes: "{{ __infos | map(attribute='host.kubeadm.ca_sha256', default='') | unique }}"
     __etcd_data: &etcd_data "{{ kube_etcd_data_directory | default('/var/lib/etcd') }}"
-    __unreachable: "{{ __states | selectattr('value.state', 'equalto', 'unknown') | map(attribute='key') }}"
   roles:
     - role: quorum.kubernetes.restore
-      restore_ca_cert_hash: "{{ ([quorum_plan.ca_cert_hash] + __ca_hashes) | select | first | default('') }}"
-      restore_silent_hosts: "{{ __hosts | select('in', __unreachable) }}"
-      restore_data_directory: "{{ __etcd_data if inventory_hostname in groups['etcd'] | default([]) else '/var/lib/etcd' }}"
-      restore_can_keep_etcd: "{{ quorum_plan.etcd.external and not quorum_plan.initialized }}"
+      restore_ca_cert_hash: "{{ __restore_plan.ca_cert_hash }}"
+      restore_data_directory: "{{ __etcd_data if 'etcd' in group_names else '/var/lib/etcd' }}"
+      restore_can_keep_etcd: "{{ __restore_plan.can_keep_etcd }}"
 
 - name: Open the firewalls
   ansible.builtin.import_playbook: steps/firewall.yml
 
 - name: Check that etcd is healthy if its data is kept
-  hosts: "{{ (groups['etcd'] | default([]))[:1] if __keeps_etcd else [] }}"
+  hosts: "{{ groups['quorum_restore_kept_etcd'] | default([]) }}"
   gather_facts: false
   become: true
   any_errors_fatal: true
-  vars:
-    __keeps_etcd: &keeps_etcd >-
-      {{ hostvars[(groups['quorum_planned'] | default(['localhost']))[0]].quorum_plan.restore_keep_etcd | default(false) }}
   tasks:
     - name: Check the health of all etcd members
       ansible.builtin.import_role:
         name: quorum.kubernetes.etcd
         tasks_from: gate  # the health check
-      vars:
-        etcd_hosts: "{{ groups['etcd'] }}"
-        etcd_members: "{{ quorum_plan.etcd.members }}"
 
 # From here on the API is unavailable. All etcd members stop at once, because a running member would keep its pre-restore data.
 - name: Stop the control planes
-  hosts: kube_control_plane
+  hosts: "{{ groups['quorum_restore_control_planes'] | default([]) }}"
   gather_facts: false
   become: true
   any_errors_fatal: true
-  vars:
-    __has_lost_data: "{{ __preflight_info.host.kubeadm.data_loss | default('') | length > 0 }}"
   tasks:
+    - name: Block the other playbooks until the restore is finished
+      ansible.builtin.include_role:
+        name: quorum.kubernetes.restore
+        tasks_from: begin
     - name: Stop etcd and its clients
       ansible.builtin.include_role:
         name: quorum.kubernetes.restore
         tasks_from: stop
-      when: (quorum_plan.initialized and quorum_plan.hosts[inventory_hostname].state != 'none') or __has_lost_data
+      when: "'quorum_restore_stop' in group_names"
 
 # The other control planes get the PKI when they join, but kubeadm does not copy an EncryptionConfiguration or managed files.
 - name: Restore the private keys
-  hosts: kube_control_plane
+  hosts: "{{ groups['quorum_restore_control_planes'] | default([]) }}"
   gather_facts: false
   become: true
   any_errors_fatal: true
   vars:
-    __needs_pki: "{{ not quorum_plan.initialized and inventory_hostname == quorum_plan.first_control_plane }}"
+    __needs_pki: "{{ 'quorum_restore_pki' in group_names }}"
   tasks:
     - name: Undo key rotations since the backup
       ansible.builtin.include_role:
@@ -111,37 +110,26 @@
         tasks_from: keys
       when: __needs_pki
 
-# If all control planes were lost, the first one starts alone and the others join it, as in a new cluster.
 - name: Restore the data of stacked etcd
-  hosts: kube_control_plane
+  hosts: "{{ groups['quorum_restore_stacked'] | default([]) }}"
   gather_facts: false
   become: true
   any_errors_fatal: true
-  vars:
-    __complete: "{{ quorum_plan.hosts | dict2items | selectattr('value.state', 'equalto', 'complete') | map(attribute='key') }}"
-    __complete_control_planes: "{{ groups['kube_control_plane'] | select('in', __complete) }}"
-    __hosts: "{{ __complete_control_planes if quorum_plan.initialized else [quorum_plan.first_control_plane] }}"
-    __names: "{{ __hosts | map('extract', quorum_plan.hosts, 'node_name') }}"
-    __addresses: "{{ __hosts | map('extract', quorum_plan.hosts, 'node_ip') }}"
   tasks:
     - name: Restore the member's data directory
       ansible.builtin.include_role:
         name: quorum.kubernetes.restore
         tasks_from: data
       vars:
-        restore_name: "{{ quorum_plan.hosts[inventory_hostname].node_name }}"
-        restore_members: "{{ dict(__names | zip(__addresses)) | dict2items(key_name='name', value_name='address') }}"
-      when: not quorum_plan.etcd.external and inventory_hostname in __hosts
+        restore_name: "{{ quorum_host.node_name }}"
+        restore_members: "{{ __restore_plan.members }}"
 
 - name: Restore the data of external etcd
-  hosts: "{{ [] if __keeps_etcd or 'list' in ansible_run_tags else groups['etcd'] | default([]) }}"
+  hosts: "{{ groups['quorum_restore_external'] | default([]) }}"
   gather_facts: false
   become: true
   any_errors_fatal: true
   vars:
-    __keeps_etcd: *keeps_etcd
-    etcd_hosts: "{{ groups['etcd'] }}"
-    etcd_members: "{{ quorum_plan.etcd.members }}"
     etcd_version: "{{ quorum_plan.etcd.version }}"
     etcd_in_use: false  # the existing etcd data is either lost or replaced by this play
     etcd_certificate_authority: {}  # the CA comes from the backup
@@ -177,26 +165,20 @@
         name: quorum.kubernetes.etcd
         tasks_from: start
 
-# Of the control planes that lost their data, only the first is restored and started here. The others rejoin in cluster.yml.
 - name: Start the control planes
-  hosts: kube_control_plane
+  hosts: "{{ groups['quorum_restore_start'] | default([]) }}"
   gather_facts: false
   become: true
   any_errors_fatal: true
-  vars:
-    __has_lost_data: "{{ __preflight_info.host.kubeadm.data_loss | default('') | length > 0 }}"
   tasks:
     - name: Start the static pods
       ansible.builtin.include_role:
         name: quorum.kubernetes.restore
         tasks_from: start
-      when: >-
-        quorum_plan.hosts[inventory_hostname].state == 'complete'
-        or (__has_lost_data and not quorum_plan.initialized and inventory_hostname == quorum_plan.first_control_plane)
 
-# The play includes the control planes, because Ansible ends the playbook if all hosts of a play fail.
+# The play includes all hosts, because Ansible ends the playbook if all hosts of a play fail.
 - name: Return the workers to the restored keys
-  hosts: ~^(kube_control_plane|kube_node)$
+  hosts: "{{ groups['quorum_planned'] | default([]) }}"
   gather_facts: false
   become: true
   tasks:
@@ -206,10 +188,10 @@
         tasks_from: worker
       vars:
         restore_name: "{{ quorum_host.node_name }}"
-      when: not ansible_check_mode and 'kube_control_plane' not in group_names and quorum_host.state in ['partial', 'complete']
+      when: not ansible_check_mode and 'quorum_restore_workers' in group_names
 
 - name: Remove the extracted backup
-  hosts: ~^(kube_control_plane|etcd)$
+  hosts: "{{ groups['quorum_restore_servers'] | default([]) }}"
   gather_facts: false
   become: true
   tasks:
@@ -225,6 +207,11 @@
       ansible.builtin.import_role:
         name: quorum.kubernetes.restore
         tasks_from: done
+
+- name: Finish a restore onto existing control planes
+  ansible.builtin.import_playbook: steps/finish_restore.yml
+  vars:
+    __phase: quorum_restore_finish
 
 # cluster.yml rejoins lost control planes, checks the nodes and fetches the kubeconfig. If the inventory has an invalid
 # setting and no node needs to rejoin, the plan sets restore_only, which skips the rest of cluster.yml.
@@ -250,3 +237,16 @@
 - name: Release the lock if the settings were not applied
   ansible.builtin.import_playbook: steps/unlock.yml
   when: quorum_plan.restore_only | default(false)
+
+# A play needs one reachable host to run.
+- name: Succeed without the lost hosts
+  hosts: "{{ __first + __lost if __lost else [] }}"
+  gather_facts: false
+  vars:
+    __first: "{{ groups['quorum_first'] | default([]) }}"
+    __lost: "{{ hostvars[__first[0]].__restore_plan.lost | select('in', groups['all']) if __first else [] }}"
+  tasks:
+    - name: Ignore that they are unreachable
+      ansible.builtin.include_role:
+        name: quorum.kubernetes.restore
+        tasks_from: lost

@@ -10,9 +10,12 @@
 - name: Validate the inventory
   hosts: >-
     {{ ['kube_control_plane', 'kube_node', 'load_balancer', 'etcd'] | select('in', groups) | list + ['all', 'localhost']
-       if ansible_limit is defined else (groups['kube_control_plane'] | default([]) + groups['all'] + ['localhost'])[:1] }}
+       if ansible_limit is defined else (__reached + groups['kube_control_plane'] | default([]) + groups['all'] + ['localhost'])[:1] }}
   gather_facts: false
   any_errors_fatal: true
+  vars:
+    # Ansible skips a host that an earlier play found unreachable.
+    __reached: "{{ groups['kube_control_plane'] | default([]) | select('in', groups['quorum_planned'] | default([])) }}"
   tasks:
     - name: Validate all variables and groups
       ansible.builtin.import_role:

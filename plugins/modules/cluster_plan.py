@@ -47,6 +47,11 @@ allowed:
   returned: success
   type: list
   elements: str
+restore:
+  description: The hosts of each phase of C(restore.yml). Only that playbook may rely on its keys.
+  returned: success, if O(purpose=restore)
+  type: dict
+  version_added: 1.1.0
 plan:
   description: The cluster-wide settings and the plan for each host. Roles read it as C(quorum_plan).
   returned: success

@@ -88,6 +88,11 @@ options:
     description: Where the snapshot will be restored. The backup is refused if there is not enough free space.
     type: path
     default: ""
+  kubernetes_version:
+    description: The version that will serve the restored data. Data of a newer minor version is refused.
+    type: str
+    default: ""
+    version_added: 1.1.0
   etcdutl:
     description: Path of etcdutl.
     type: path
@@ -147,13 +152,24 @@ written:
 """
 
 import os
+import re
 import tempfile
 import time
 from collections.abc import Sequence
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils._backup import backup_file, backup_keys, backup_secrets, backups, encryption, sealed
+from ..module_utils._backup import (
+    backup_file,
+    backup_keys,
+    backup_secrets,
+    backups,
+    encryption,
+    sealed,
+    snapshot_content,
+)
+from ..module_utils._core import versions
+from ..module_utils._core.advice import Route, Run, SetVariable, advise
 from ..module_utils._core.disk import Disk
 from ..module_utils._core.errors import QuorumError
 from ..module_utils._core.module import Result, finish
@@ -214,6 +230,26 @@ def verify_snapshot(module: AnsibleModule, path: str, info: snapshots.SnapshotIn
         size = os.path.getsize(path)
         operation = f"restoring {size // snapshots.MIB} MiB of etcd data"
         snapshots.require_free_space(operation, params["data_directory"], snapshots.space_needed(size, copies=1))
+
+
+def stored_version(snapshot: str) -> str:
+    """The Kubernetes version in the snapshot's kubeadm-config, "" if that is missing or encrypted."""
+    key = b"/registry/configmaps/kube-system/kubeadm-config"
+    match = re.search(rb"\nkubernetesVersion: (v[\d.]+)", snapshot_content.values(snapshot, key).get(key, b""))
+    return match[1].decode() if match else ""
+
+
+def refuse_downgrade(of_data: str, of_hosts: str) -> None:
+    """Raise QuorumError if the data is of a newer minor version, whose objects an older API server may not decode."""
+    saved, serving = versions.parse(of_data), versions.parse(of_hosts)
+    if saved and serving and saved[:2] > serving[:2]:
+        version = SetVariable("kube_version", str(saved))
+        fix = advise(
+            Route(version, when="on new control planes"),
+            Route(version, Run("upgrade"), when="if the cluster is running"),
+            Route(Run("reset"), version, when="if it is down"),
+        )
+        raise QuorumError("E2987", f"the data is from Kubernetes {saved}, but the hosts would run {serving}", fix)
 
 
 def refuse_mounts_below(disk: Disk, directory: str) -> None:
@@ -282,6 +318,9 @@ def run(module: AnsibleModule, runner: Runner) -> Result:
         if params["snapshot"]:
             newer, snapshot = open_snapshot(module, directory, archive, runner), NEWER_SNAPSHOT
             manifest["created"], manifest["snapshot"] = newer["created"], newer["snapshot"]
+        if params["kubernetes_version"]:
+            stored = stored_version(os.path.join(directory, snapshot)) if params["snapshot"] else ""
+            refuse_downgrade(stored or manifest.get("versions", {}).get("kubernetes", ""), params["kubernetes_version"])
         encryption_paths = encryption.in_backup(manifest, archive)
         warnings = encryption_config_warnings(directory, encryption_paths)
         if params["of_other_host"]:
@@ -331,6 +370,7 @@ def main() -> None:
             "encryption_config": {"type": "str", "choices": ["", "replace", "if_missing"], "default": ""},
             "managed_files": {"type": "bool", "default": False},
             "data_directory": {"type": "path", "default": ""},
+            "kubernetes_version": {"type": "str", "default": ""},
             "etcdutl": {"type": "path", "default": "/usr/local/bin/etcdutl"},
         },
         supports_check_mode=True,

@@ -56,6 +56,11 @@ options:
     type: float
     default: 0
     aliases: [controller_time]
+  peers:
+    description: Whether to probe the etcd members and API servers that this host's files name.
+    type: bool
+    default: false
+    version_added: 1.1.0
   api_timeout:
     description:
       - Seconds to wait for the API server of an initialized control plane whose kubelet runs. The API server needs
@@ -192,6 +197,15 @@ host:
     join_hook_pending:
       description: Whether the C(after_join) hooks of this node failed or were interrupted.
       type: bool
+    restoring:
+      description: Whether a restore of this control plane is unfinished.
+      type: bool
+      version_added: 1.1.0
+    peers:
+      description: With O(peers), the C(name) and C(address) of each, whether it C(is_etcd), and whether it C(responds).
+      type: list
+      elements: dict
+      version_added: 1.1.0
     kubespray:
       description: V(managed) if kubespray manages this host, V(adopting) until C(adopt.yml) has finished, else empty.
       type: str
@@ -326,6 +340,7 @@ def main() -> None:
             "paths": {"type": "list", "elements": "str", "default": []},
             "files": {"type": "list", "elements": "str", "default": []},
             "asked": {"type": "float", "default": 0.0, "aliases": ["controller_time"]},
+            "peers": {"type": "bool", "default": False},
             "api_timeout": {"type": "int", "default": 45},
             "running_timeout": {"type": "int", "default": 900},
         },

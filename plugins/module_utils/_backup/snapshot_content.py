@@ -8,6 +8,7 @@ etcd's mvccpb. The message of a deletion has no value.
 
 from __future__ import annotations
 
+import json
 import mmap
 import struct
 from collections.abc import Iterator
@@ -25,20 +26,27 @@ def values(path: str, prefix: bytes, length: int | None = None) -> dict[bytes, b
     """The first `length` bytes of the current value of each key with this prefix, in a verified snapshot."""
     found = {}
     with open(path, "rb") as file, mmap.mmap(file.fileno(), 0, access=mmap.ACCESS_READ) as data:
-        for start, end in _revisions(data):
+        for start, end in _bucket(data, b"key"):
             fields = _fields(data, start, end)
             if (key := data[fields[_KEY_FIELD]]).startswith(prefix):
                 found[key] = data[fields.get(_VALUE_FIELD, slice(0))][:length]
     return {key: value for key, value in found.items() if value}
 
 
-def _revisions(data: mmap.mmap) -> Iterator[tuple[int, int]]:
+def peer_urls(path: str) -> dict[str, str]:
+    """The name of the member at each peer URL, in a snapshot or a member's database."""
+    with open(path, "rb") as file, mmap.mmap(file.fileno(), 0, access=mmap.ACCESS_READ) as data:
+        members = [json.loads(data[start:end]) for start, end in _bucket(data, b"members")]
+    return {url: member.get("name", "") for member in members for url in member["peerURLs"]}
+
+
+def _bucket(data: mmap.mmap, wanted: bytes) -> Iterator[tuple[int, int]]:
     magic, page_size, _root, _transaction = _META.unpack_from(data, _PAGE.size)
     if magic != _MAGIC:
         return
     newest = max((_META.unpack_from(data, page + _PAGE.size) for page in (0, page_size)), key=lambda meta: meta[3])
     for name, bucket, _end in _entries(data, newest[2] * page_size, page_size):
-        if name == b"key":
+        if name == wanted:
             page = _BUCKET.unpack_from(data, bucket)[0] * page_size or bucket + _BUCKET.size
             yield from (entry[1:] for entry in _entries(data, page, page_size))
 

@@ -45,6 +45,7 @@ ETCD_CHECKPOINT_NAME = "checkpoint.json"  # beside the settings of an external m
 HOST_CHECKPOINT = "/var/lib/quorum/host-checkpoint.json"
 PATCH_PROGRESS = "/var/lib/quorum/patch-progress.json"
 ADOPTION_UNFINISHED = "/var/lib/quorum/adoption/unfinished"
+RESTORE_UNFINISHED = "/var/lib/quorum/restore-unfinished"
 JOIN_HOOK_PENDING = "/var/lib/quorum-after-join.pending"
 
 API_SERVER = "kube-apiserver"

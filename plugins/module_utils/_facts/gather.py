@@ -47,7 +47,7 @@ from .._pki import authorities, kubeconfigs, kubelet_certificates
 from .._rotation import stages
 from .._runtime import images
 from . import existing_setup, pod_network
-from .model import Address, ClusterFacts, HostFacts, KubeadmState, LoadBalancer
+from .model import Address, ClusterFacts, HostFacts, KubeadmState, LoadBalancer, Peer
 from .records import NOT_REPORTED, Unknown
 
 # This timeout is short, so that an unreachable name server does not delay the other facts.
@@ -71,6 +71,7 @@ class Options(TypedDict):
     files: list[str]
     paths: list[str]
     api_timeout: float
+    peers: bool
 
 
 class Probes:
@@ -108,6 +109,7 @@ def host(runner: Runner, disk: Disk, options: Options) -> HostFacts:
         facts = HostFacts(
             hostname=socket.gethostname(),
             join_hook_pending=disk.exists(paths.JOIN_HOOK_PENDING),
+            restoring=disk.exists(paths.RESTORE_UNFINISHED),
             kubespray=kubespray.state(disk),
             epoch=time.time(),
             failed=probe.failed,
@@ -149,6 +151,7 @@ def host(runner: Runner, disk: Disk, options: Options) -> HostFacts:
             rotation=probe("rotation", lambda: stages.read_journal(disk)),
             authorities=probe("authorities", lambda: authorities.state(disk)),
             load_balancer=probe("load_balancer", lambda: _load_balancer(runner, disk)),
+            peers=probe("peers", lambda: _peers(disk)) if options.get("peers") else (),
             # A probe is named after its key in the result of kubeadm_info.
             existing_setup=probe("theirs", lambda: existing_setup.read(disk)),
         )
@@ -174,6 +177,12 @@ def _has_wrapper(disk: Disk) -> bool:
     from .._addons import tools  # hosts without tools need not compile it
 
     return tools.has_member_wrapper(disk)
+
+
+def _peers(disk: Disk) -> list[Peer]:
+    from . import peers  # only a restore needs to compile it
+
+    return peers.probe(disk)
 
 
 def _images(runner: Runner, runtime: Runtime) -> list[str] | Unknown:

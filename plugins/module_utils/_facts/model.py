@@ -55,6 +55,16 @@ def _parse_ip(text: str) -> ipaddress.IPv4Address | ipaddress.IPv6Address | None
         return None
 
 
+@dataclass(frozen=True)
+class Peer:
+    """An etcd member or API server that a host knows of. `name` is "" if it knows only the address."""
+
+    name: str
+    address: str
+    is_etcd: bool
+    responds: bool
+
+
 class LoadBalancer(Listeners):
     """The addresses on which this load balancer listens, and the API servers that are `drained` in HAProxy."""
 
@@ -196,6 +206,7 @@ class HostFacts(KubeadmState):
     asked: float = 0.0  # the controller's clock when it started the module, 0 if unknown
     waited: bool = False  # the module waited for a running kubeadm, so these facts are newer than those of other hosts
     join_hook_pending: bool = False
+    restoring: bool = False  # restore.yml has begun to change this control plane, and has not finished
     kubespray: str = ""  # see `kubespray.state`
     failed: Mapping[str, str] = field(default_factory=dict)
     machine: Machine | Unknown = NOT_REPORTED
@@ -230,6 +241,7 @@ class HostFacts(KubeadmState):
     authorities: Authorities | Unknown = NOT_REPORTED
     load_balancer: LoadBalancer | Unknown = NOT_REPORTED
     existing_setup: ExistingSetup | Unknown = field(default=NOT_REPORTED, metadata=json_format("theirs"))
+    peers: Sequence[Peer] | Unknown = NOT_REPORTED  # empty unless requested
     cluster: ClusterFacts | None = None  # None except on control planes
 
     @classmethod

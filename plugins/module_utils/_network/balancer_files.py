@@ -14,6 +14,8 @@ HAPROXY = "/etc/haproxy/haproxy.cfg"
 KEEPALIVED = "/etc/keepalived/keepalived.conf"
 
 _FRONTEND = re.compile(r"^frontend kube_api(?:_clients)?\n((?:[ \t#].*\n|\n)*)", re.MULTILINE)
+_BACKEND = re.compile(r"^backend kube_api\n((?:[ \t#].*\n|\n)*)", re.MULTILINE)
+_SERVER = re.compile(r"^\s*server\s+(\S+)\s+(\S+:\d+)", re.MULTILINE)
 _BIND = re.compile(r"^\s*bind\s+(\S+)", re.MULTILINE)
 _ADDRESSES = re.compile(r"^vrrp_instance kube_api \{.*?^\s*virtual_ipaddress \{\n(.*?)\}", re.MULTILINE | re.DOTALL)
 _ROUTER_ID = re.compile(r"^vrrp_instance kube_api \{.*?^\s*virtual_router_id (\d+)", re.MULTILINE | re.DOTALL)
@@ -41,3 +43,9 @@ def read(disk: Disk) -> Listeners:
     if router_id := _ROUTER_ID.search(keepalived):
         listeners["router_id"] = int(router_id[1])
     return listeners
+
+
+def api_servers(disk: Disk) -> dict[str, str]:
+    """The host:port of each of haproxy's API servers, by name."""
+    backend = _BACKEND.search(disk.read(HAPROXY))
+    return dict(_SERVER.findall(backend[1])) if backend else {}

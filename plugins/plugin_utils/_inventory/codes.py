@@ -59,11 +59,15 @@ def override(code: str) -> str:
 
 
 def title(code: str) -> str:
-    return check_titles()[code]
+    return _titles()[code]
+
+
+def check_titles() -> dict[str, str]:
+    return {code: text for code, text in _titles().items() if number(code) < "2000"}
 
 
 @cache
-def check_titles() -> dict[str, str]:
+def _titles() -> dict[str, str]:
     sections = yaml_load((Path(__file__).parents[3] / "meta" / "errors.yml").read_text(encoding="utf-8"))
     entries = (entry for section in sections.values() for entry in section.items())
-    return {code: entry["title"] for code, entry in entries if number(code) < "2000"}
+    return {code: entry["title"] for code, entry in entries}

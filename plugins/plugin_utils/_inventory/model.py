@@ -204,6 +204,22 @@ class Inventory:
         self.invalid = frozenset(self.deferred.get("invalid", ()))
         """Variables with an error that did not stop this run. They read as unset on the hosts with the error."""
         self._first_host_by_variable = {name: host for host in reversed(self.hosts) for name in values.get(host, {})}
+        self.is_for_restore = self.deferred.get("operation") in ("restore", "after_restore")
+        self.confirmed_lost = tuple(filter(None, split_list(self.text("kube_confirm_lost"))))
+        if self.is_for_restore:
+            self._drop_lost_servers()
+
+    def _drop_lost_servers(self) -> None:
+        """Take their roles from lost control planes and etcd hosts, so that nothing waits for them or connects to them.
+
+        They stay in `hosts` and `groups`. A group that is lost entirely is left alone, and a check refuses it.
+        """
+        self.control_planes, self.etcd_hosts = (
+            tuple(host for host in hosts if host not in self.confirmed_lost) or hosts
+            for hosts in (self.control_planes, self.etcd_hosts)
+        )
+        self._control_plane_set = frozenset(self.control_planes)
+        self.nodes = self.control_planes + self.workers
 
     def with_value(self, name: str, value: object) -> Inventory:
         """A copy in which all hosts have this value."""

@@ -11,7 +11,7 @@ from ...module_utils._distro.kubespray import NGINX_PROXY
 from ...module_utils._facts.model import ExistingSetup, HaproxySection, HostFacts
 from .._inventory.model import Inventory, in_subnet, parse_address
 from . import endpoint
-from .model import Listeners, LoadBalancer, VipHost
+from .model import Backend, Listeners, LoadBalancer, VipHost
 
 _HIGHEST_PRIORITY = 254  # the higher its VRRP priority, the sooner a backup takes over
 # The configuration sections that this collection manages.
@@ -90,7 +90,7 @@ def settings(
     kind, vip = endpoint.kind_of(inventory), inventory.text("kube_api_vip")
     return {
         "hosts": hosts(inventory, kind),
-        "backends": endpoint.backends(inventory, addresses),
+        "backends": _backends(inventory, facts, addresses),
         "bind_address": "127.0.0.1" if kind == endpoint.LOCAL else "",
         "bind_port": endpoint.haproxy_port(inventory, kind),
         "vip": vip,
@@ -99,6 +99,13 @@ def settings(
         "before": previous_listeners,
         "unneeded": unneeded_services,
     }
+
+
+def _backends(inventory: Inventory, facts: Mapping[str, HostFacts], addresses: Mapping[str, str]) -> list[Backend]:
+    """The API servers, except uninspected ones without a Node: after a restore, they could return with the old data."""
+    registered = {node["name"] for one in facts.values() for node in one.cluster_nodes}
+    known = registered | {inventory.node_name(host) for host in facts}
+    return [one for one in endpoint.backends(inventory, addresses) if one["name"] in known or not registered]
 
 
 def _vip_hosts(

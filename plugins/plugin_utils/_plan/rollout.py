@@ -140,6 +140,8 @@ class Rollout:
         """The current host:port of each running or unreachable load balancer."""
         endpoints = {}
         for host in self.inventory.load_balancers:
+            if host not in self.facts and self.inventory.is_for_restore:
+                continue  # a restore must update the backends even of the last load balancer
             if self.addresses[host] and (host not in self.facts or self._is_running_load_balancer(host)):
                 balancer = self.facts[host].load_balancer if host in self.facts else None
                 binds = balancer["binds"] if balancer else []

@@ -89,7 +89,9 @@ def read(
     own_variables.remove_listed(raw)
     # Play variables belong to no host. A playbook that imports this collection's playbooks may set them.
     raw.stored_confirmations[""] = _defining_files(confirmations_not_passed, task_vars, origins)
-    results = (variables.get(_VALIDATION_RESULT, {}) for variables in by_host.values())
+    # restore.yml validates twice, and an unreachable host keeps the first result.
+    reached_first = (*raw.groups.get("quorum_planned", ()), *by_host)
+    results = (by_host[host].get(_VALIDATION_RESULT, {}) for host in reached_first)
     raw.deferred = next((result["deferred"] for result in results if "deferred" in result), Deferred())
     raw.missing_files = _missing_files(raw)
     raw.sources = file_sources.read((values.get("kube_control_plane_files") for values in raw.values.values()), loader)

@@ -46,6 +46,7 @@
         passphrase: "{{ __restore_passphrase }}"
         directory: "{{ __restore_unpack_directory }}"
         data_directory: "{{ '' if restore_keep_etcd | bool else restore_data_directory }}"
+        kubernetes_version: "{{ __restore_plan.version | default('') }}"
       register: __restore_unpacked_backup
 
     - name: Unpack | Compare the keys

@@ -20,3 +20,5 @@ __restore_data_may_be_newer: >-
 __restore_encrypted_part: "{{ lookup('ansible.builtin.pipe', __restore_extract, errors='ignore') or 'unreadable' }}"
 __restore_extract: "tar -xOf {{ restore_backup | expanduser | realpath | quote }} secrets.sealed"
 __restore_signer_keys: "{{ hostvars[restore_signer].__restore_keys }}"
+# kubeadm_info reports this file as the fact `restoring`.
+__restore_marker: /var/lib/quorum/restore-unfinished

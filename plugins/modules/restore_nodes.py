@@ -1,0 +1,157 @@
+#!/usr/bin/python
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+"""Reconcile the Node objects of a restored cluster with its hosts."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: restore_nodes
+short_description: Reconcile the Node objects of a restored cluster with its hosts
+version_added: 1.1.0
+description:
+  - Deletes the Node objects that a restore brought back for hosts that are gone. A Node whose kubelet accepts
+    connections is kept.
+  - Runs on a control plane and uses its own API server, because the load balancers may not be set up yet.
+author: quorum.kubernetes contributors (@quorum-kubernetes)
+options:
+  nodes:
+    description: The nodes to keep. Maps each name to a list of the node's IP addresses.
+    type: dict
+    required: true
+  restarted:
+    description: Nodes whose kubelets have just started. The module waits until they are registered.
+    type: list
+    elements: str
+    default: []
+  bridges:
+    description: The IP addresses of each node's CNI bridge, by node name.
+    type: dict
+    default: {}
+  timeout:
+    description: Seconds to wait for O(restarted).
+    type: int
+    default: 600
+attributes:
+  check_mode:
+    support: full
+    description: Reports what would be deleted.
+  diff_mode:
+    support: none
+    description: Returns no diff.
+"""
+
+EXAMPLES = r"""
+- name: Delete the Node objects of all other hosts that are down
+  quorum.kubernetes.restore_nodes:
+    nodes:
+      cp1: [10.0.0.11]
+      w1: [10.0.0.21]
+"""
+
+RETURN = r"""
+deleted:
+  description: The Node objects that were deleted.
+  returned: success
+  type: list
+  elements: str
+stale_bridges:
+  description: The nodes in O(bridges) whose bridge is outside the pod CIDR of their Node object.
+  returned: success
+  type: list
+  elements: str
+"""
+
+import ipaddress
+from collections.abc import Callable, Mapping, Sequence
+from functools import partial
+from typing import TypedDict
+
+from ansible.module_utils.basic import AnsibleModule
+
+from ..module_utils._api.kubectl import Kubectl
+from ..module_utils._api.nodes import summary
+from ..module_utils._api.schema import Node
+from ..module_utils._core.disk import Disk
+from ..module_utils._core.module import Result, finish
+from ..module_utils._core.runner import SubprocessRunner
+from ..module_utils._core.threads import parallel
+from ..module_utils._core.waiter import wait_until
+from ..module_utils._host import tcp
+from ..module_utils._kubeadm.cluster_facts import own_api_server
+
+KUBELET_PORT = 10250
+REQUEST_SECONDS = 30
+
+Connect = Callable[[str, int], str]
+
+
+class Params(TypedDict):
+    nodes: dict[str, list[str]]
+    restarted: list[str]
+    bridges: dict[str, list[str]]
+    timeout: int
+
+
+def departed(nodes: Mapping[str, Node], kept: Mapping[str, Sequence[str]], connect: Connect) -> list[str]:
+    """The other nodes, if no kubelet listens on their address or one of `kept` has taken it over."""
+    taken = {address for addresses in kept.values() for address in addresses}
+    others = {name: summary(node)["internal_ip"] for name, node in nodes.items() if name not in kept}
+    probes = {name: partial(connect, ip, KUBELET_PORT) for name, ip in others.items() if ip and ip not in taken}
+    errors = parallel(probes, REQUEST_SECONDS).results
+    return [name for name, ip in others.items() if ip in taken or errors.get(name)]
+
+
+def pod_cidr(node: Node) -> str:
+    return node.get("spec", {}).get("podCIDR", "")
+
+
+def has_stale_bridge(node: Node, addresses: Sequence[str]) -> bool:
+    """A node that has joined since the backup may have had another pod CIDR than it has in the restored cluster."""
+    if not (pod_cidr(node) and addresses):
+        return False
+    return not any(ipaddress.ip_address(address) in ipaddress.ip_network(pod_cidr(node)) for address in addresses)
+
+
+def unregistered(names: Sequence[str], nodes: Mapping[str, Node]) -> list[str]:
+    allocates_cidrs = any(map(pod_cidr, nodes.values()))
+    return [
+        f"node {name} has no pod CIDR" if name in nodes else f"node {name} is not registered"
+        for name in names
+        if name not in nodes or (allocates_cidrs and not pod_cidr(nodes[name]))
+    ]
+
+
+def run(params: Params, kubectl: Kubectl, check_mode: bool, connect: Connect = tcp.connect) -> Result:
+    def read() -> dict[str, Node]:
+        return {node["metadata"]["name"]: node for node in kubectl.nodes()}
+
+    deleted = departed(read(), params["nodes"], connect)
+    if deleted and not check_mode:
+        kubectl.delete("node", deleted)
+    fix = "check the kubelet's log on that host (journalctl -u kubelet), then run restore.yml again"
+    nodes = wait_until(read, partial(unregistered, params["restarted"]), params["timeout"], "E2222", fix)
+    stale = [name for name, node in nodes.items() if has_stale_bridge(node, params["bridges"].get(name, ()))]
+    result: Result = {"changed": bool(deleted), "deleted": deleted, "stale_bridges": stale}
+    if deleted:
+        result["warnings"] = [f"deleted the restored Node objects of hosts that are gone: {', '.join(deleted)}"]
+    return result
+
+
+def main() -> None:
+    module = AnsibleModule(
+        argument_spec={
+            "nodes": {"type": "dict", "required": True},
+            "restarted": {"type": "list", "elements": "str", "default": []},
+            "bridges": {"type": "dict", "default": {}},
+            "timeout": {"type": "int", "default": 600},
+        },
+        supports_check_mode=True,
+    )
+    runner = SubprocessRunner()
+    finish(module, lambda: run(module.params, own_api_server(runner, Disk(), REQUEST_SECONDS), module.check_mode))
+
+
+if __name__ == "__main__":
+    main()

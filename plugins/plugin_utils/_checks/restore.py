@@ -1,0 +1,165 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+"""Checks that a restore leaves no server running with the old data, and that none returns with it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from urllib.parse import urlsplit
+
+from ...module_utils._core.addresses import canonical, etcd_peer_url
+from ...module_utils._core.advice import HostAction, Route, Run, advise
+from ...module_utils._facts.model import HostFacts, Peer
+from .._inventory.model import parse_address
+from .._plan import cluster, endpoint
+from .common import Rule
+from .context import BUILD, RESTORE, Context
+from .findings import Finding
+
+LOST = "kube_confirm_lost"
+
+
+def restore_run(context: Context, lost: Iterable[str] = ()) -> Run:
+    """The command that restores a backup without these hosts."""
+    names = ",".join(lost)
+    variables = {"kube_restore_backup": "FILE", "kube_confirm_restore": context.inventory.text("kube_cluster_name")}
+    return Run("restore", {**variables, **({LOST: names} if names else {})})
+
+
+def _peers(facts: HostFacts) -> Iterator[Peer]:
+    """The servers that one host knows of: from its files, from etcd and from the API."""
+    yield from facts.peers or ()
+    for member in facts.etcd_members:
+        address = next((urlsplit(url).hostname or "" for url in member["peer_urls"]), "")
+        yield Peer(member["name"], address, True, member["healthy"] or member["revision"] is not None)
+    for node in () if facts.restoring else facts.cluster_nodes:  # restored Nodes have the status in the backup
+        if "control-plane" in node["roles"]:
+            yield Peer(node["name"], node["internal_ip"], False, node["ready"])
+
+
+def _witnesses(context: Context) -> dict[str, list[str]]:
+    """For each server, the hosts that see it running. The key is its host in the inventory, else its name or address.
+
+    The address decides, because the inventory may have given the name of a running server to another machine.
+    """
+    inventory = context.inventory
+    servers = [host for group in ("kube_control_plane", "etcd") for host in inventory.groups.get(group, ())]
+    by_name = {inventory.node_name(host): host for host in servers}
+    by_address = {canonical(address): host for host in servers for address in context.addresses(host)}
+    by_address |= {one.address: host for host, facts in context.found(servers) for one in facts.addresses or ()}
+    reports = [(host, peer) for host, facts in context.facts.items() for peer in _peers(facts)]
+    names = {peer.address: peer.name for _host, peer in reports if peer.name}
+    found: dict[str, list[str]] = {}
+    for witness, peer in reports:
+        if endpoint.is_loopback(peer.address) or (peer.is_etcd and inventory.flag("kube_restore_keep_etcd")):
+            continue
+        name = peer.name or names.get(peer.address, peer.address)
+        key = by_address.get(canonical(peer.address)) or by_name.get(name, name)
+        if key in context.facts and parse_address(peer.address) and canonical(peer.address) not in by_address:
+            key = peer.address
+        found.setdefault(key, []).extend([witness] if peer.responds else [])
+    return found
+
+
+def check_unlisted_servers(context: Context) -> Iterator[Finding]:
+    """Check that the inventory has every running server, and name those that the restore leaves out."""
+    if context.purpose != RESTORE:
+        return
+    inventory = context.inventory
+    listed = {host for group in ("kube_control_plane", "etcd") for host in inventory.groups.get(group, ())}
+    unlisted = {name: seen_by for name, seen_by in _witnesses(context).items() if name not in listed}
+    if running := sorted(name for name, seen_by in unlisted.items() if seen_by):
+        problem = (
+            f"lacks running control planes or etcd members ({', '.join(running)}); a restore would split the cluster"
+        )
+        fix = advise(
+            HostAction.ADD_TO_INVENTORY.of(*running),
+            Route(HostAction.REPLACE.of(*running), when="if they are no longer needed"),
+        )
+        yield Finding("E1350", "inventory", "", problem, fix)
+    if left_out := sorted({*unlisted, *listed.intersection(inventory.confirmed_lost)} - {*running, *context.facts}):
+        problem = "will not be part of the restored cluster, and may still have the old data"
+        fix = advise(Route(HostAction.REPLACE.of(*left_out), when="before they return to the network"))
+        yield Finding("W1352", ", ".join(left_out), "", problem, fix)
+
+
+def _irreplaceable(context: Context, lost: Iterable[str]) -> list[str]:
+    """Those of the lost hosts without which there is no control plane, no etcd or no API endpoint."""
+    inventory, gone = context.inventory, set(lost)
+    groups = [inventory.control_planes, inventory.etcd_hosts, inventory.load_balancers]
+    addresses = cluster.first_addresses(inventory, context.facts)
+    api = endpoint.decide(inventory, addresses, inventory.control_planes[0])
+    if api.kind == endpoint.USER:
+        targets = {ip for facts in context.facts.values() for ip in (facts.resolved or {}).get(api.host, ())}
+        owners = {address: host for host, address in addresses.items()}
+        groups.append(tuple(owners.get(target, "") for target in sorted(targets or {api.host})))
+    return list(dict.fromkeys(host for hosts in groups if gone.issuperset(hosts) for host in hosts))
+
+
+def check_servers_reachable(context: Context) -> Iterator[Finding]:
+    """Check that the restore reaches every server that is not confirmed lost, and the API endpoint."""
+    if context.purpose != RESTORE:
+        return
+    inventory, confirmed = context.inventory, context.inventory.confirmed_lost
+    servers = (*inventory.control_planes, *inventory.etcd_hosts)
+    missing = [host for host in servers if host not in context.facts and host not in confirmed]
+    needed = _irreplaceable(context, {*missing, *confirmed, *context.lost} - set(context.facts))
+    if missing:
+        lost = [host for host in (*confirmed, *missing) if host not in needed]
+        steps = [HostAction.REPLACE.of(*needed)] if needed else []
+        fix = advise(HostAction.START.of(*missing), Route(*steps, restore_run(context, lost), when="if lost for good"))
+        problem = "cannot be restored on hosts that are unreachable or excluded by --limit"
+        yield Finding("E2364", "cluster", "", f"{problem}: {', '.join(missing)}", fix)
+    elif needed:
+        again = restore_run(context, (host for host in confirmed if host not in needed))
+        fix = advise(Route(HostAction.START.of(*needed), again), Route(HostAction.REPLACE.of(*needed), again))
+        yield Finding("E1015", "cluster", "", f"would have no working API without {', '.join(needed)}", fix)
+
+
+def check_lost_hosts(context: Context) -> Iterator[Finding]:
+    """Check that no host reaches a lost one. In a network partition, the lost majority may still be serving."""
+    confirmed = context.inventory.confirmed_lost
+    if context.purpose != RESTORE or not confirmed:
+        return
+    witnesses = _witnesses(context)
+    unknown = [host for host in confirmed if host not in context.inventory.hosts and host not in witnesses]
+    reachable = [host for host in confirmed if host in context.facts]
+    running = [host for host in confirmed if witnesses.get(host) and host not in reachable]
+    problems = [
+        *(f"{host} is not in the inventory" for host in unknown),
+        *(f"{host} is reachable" for host in reachable),
+        *(f"{host} is running according to {witnesses[host][0]}" for host in running),
+    ]
+    if problems:
+        steps = [HostAction.START.of(*running)] if running else []
+        again = restore_run(context, (host for host in confirmed if host not in (*unknown, *reachable, *running)))
+        yield Finding("E1351", LOST, "", "; ".join(problems), advise(Route(*steps, again)))
+
+
+def check_returned_members(context: Context) -> Iterator[Finding]:
+    """Check that no external etcd host has data from before a restore. The API servers must not connect to it."""
+    first = context.first_control_plane()
+    if context.purpose != BUILD or first is None or not first.etcd_members:
+        return
+    members = {value for member in first.etcd_members for value in (member["name"], *member["peer_urls"])}
+    returned = [
+        host
+        for host, facts in context.found(context.inventory.etcd_hosts)
+        if facts.etcd_data
+        and facts.etcd_data["has_data"]
+        and members.isdisjoint([host, *map(etcd_peer_url, context.addresses(host))])
+    ]
+    if returned:
+        problem = f"on {', '.join(returned)} does not belong to a member of the etcd cluster that the API servers use"
+        yield Finding(
+            "E1353", "etcd data", "", problem, advise(Route(HostAction.REPLACE.of(*returned), Run("cluster")))
+        )
+
+
+RULES = (
+    Rule("E1350", check_unlisted_servers),
+    Rule("E2364", check_servers_reachable),
+    Rule("E1351", check_lost_hosts),
+    Rule("E1353", check_returned_members),
+)

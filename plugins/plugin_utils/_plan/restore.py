@@ -1,0 +1,110 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+"""The plan of restore.yml: which hosts take part in each phase."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import TypedDict
+
+from ...module_utils._core import versions
+from ...module_utils._facts.model import HostFacts
+from ...module_utils._kubeadm.host_state import COMPLETE, NONE
+from ...module_utils._lifecycle.cleanup import BRIDGE
+from .._inventory.model import Inventory
+from .model import HostPlan, Plan
+
+# Ansible cannot remove a host from a group, so all other groups are left to the plan of the restored cluster.
+_SHARED_GROUPS = ("quorum_planned", "quorum_firewall")
+
+
+class Restore(TypedDict):
+    """`phases` has the hosts of each phase. Its play selects them by the group quorum_restore_PHASE."""
+
+    phases: dict[str, list[str]]
+    members: list[dict[str, str]]  # name and address of the restored stacked etcd members
+    lost: list[str]
+    ca_cert_hash: str  # of the running cluster, or the one that the workers of a lost cluster trust
+    can_keep_etcd: bool
+    version: str  # the Kubernetes version that will serve the restored data
+    nodes: dict[str, list[str]]  # the IPs of the nodes whose Node objects stay, by name
+    restarted: list[str]  # the nodes whose kubelets restart, and so register if the backup lacks them
+    bridges: dict[str, list[str]]  # the IPs of each node's CNI bridge
+
+
+def unfinished(inventory: Inventory, facts: Mapping[str, HostFacts]) -> list[str]:
+    """The control planes of an unfinished restore. One that a later, finished restore left out only has to rejoin."""
+    found = {host: facts[host] for host in inventory.control_planes if host in facts}
+    is_serving = any(one.api_ready and not one.restoring for one in found.values())
+    return [host for host, one in found.items() if one.restoring and (one.state == COMPLETE or not is_serving)]
+
+
+def make(inventory: Inventory, facts: Mapping[str, HostFacts], plan: Plan) -> Restore:
+    """The restore. The checks have made sure that all control planes and etcd hosts that are not lost have facts."""
+    phases, hosts = _phases(inventory, facts, plan), plan["hosts"]
+    ca_hashes = (plan["ca_cert_hash"], *(one.ca_sha256 for one in facts.values()))
+    return {
+        "phases": phases,
+        "members": [{"name": hosts[one]["node_name"], "address": hosts[one]["node_ip"]} for one in phases["stacked"]],
+        "lost": list(inventory.confirmed_lost),
+        "ca_cert_hash": next(filter(None, ca_hashes), ""),
+        "can_keep_etcd": plan["etcd"]["external"] and not plan["initialized"],
+        "version": _newest_version([facts[host] for host in phases["start"]]) or plan["versions"]["kubernetes"],
+        "nodes": _remaining_nodes(inventory, facts, plan),
+        "restarted": [inventory.node_name(host) for host in phases["start"]],
+        "bridges": {
+            inventory.node_name(host): [one.address for one in facts[host].addresses or () if one.interface == BRIDGE]
+            for host in (*phases["start"], *phases["workers"])
+        },
+    }
+
+
+def _phases(inventory: Inventory, facts: Mapping[str, HostFacts], plan: Plan) -> dict[str, list[str]]:
+    """Complete control planes are restored in place, or else the first one alone. cluster.yml joins the others."""
+    control_planes, etcd_hosts, exists = list(inventory.control_planes), list(inventory.etcd_hosts), plan["initialized"]
+    restored = [host for host in control_planes if facts[host].state == COMPLETE] or [plan["first_control_plane"]]
+    started = [host for host in restored if exists or facts[host].data_loss]
+    workers = [host for host in inventory.workers if host in facts and facts[host].state != NONE]
+
+    def may_be_running(one: HostFacts) -> bool:
+        return one.state != NONE and bool(exists or one.data_loss or one.manifests)
+
+    return {
+        "servers": control_planes + etcd_hosts,
+        "control_planes": control_planes,
+        "kept_etcd": etcd_hosts[:1] if plan["restore_keep_etcd"] else [],
+        "stop": [host for host in control_planes if may_be_running(facts[host])],
+        "pki": [] if exists else restored,
+        "stacked": [] if plan["etcd"]["external"] else restored,
+        "external": [] if plan["restore_keep_etcd"] else etcd_hosts,
+        "start": started,
+        "workers": workers,
+        "finish" if started else "finish_after_init": control_planes + workers,
+    }
+
+
+def _newest_version(servers: list[HostFacts]) -> str:
+    """kubeadm counts, because an upgrade installs it before the API server, and the kubelet only afterwards."""
+    found = (versions.parse((one.versions or {}).get(name, "")) for one in servers for name in ("kubeadm", "kubelet"))
+    return str(max(filter(None, found), default=""))
+
+
+def _remaining_nodes(inventory: Inventory, facts: Mapping[str, HostFacts], plan: Plan) -> dict[str, list[str]]:
+    """The inventory's nodes, and the workers that the cluster has now, unless those already are the backup's."""
+    first = facts[plan["first_control_plane"]]
+    current = () if first.restoring else first.cluster_nodes
+    return {
+        **{node["name"]: [node["internal_ip"]] for node in current if "control-plane" not in node["roles"]},
+        **{inventory.node_name(host): plan["hosts"][host]["node_ips"] for host in inventory.nodes},
+    }
+
+
+def with_groups(plan: Plan, restore: Restore) -> Plan:
+    """The plan with the groups of the restore's phases in place of those of cluster.yml."""
+
+    def regroup(host: str, one: HostPlan) -> HostPlan:
+        phases = [f"quorum_restore_{phase}" for phase, hosts in restore["phases"].items() if host in hosts]
+        return {**one, "groups": [*(name for name in one["groups"] if name in _SHARED_GROUPS), *phases]}
+
+    return {**plan, "hosts": {host: regroup(host, one) for host, one in plan["hosts"].items()}}
