@@ -1,5 +1,5 @@
 # Three control planes behind a load balancer that the collection does not manage.
-# The tests run the playbooks.
+# Then the machines form two sites, and one is restored onto the other. The tests run the playbooks.
 ---
 ansible:
   env:
@@ -9,6 +9,7 @@ scenario:
     - destroy
     - create
     - verify
+    - verify ../../tests/clusters/other_site
     - destroy
 verifier:
   directory: ../../tests/clusters/own_load_balancer

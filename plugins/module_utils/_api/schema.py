@@ -58,7 +58,7 @@ class Status(TypedDict, total=False):
 
 
 Taint = TypedDict("Taint", {"key": str, "value": str, "effect": str}, total=False)
-NodeSpec = TypedDict("NodeSpec", {"taints": list[Taint], "unschedulable": bool}, total=False)
+NodeSpec = TypedDict("NodeSpec", {"taints": list[Taint], "unschedulable": bool, "podCIDR": str}, total=False)
 NodeAddress = TypedDict("NodeAddress", {"type": str, "address": str}, total=False)
 NodeInfo = TypedDict("NodeInfo", {"kubeletVersion": str, "bootID": str}, total=False)
 DaemonEndpoint = TypedDict("DaemonEndpoint", {"Port": int}, total=False)

@@ -26,7 +26,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.cases.restore impor
 )
 from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import changed, fact, reset, value
 from ansible_collections.quorum.kubernetes.tests.unit.checks.test_scope import errors, plan, run
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, clusters, deployed, node, world
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import Change, World, clusters, deployed, node, world
 
 
 def planned(made: World) -> Any:
@@ -142,3 +142,10 @@ def test_a_marked_host_that_a_later_restore_left_out_is_no_unfinished_restore() 
     assert restore.unfinished(made.inventory, made.context.facts) == ["cp2"]
     etcd_of("cp1", "cp3")(made)
     assert restore.unfinished(made.inventory, made.context.facts) == []
+
+
+@pytest.mark.parametrize("mistake", [value("kube_pod_subnet", "ten"), fact("cp2", "cpus", 1)])
+def test_what_would_stop_a_join_stops_the_restore_before_any_change(mistake: Change) -> None:
+    assert errors(changed(healthy, mistake), "restore") == []
+    made = changed(healthy, etcd_of(*ALL, down=("cp2",)), reset("cp2"), mistake)
+    assert errors(made, "restore") == errors(made, "after_restore") != []
