@@ -6,7 +6,8 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils._backup.snapshot_content import values
+from ansible_collections.quorum.kubernetes.plugins.module_utils._backup.snapshot_content import peer_urls, values
+from ansible_collections.quorum.kubernetes.plugins.modules.cluster_restore import stored_version
 
 from tests.etcd.cluster import RealEtcd
 from tests.etcd.test_members import PUT, coded
@@ -28,3 +29,13 @@ def test_only_current_values_are_read(etcd: RealEtcd, tmp_path: Path) -> None:
     save(etcd, path)
     assert values(str(path), b"a") == {key.encode(): value.encode() for key, value in written.items()}
     assert values(str(path), b"a0002", 3) == {b"a0002": b"222"}
+
+
+def test_the_members_and_the_kubernetes_version_are_read(etcd: RealEtcd, tmp_path: Path) -> None:
+    path, key = tmp_path / "snapshot.db", "/registry/configmaps/kube-system/kubeadm-config"
+    configuration = "kind: ClusterConfiguration\nkubernetesVersion: v1.37.3\n"
+    etcd.gateway.call(etcd.endpoints[0], PUT, {"key": coded(key), "value": coded(configuration)})
+    save(etcd, path)
+    members = etcd.gateway.call(etcd.endpoints[0], "/v3/cluster/member/list", {})["members"]
+    assert peer_urls(str(path)) == {member["peerURLs"][0]: member["name"] for member in members}
+    assert stored_version(str(path)) == "v1.37.3"

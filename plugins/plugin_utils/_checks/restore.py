@@ -8,9 +8,10 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from urllib.parse import urlsplit
 
-from ...module_utils._core.addresses import canonical, etcd_peer_url
+from ...module_utils._core.addresses import ETCD_PEER_PORT, canonical, etcd_client_url, etcd_peer_url
 from ...module_utils._core.advice import HostAction, Route, Run, advise
 from ...module_utils._facts.model import HostFacts, Peer
+from ...module_utils._kubeadm.drift import flag_value
 from .._inventory.model import parse_address
 from .._plan import cluster, endpoint
 from .common import Rule
@@ -143,13 +144,18 @@ def check_returned_members(context: Context) -> Iterator[Finding]:
     if context.purpose != BUILD or first is None or not first.etcd_members:
         return
     members = {value for member in first.etcd_members for value in (member["name"], *member["peer_urls"])}
-    returned = [
-        host
-        for host, facts in context.found(context.inventory.etcd_hosts)
-        if facts.etcd_data
-        and facts.etcd_data["has_data"]
-        and members.isdisjoint([host, *map(etcd_peer_url, context.addresses(host))])
-    ]
+    in_use = set(flag_value(first.api_server_settings, "etcd-servers").split(","))
+
+    def has_returned(host: str, facts: HostFacts) -> bool:
+        addresses = context.addresses(host)
+        # An interrupted replacement also leaves data without a member, but stopped, and the next run finishes it.
+        is_being_replaced = str(ETCD_PEER_PORT) not in (facts.ports or ()) and in_use & {
+            *map(etcd_client_url, addresses)
+        }
+        has_data = facts.etcd_data and facts.etcd_data["has_data"]
+        return bool(has_data and not is_being_replaced and members.isdisjoint([host, *map(etcd_peer_url, addresses)]))
+
+    returned = [host for host, facts in context.found(context.inventory.etcd_hosts) if has_returned(host, facts)]
     if returned:
         problem = f"on {', '.join(returned)} does not belong to a member of the etcd cluster that the API servers use"
         yield Finding(

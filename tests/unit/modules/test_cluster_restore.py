@@ -92,6 +92,7 @@ class Backup:
             "ca_cert_hash": "",
             "related_ca_hashes": [],
             "data_directory": "",
+            "kubernetes_version": "",
             "etcdutl": "etcdutl",
             **overrides,
         }
@@ -363,3 +364,10 @@ def test_snapshot_file_is_refused_as_a_backup(tmp_path: Path, runner: FakeRunner
     later = NewerSnapshot(tmp_path, x509.ca_cert_hash(ca))
     with pytest.raises(QuorumError, match=r"E2355 .* is only a snapshot, not a backup.*together with an earlier"):
         Backup(tmp_path, runner, ca=ca).restore(backup=str(later.path))
+
+
+def test_only_a_newer_minor_version_is_refused_and_before_any_change(backup: Backup) -> None:
+    with pytest.raises(QuorumError, match="E2987"):
+        backup.restore(kubernetes_version="1.36.9")
+    assert os.listdir(backup.pki) == []
+    assert backup.restore(kubernetes_version="1.37.0")["written"]

@@ -88,6 +88,7 @@ def test_lost_control_planes_stay_out_of_haproxy(operation: str) -> None:
     assert errors(made, operation) == []
     assert [one["name"] for one in made.plan()["load_balancer"]["backends"]] == ["cp1"]
     assert made.plan()["endpoint_kind"] == "local"
+    assert made.plan()["changes"] == {}
 
 
 def test_api_servers_stop_using_lost_etcd_hosts() -> None:

@@ -51,6 +51,7 @@ def external() -> World:
     made = deployed(behind_a_vip().group("etcd", *ETCD_HOSTS))
     for host in ETCD_HOSTS:
         made.facts[host]["etcd_data"] = {"has_data": True, "copies": {}}
+        made.facts[host]["ports"] = {port: {"process": "etcd", "unit": "etcd.service"} for port in ("2379", "2380")}
     external_members(*ETCD_HOSTS)(made)
     return made
 

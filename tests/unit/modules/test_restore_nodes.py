@@ -1,0 +1,46 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+"""Which restored Node objects are deleted, and which nodes have a bridge in another pod CIDR."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+from ansible_collections.quorum.kubernetes.plugins.module_utils._host.tcp import REFUSED
+from ansible_collections.quorum.kubernetes.plugins.modules import restore_nodes
+
+
+def node(address: str = "", cidr: str = "") -> Any:
+    return {"spec": {"podCIDR": cidr}, "status": {"addresses": [{"type": "InternalIP", "address": address}]}}
+
+
+def test_only_other_nodes_without_a_kubelet_of_their_own_are_deleted() -> None:
+    addresses = {"down": "10.0.0.1", "running": "10.0.0.2", "gone": "10.0.0.3", "renamed": "10.0.0.4", "virtual": ""}
+    nodes = {name: node(address) for name, address in addresses.items()}
+
+    def connect(address: str, _port: int) -> str:
+        return "" if address in ("10.0.0.2", "10.0.0.4") else REFUSED
+
+    assert restore_nodes.departed(nodes, {"down": ["10.0.0.1"], "new": ["10.0.0.4"]}, connect) == ["gone", "renamed"]
+
+
+@pytest.mark.parametrize(
+    ("cidr", "bridge", "is_stale"),
+    [
+        ("10.244.1.0/24", ["10.244.2.1"], True),
+        ("10.244.1.0/24", ["fd00::1", "10.244.1.1"], False),
+        ("10.244.1.0/24", [], False),
+        ("", ["10.244.2.1"], False),
+    ],
+)
+def test_a_bridge_is_stale_outside_the_pod_cidr(cidr: str, bridge: list[str], is_stale: bool) -> None:
+    assert restore_nodes.has_stale_bridge(node(cidr=cidr), bridge) is is_stale
+
+
+def test_a_pod_cidr_is_awaited_only_if_the_cluster_allocates_them() -> None:
+    assert restore_nodes.unregistered(["cp2"], {"cp1": node(), "cp2": node()}) == []
+    assert (
+        len(restore_nodes.unregistered(["cp1", "cp2", "cp3"], {"cp1": node(cidr="10.244.0.0/24"), "cp2": node()})) == 2
+    )
