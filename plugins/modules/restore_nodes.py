@@ -56,6 +56,11 @@ deleted:
   returned: success
   type: list
   elements: str
+registered:
+  description: The Node objects that remain.
+  returned: success
+  type: list
+  elements: str
 stale_bridges:
   description: The nodes in O(bridges) whose bridge is outside the pod CIDR of their Node object.
   returned: success
@@ -133,7 +138,7 @@ def run(params: Params, kubectl: Kubectl, check_mode: bool, connect: Connect = t
     fix = "check the kubelet's log on that host (journalctl -u kubelet), then run restore.yml again"
     nodes = wait_until(read, partial(unregistered, params["restarted"]), params["timeout"], "E2222", fix)
     stale = [name for name, node in nodes.items() if has_stale_bridge(node, params["bridges"].get(name, ()))]
-    result: Result = {"changed": bool(deleted), "deleted": deleted, "stale_bridges": stale}
+    result: Result = {"changed": bool(deleted), "deleted": deleted, "registered": list(nodes), "stale_bridges": stale}
     if deleted:
         result["warnings"] = [f"deleted the restored Node objects of hosts that are gone: {', '.join(deleted)}"]
     return result

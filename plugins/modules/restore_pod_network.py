@@ -12,13 +12,13 @@ short_description: Reset flannel's network on a node to which a restore gave ano
 version_added: 1.1.0
 description:
   - Deletes the bridge, whose address the CNI plugin refuses to change, and restarts all pods except static ones.
-  - Does nothing on a node without flannel.
+  - Without flannel, it only restarts the kubelet, which registers the node if its Node object is missing.
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 options: {}
 attributes:
   check_mode:
     support: full
-    description: Reports whether the network would be reset.
+    description: Always reports a change.
   diff_mode:
     support: none
     description: Returns no diff.
@@ -56,9 +56,11 @@ def run(runner: Runner, disk: Disk, check_mode: bool) -> Result:
     def call(*argv: str) -> str:
         return run_checked(runner, argv, "E2988", "reboot the host, then run cluster.yml", timeout=120).stdout
 
-    has_flannel = disk.exists(SUBNET_FILE)
-    if check_mode or not has_flannel:
-        return {"changed": has_flannel, "pods": []}
+    if check_mode:
+        return {"changed": True, "pods": []}
+    if not disk.exists(SUBNET_FILE):
+        call("systemctl", "restart", "kubelet")
+        return {"changed": True, "pods": []}
     crictl = disk_facts.runtime(disk).crictl
     call("systemctl", "stop", "kubelet")
     try:
@@ -66,7 +68,8 @@ def run(runner: Runner, disk: Disk, check_mode: bool) -> Result:
         pods = [pod for pod in listed if pod["annotations"].get("kubernetes.io/config.source") == "api"]
         if pods:
             sandboxes.remove(runner, disk, crictl, [pod["id"] for pod in pods])
-        call("ip", "link", "delete", BRIDGE)
+        if disk.exists(f"/sys/class/net/{BRIDGE}"):
+            call("ip", "link", "delete", BRIDGE)
         disk.remove(SUBNET_FILE)
     finally:
         call("systemctl", "start", "kubelet")

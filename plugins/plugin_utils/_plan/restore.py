@@ -30,6 +30,7 @@ class Restore(TypedDict):
     version: str  # the Kubernetes version that will serve the restored data
     nodes: dict[str, list[str]]  # the IPs of the nodes whose Node objects stay, by name
     restarted: list[str]  # the nodes whose kubelets restart, and so register if the backup lacks them
+    reconnecting: list[str]  # the workers that cluster.yml cannot rejoin, because it plans before there is an API
     bridges: dict[str, list[str]]  # the IPs of each node's CNI bridge
 
 
@@ -43,6 +44,7 @@ def unfinished(inventory: Inventory, facts: Mapping[str, HostFacts]) -> list[str
 def make(inventory: Inventory, facts: Mapping[str, HostFacts], plan: Plan) -> Restore:
     """The restore. The checks have made sure that all control planes and etcd hosts that are not lost have facts."""
     phases, hosts = _phases(inventory, facts, plan), plan["hosts"]
+    joined = [host for host in phases["workers"] if facts[host].state == COMPLETE]
     ca_hashes = (plan["ca_cert_hash"], *(one.ca_sha256 for one in facts.values()))
     return {
         "phases": phases,
@@ -53,6 +55,7 @@ def make(inventory: Inventory, facts: Mapping[str, HostFacts], plan: Plan) -> Re
         "version": _newest_version([facts[host] for host in phases["start"]]) or plan["versions"]["kubernetes"],
         "nodes": _remaining_nodes(inventory, facts, plan),
         "restarted": [inventory.node_name(host) for host in phases["start"]],
+        "reconnecting": [] if phases["start"] else [inventory.node_name(host) for host in joined],
         "bridges": {
             inventory.node_name(host): [one.address for one in facts[host].addresses or () if one.interface == BRIDGE]
             for host in (*phases["start"], *phases["workers"])

@@ -22,3 +22,4 @@ __restore_extract: "tar -xOf {{ restore_backup | expanduser | realpath | quote }
 __restore_signer_keys: "{{ hostvars[restore_signer].__restore_keys }}"
 # kubeadm_info reports this file as the fact `restoring`.
 __restore_marker: /var/lib/quorum/restore-unfinished
+__restore_unregistered: "{{ __restore_plan.reconnecting | reject('in', __restore_reconciled.registered) }}"

@@ -26,6 +26,7 @@ def disk(tmp_path: Path) -> Disk:
     subnet = tmp_path / SUBNET_FILE.lstrip("/")
     subnet.parent.mkdir(parents=True)
     subnet.touch()
+    (tmp_path / "sys/class/net/cni0").mkdir(parents=True)
     return Disk(str(tmp_path))
 
 

@@ -150,3 +150,8 @@ def test_what_would_stop_a_join_stops_the_restore_before_any_change(mistake: Cha
     assert errors(changed(healthy, mistake), "restore") == []
     made = changed(healthy, etcd_of(*ALL, down=("cp2",)), reset("cp2"), mistake)
     assert errors(made, "restore") == errors(made, "after_restore") != []
+
+
+def test_workers_register_by_themselves_only_if_cluster_yml_cannot_see_that_they_are_missing() -> None:
+    assert planned(healthy())["reconnecting"] == []
+    assert planned(changed(healthy, reset(*ALL, "w2")))["reconnecting"] == ["w1"]
