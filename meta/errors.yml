@@ -1265,6 +1265,22 @@ The cluster's endpoint and collection version:
     title: A newer version of the collection manages the cluster
     explanation: >-
       An older version would remove the settings that it does not know. [Update this controller](support.md#update-from-an-earlier-version).
+Before and after a restore:
+  E1350:
+    title: A running control plane or etcd member is not in the inventory
+    explanation: >-
+      A restore would leave it running with its data, and split the cluster in two. Use the current inventory, even for an old
+      backup. If the host is no longer needed, shut it down.
+  E1351:
+    title: kube_confirm_lost does not match the state of the hosts
+    explanation: >-
+      A lost host must be in the inventory, and respond neither to Ansible nor to the other hosts.
+  W1352:
+    title: The restore leaves out a control plane or etcd member
+    explanation: The host keeps the old data and valid certificates. Reinstall it before it returns to the network.
+  E1353:
+    title: An external etcd host has data, but is not a member
+    explanation: It missed a restore, or was removed from etcd. It can only join without that data.
 
 The API server and kubectl:
   E2011:
@@ -1608,7 +1624,7 @@ Snapshots, backups and restores:
     explanation: Name a file on the controller with `-e kube_restore_backup=FILE`.
   E2364:
     title: A host with etcd data is unreachable or excluded by --limit
-    explanation: It would keep the old data. Make it reachable, or remove it from the inventory if it is lost.
+    explanation: It would keep the old data. Make it reachable, or confirm its loss with `-e kube_confirm_lost=HOST`.
   E2365:
     title: kube_restore_keep_etcd does not apply
     explanation: >-
@@ -2263,3 +2279,10 @@ Unavailable hosts:
   W2982:
     title: The pods of an unreachable node stay in Terminating
     explanation: Only the kubelet can confirm that a pod has stopped, so maintenance.yml does not wait for these pods.
+Restores of a cluster that has changed since the backup:
+  E2987:
+    title: The backup is from a newer Kubernetes minor version
+    explanation: An older API server may be unable to read its objects. Restore it on hosts with at least that minor version.
+  E2988:
+    title: The pod network of a node could not be reset
+    explanation: The restore gave the node another pod CIDR, and its bridge still has the former one. A reboot also removes it.

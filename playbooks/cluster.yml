@@ -60,6 +60,11 @@
     - role: quorum.kubernetes.control_plane
       control_plane_action: init
 
+- name: Finish a restore onto new control planes
+  ansible.builtin.import_playbook: steps/finish_restore.yml
+  vars:
+    __phase: "{{ 'quorum_restore_finish_after_init' if __is_restored | default(false) else '' }}"
+
 # The pod network is installed right after kubeadm init, so that nodes become Ready as soon as they join.
 - name: Install the pod network
   hosts: "{{ groups['quorum_first'] | default([]) }}"

@@ -3,7 +3,7 @@
 
 # This play also runs on the control planes, to issue the API server's etcd client certificate.
 - name: Prepare etcd
-  hosts: "{{ groups['etcd'] + groups['kube_control_plane'] if 'quorum_planned' in groups and groups['etcd'] | default([]) else [] }}"
+  hosts: "{{ 'etcd,kube_control_plane,&quorum_planned' if 'quorum_planned' in groups and groups['etcd'] | default([]) else [] }}"
   gather_facts: false
   become: true
   any_errors_fatal: true
@@ -45,7 +45,8 @@
       when: not quorum_plan.repair_only
 
 - name: Wait for etcd
-  hosts: "{{ (groups['etcd'] | default([]))[:1] if 'quorum_planned' in groups else [] }}"
+  hosts: >-
+    {{ hostvars[groups['quorum_planned'][0]].quorum_plan.etcd.members[:1] | map(attribute='host') if 'quorum_planned' in groups else [] }}
   gather_facts: false
   become: true
   any_errors_fatal: true
@@ -56,5 +57,6 @@
         name: quorum.kubernetes.etcd
         tasks_from: gate  # the health check
       vars:
-        __first_node: "{{ quorum_plan.hosts[quorum_plan.first_control_plane].node_name }}"
+        # Only an interrupted kubeadm init may have stored a node. No node has an empty name.
+        __first_node: "{{ '' if quorum_plan.is_new else quorum_plan.hosts[quorum_plan.first_control_plane].node_name }}"
         etcd_only_nodes: "{{ [] if quorum_plan.initialized or __is_restored | default(false) else [__first_node] }}"

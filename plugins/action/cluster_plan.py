@@ -13,7 +13,7 @@ from ..plugin_utils._actions.controller_action import ControllerAction, read_inv
 from ..plugin_utils._checks import report
 from ..plugin_utils._checks.context import BUILD, MAINTAIN, RESTORE, UPGRADE, Context
 from ..plugin_utils._output import output
-from ..plugin_utils._plan import cluster
+from ..plugin_utils._plan import cluster, restore
 from ..plugin_utils._sources.ansible_types import HostVars, TaskVars
 
 INFO_VARIABLE = "__preflight_info"
@@ -31,10 +31,12 @@ class ActionModule(ControllerAction):
         """Check the hosts and the running cluster, and return the plan if there is no error."""
         inventory, purpose = read_inventory(self, task_vars), self.arguments["purpose"]
         results = {host: _registered_info(task_vars["hostvars"], host) for host in inventory.hosts}
+        # A host that has become unreachable since an earlier plan still has the facts of that plan.
+        dropped = set(task_vars["ansible_play_hosts_all"]).difference(task_vars["ansible_play_hosts"])
         gathered = {
             host: HostFacts.from_json(dict(info["host"]))
             for host, info in results.items()
-            if isinstance(info.get("host"), dict) and info["host"]
+            if isinstance(info.get("host"), dict) and info["host"] and host not in dropped
         }
         items = cast("Json", task_vars.get(DELEGATED_VARIABLE) or {}).get("results") or []
         delegated = {str(info["item"]): HostFacts.from_json(dict(info["host"])) for info in items if info.get("host")}
@@ -56,6 +58,10 @@ class ActionModule(ControllerAction):
         if not result["failed"]:
             unreachable = [*context.lost, *(str(info["item"]) for info in items if not info.get("host"))]
             result["plan"] = {**report.plan(context, check_report), "unreachable": unreachable}
+            result["plan"] = plan = report.plan(context, check_report)
+            if purpose == RESTORE:
+                result["restore"] = phases = restore.make(inventory, facts, plan)
+                result["plan"] = restore.with_groups(plan, phases)
         return result
 
 

@@ -174,10 +174,15 @@ def set_aside(disk: Disk, directory: str) -> str:
     return posixpath.join(directory, os.path.basename(copy))
 
 
+def of_host(disk: Disk) -> str:
+    """The data directory of this host's member, stacked or external."""
+    external = _DATA_DIRECTORY.search(disk.read(ENVIRONMENT))
+    return normalize(external[1]) if external else ETCD_DATA
+
+
 def facts(disk: Disk) -> DataFacts:
     """Inspect the data directory of this host's member, stacked or external."""
-    external = _DATA_DIRECTORY.search(disk.read(ENVIRONMENT))
-    directory = normalize(external[1]) if external else ETCD_DATA
+    directory = of_host(disk)
     copies = [f"{directory}/{name}" for name in disk.names(directory) if name.startswith(OLD_DATA_PREFIX)]
     return {
         "has_data": disk.size(f"{directory}/{MEMBER}") > 0,

@@ -67,6 +67,7 @@ FILES = (
     core_paths.HOST_CHECKPOINT,
     core_paths.PATCH_PROGRESS,
     core_paths.ADOPTION_UNFINISHED,
+    core_paths.RESTORE_UNFINISHED,
     SAVED_PKI,
 )
 CNI_DIRECTORY = sandboxes.CNI_DIRECTORY

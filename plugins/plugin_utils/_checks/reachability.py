@@ -16,6 +16,9 @@ def check_missing_hosts(context: Context) -> Iterator[Finding]:
     """Report hosts without facts. Unreachable workers are skipped; any other host must be excluded with --limit."""
     inventory, exists = context.inventory, bool(context.existing())
     for host in (host for host in inventory.hosts if host not in context.facts and host not in context.skipped):
+        is_server = inventory.is_control_plane(host) or host in inventory.etcd_hosts
+        if inventory.is_for_restore and (host in inventory.confirmed_lost or (is_server and context.maintains)):
+            continue  # see restore.py
         if inventory.is_control_plane(host) and not exists:
             if not context.maintains:
                 fix = "make it reachable, or remove it from kube_control_plane; do not exclude it with --limit"
@@ -32,7 +35,9 @@ def check_missing_hosts(context: Context) -> Iterator[Finding]:
                 "W1011", "", "", "is excluded by --limit and will be skipped", "include it in a later run", host
             )
         elif not context.patches and (
-            context.maintains or (host in inventory.workers and host not in inventory.load_balancers)
+            context.maintains
+            or (inventory.is_for_restore and not is_server)
+            or (host in inventory.workers and host not in inventory.load_balancers)
         ):
             fix = "run again when it is reachable, or remove it with remove_node.yml"
             yield Finding("W1011", "", "", f"{context.lost[host]}; the run continues without it", fix, host)

@@ -50,12 +50,16 @@ class Scope:
     used_prefixes: tuple[str, ...] = ()  # like used_variables, but includes misspelt names
     only_servers: bool = False
     stops_at: tuple[str, ...] = (ALWAYS,)
+    findings: frozenset[tuple[str, str]] = frozenset()  # the code and subject of further errors that stop it
+    hosts: frozenset[str] = frozenset()  # any error on these hosts stops it
 
     def concerns(self, finding: Finding, inventory: Inventory) -> bool:
         """Whether the error is about something that the operation depends on."""
         host, name = finding.host, finding.subject
         if self.codes is None:
             return not name.startswith(self.ignored_prefixes)
+        if host in self.hosts or (finding.code, name) in self.findings:
+            return True
         if self.only_servers and host and host not in (*inventory.control_planes, *inventory.etcd_hosts):
             return False
         is_used = name in self.used_variables and (bool(inventory.etcd_hosts) or name not in _EXTERNAL_ETCD_VARIABLES)
@@ -90,9 +94,9 @@ _CHECK_VARIABLES = "check_accept check_strict check_json check_page check_metric
 
 _RESTORE = Scope(
     RESTORE,
-    _codes(_GROUP_ERRORS, _HOST_ERRORS, _MEMBERSHIP_ERRORS, _ADDRESS_ERRORS, "E1032"),
+    _codes(_GROUP_ERRORS, _HOST_ERRORS, _MEMBERSHIP_ERRORS, _ADDRESS_ERRORS, "E1015 E1032 E1350 E1351 E2364"),
     _variables("cluster_name backup_directory node_name node_ip restore_backup restore_snapshot restore_keep_etcd")
-    | _variables("restore_from_repository")
+    | _variables("restore_from_repository confirm_lost")
     | _EXTERNAL_ETCD_VARIABLES,
     _variables(_FACT_VARIABLES, _ARCHIVE_VARIABLES, "backup_passphrase"),
     only_servers=True,
@@ -196,14 +200,25 @@ def on_hosts(operation: str, context: Context) -> Scope:
     """The scope once the state of the hosts is known. `operation` is the one that the inventory was checked for."""
     inventory = context.inventory
     if context.purpose == RESTORE:
-        return _RESTORE if context.existing() else _REBUILD
+        return _restore_in_place(context) if context.existing() else _REBUILD
     if context.purpose == MAINTAIN:
         return SCOPES[operation] if operation in SCOPES and SCOPES[operation].purpose == MAINTAIN else Scope(MAINTAIN)
     if context.purpose == BUILD and operation == AFTER_RESTORE:
         is_complete = all(facts.state == COMPLETE for _host, facts in context.found(inventory.nodes))
-        return SCOPES[AFTER_RESTORE] if is_complete else _REBUILD
+        return SCOPES[AFTER_RESTORE] if is_complete and not inventory.confirmed_lost else _REBUILD
     is_new = all(facts.state == NONE for _host, facts in context.found(inventory.control_planes))
     return SCOPES[FIRST_BUILD if context.purpose == BUILD and is_new else context.purpose]
+
+
+def _restore_in_place(context: Context) -> Scope:
+    """If the restore cannot skip its final cluster.yml, what would stop that must stop it before any change."""
+    inventory, joining = context.inventory, dict(context.joining())
+    if not (joining or inventory.confirmed_lost):
+        return _RESTORE
+    deferred = (Finding(**one) for one in inventory.deferred.get("findings", ()))
+    settings = frozenset((one.code, one.subject) for one in deferred if _REBUILD.concerns(one, inventory))
+    new_hosts = frozenset(host for host, facts in joining.items() if facts.state == NONE)
+    return replace(_RESTORE, findings=settings, hosts=new_hosts)
 
 
 def downgrade_errors(findings: Iterable[Finding], scope: Scope, inventory: Inventory) -> list[Finding]:

@@ -913,6 +913,13 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "Name of the cluster that restore.yml may roll back. Pass it with `-e`.",
             needed_by=None,
         ),
+        Variable(
+            "kube_confirm_lost",
+            "str",
+            "",
+            "Comma-separated hosts that are permanently lost, for restore.yml and backup.yml. Pass it with `-e`.",
+            needed_by=None,
+        ),
     ),
     "Key rotation": (
         Variable(
@@ -975,7 +982,7 @@ CIDR_VARIABLES: tuple[str, ...] = ("kube_pod_subnet", "kube_service_subnet")
 CONFIRMATIONS: tuple[str, ...] = (
     *("kube_confirm_endpoint", "kube_confirm_rejoin", "kube_confirm_reset", "kube_confirm_restore"),
     *("kube_rotate", "kube_confirm_rotate", "kube_rotate_abandon", "rotate_confirm"),
-    *("reset_confirm", "restore_confirm", OVERWRITE),
+    *("kube_confirm_lost", "reset_confirm", "restore_confirm", OVERWRITE),
 )
 """Collection and role variables that confirm a destructive operation."""
 

@@ -61,7 +61,8 @@ def kind_of(inventory: Inventory) -> str:
         return USER
     if inventory.load_balancers:
         return VIP if inventory.text("kube_api_vip") else LOAD_BALANCER
-    return LOCAL if len(inventory.control_planes) > 1 or inventory.flag("kube_api_on_localhost") else DIRECT
+    has_several = len(inventory.groups.get("kube_control_plane", ())) > 1  # lost ones count
+    return LOCAL if has_several or inventory.flag("kube_api_on_localhost") else DIRECT
 
 
 def decide(inventory: Inventory, addresses: Mapping[str, str], first: str) -> Endpoint:

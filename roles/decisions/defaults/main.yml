@@ -150,6 +150,7 @@ kube_check_json: ''
 kube_check_service: ''
 kube_check_page: ''
 kube_support_bundle: ''
+kube_break_lock: ''
 kube_confirm_reset: ''
 kube_reset_packages: false
 kube_backup_directory: /var/backups/kubernetes
@@ -172,6 +173,7 @@ kube_restore_backup: ''
 kube_restore_snapshot: ''
 kube_restore_keep_etcd: false
 kube_confirm_restore: ''
+kube_confirm_lost: ''
 kube_rotate: ''
 kube_confirm_rotate: ''
 kube_rotate_restart_workloads: false
@@ -276,6 +278,7 @@ quorum_settings:
   kube_check_service: "{{ '' if 'kube_check_service' in __quorum_own_variables else kube_check_service }}"
   kube_check_page: "{{ '' if 'kube_check_page' in __quorum_own_variables else kube_check_page }}"
   kube_support_bundle: "{{ '' if 'kube_support_bundle' in __quorum_own_variables else kube_support_bundle }}"
+  kube_break_lock: "{{ '' if 'kube_break_lock' in __quorum_own_variables else kube_break_lock }}"
   kube_backup_repository: "{{ '' if 'kube_backup_repository' in __quorum_own_variables else kube_backup_repository }}"
   kube_backup_repository_password: "{{ '' if 'kube_backup_repository_password' in __quorum_own_variables else kube_backup_repository_password }}"
   kube_backup_repository_environment: "{{ {} if 'kube_backup_repository_environment' in __quorum_own_variables else kube_backup_repository_environment }}"
@@ -285,6 +288,7 @@ quorum_settings:
   kube_backup_repository_keep: "{{ {'last': 24, 'daily': 7, 'weekly': 4, 'monthly': 6} if 'kube_backup_repository_keep' in __quorum_own_variables else kube_backup_repository_keep }}"
   kube_backup_repository_max_age_hours: "{{ 48 if 'kube_backup_repository_max_age_hours' in __quorum_own_variables else kube_backup_repository_max_age_hours }}"
   kube_restore_from_repository: "{{ '' if 'kube_restore_from_repository' in __quorum_own_variables else kube_restore_from_repository }}"
+  kube_confirm_lost: "{{ '' if 'kube_confirm_lost' in __quorum_own_variables else kube_confirm_lost }}"
   kube_rotate: "{{ '' if 'kube_rotate' in __quorum_own_variables else kube_rotate }}"
   kube_confirm_rotate: "{{ '' if 'kube_confirm_rotate' in __quorum_own_variables else kube_confirm_rotate }}"
   kube_rotate_restart_workloads: "{{ False if 'kube_rotate_restart_workloads' in __quorum_own_variables else kube_rotate_restart_workloads }}"

@@ -7,6 +7,7 @@
     ports: "{{ __preflight_ports | map('int') | unique }}"
     paths: "{{ preflight_paths }}"
     files: "{{ __preflight_files | default([]) }}"
+    peers: "{{ preflight_purpose == 'restore' }}"
     controller_time: "{{ now().timestamp() }}"
   register: __preflight_info
   any_errors_fatal: false  # the plan decides which hosts may be unreachable

@@ -102,6 +102,7 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
         "module_utils/_host_setup/probes.py sandbox: rmp",
     ),
     "Only what kubeadm, network plugins and pods make, by name; others' files beside it stay.": (
+        "modules/restore_pod_network.py run: remove",
         "module_utils/_lifecycle/cleanup.py _remove_remaining_pods: rmp",
         "module_utils/_lifecycle/cleanup.py _remove_networked_pods: remove",
         "module_utils/_runtime/sandboxes.py remove: remove, rmp",
@@ -258,6 +259,10 @@ IN_TASKS: dict[str, tuple[str, ...]] = {
     "A temporary file that the task before has made.": (
         "backup/fetch.yml: Fetch | Copy the backup to the temporary file",
         "backup/fetch.yml: Fetch | Remove the temporary file",
+    ),
+    "The marker file of an unfinished restore.": (
+        "restore/begin.yml: Begin | Record that a restore is in progress",
+        "restore/end.yml: End | Record that the restore is finished",
     ),
     "A folder of its own in the directory of backups.": (
         "restore/clean.yml: Clean | Remove the unpacked backup",
