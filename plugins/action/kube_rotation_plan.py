@@ -15,9 +15,10 @@ from ..module_utils._kubeadm.host_state import NONE, PARTIAL
 from ..module_utils._pki import authority
 from ..module_utils._rotation import planner
 from ..module_utils._rotation.host import Inspection, fingerprint
+from ..module_utils._rotation.stages import ETCD
 from ..plugin_utils._actions.controller_action import ControllerAction, read_inventory, registered
 from ..plugin_utils._inventory.model import Inventory, split_list
-from ..plugin_utils._plan import predicates
+from ..plugin_utils._plan import predicates, rotation
 from ..plugin_utils._sources.ansible_types import TaskVars
 
 
@@ -56,18 +57,39 @@ def cluster_of(
     inventory: Inventory, facts: Mapping[str, HostFacts], hosts: Mapping[str, Inspection]
 ) -> planner.Cluster:
     nodes = next((one.cluster_nodes for one in facts.values() if one.cluster_nodes), ())
-    listed = set(map(inventory.node_name, inventory.nodes))
+    by_name = {inventory.node_name(host): host for host in inventory.nodes}
+    members = [member for one in facts.values() for member in one.etcd_members]
+    down = sorted({by_name.get(one["name"], one["name"]) for one in members if one["name"] and not one["healthy"]})
+    known = {by_name.get(node["name"]) for node in nodes}.union(down)
+    is_managed = inventory.etcd_hosts or any(ETCD in report.components for report in hosts.values())
+    blank, lost = _failed_balancers(inventory, facts)
     return planner.Cluster(
         control_planes=inventory.control_planes,
         etcd_hosts=inventory.etcd_hosts,
         workers=inventory.workers,
         hosts=hosts,
-        unlisted_nodes=predicates.unknown_nodes((node["name"] for node in nodes), listed),
-        unhealthy={**{node["name"]: "is NotReady" for node in nodes if not node["ready"]}, **dict(_problems(facts))},
+        unlisted_nodes=predicates.unknown_nodes((node["name"] for node in nodes), set(by_name)),
+        unhealthy={
+            **{by_name.get(node["name"], node["name"]): "is NotReady" for node in nodes if not node["ready"]},
+            **dict(_problems(facts, by_name)),
+        },
+        broken=[host for host in rotation.unjoined(inventory, facts) if host in known or facts[host].state == PARTIAL],
+        down_members=down if is_managed else (),
+        blank_balancers=blank,
+        lost_balancers=lost,
     )
 
 
-def _problems(facts: Mapping[str, HostFacts]) -> Iterator[tuple[str, str]]:
+def _failed_balancers(inventory: Inventory, facts: Mapping[str, HostFacts]) -> tuple[list[str], list[str]]:
+    """The blank load balancers and those without facts, unless another one is set up."""
+    found = {host: facts[host].load_balancer for host in inventory.load_balancers if host in facts}
+    blank = [host for host, balancer in found.items() if balancer and not balancer["binds"]]
+    if len(blank) < len(found):
+        return [], []
+    return blank, [host for host in inventory.load_balancers if host not in found]
+
+
+def _problems(facts: Mapping[str, HostFacts], by_name: Mapping[str, str]) -> Iterator[tuple[str, str]]:
     for host, one in ((host, one) for host, one in facts.items() if one.state != NONE):
         if one.state == PARTIAL:
             yield host, f"is incomplete ({one.reasons[0]})"
@@ -76,4 +98,4 @@ def _problems(facts: Mapping[str, HostFacts]) -> Iterator[tuple[str, str]]:
         elif one.cluster and not (one.api_ready and one.cluster_nodes):
             yield host, "has an API server that is not ready"
         for member in (member for member in one.etcd_members if not member["healthy"]):
-            yield f"the etcd member {member['name']}", "is unhealthy"
+            yield by_name.get(member["name"], member["name"] or member["id"]), "is an unhealthy etcd member"

@@ -7,12 +7,19 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
+from .._core.advice import Advice, HostAction, Route, Run, advise
 from .._core.errors import QuorumError
 from . import stages
 from .host import Inspection
 from .stages import ABANDON, CLEANUP, DISTRUST, PREPARE, SERVE, SWITCH, TRUST, VERIFY, Journal
+from .stale import Journals
 
 PAUSE = "pause"
+THIRD_MEMBER = "a host for a third etcd member"  # stands for a host name in advice
+_REPAIR = Run("cluster")
+_FINISH = Route(Run("rotate"), when="to finish it")
+_ABANDON = Route(Run("rotate", {"kube_rotate_abandon": "true"}), when="to return to the old keys")
+_TWO_MEMBERS = "etcd has two members, so it would lose quorum while one restarts"
 _ABSENT = {
     stages.ENCRYPTION: "Secrets are not encrypted with a key from kube_encrypt_secrets",
     stages.ETCD_CA: "this collection does not manage the cluster's etcd",
@@ -39,13 +46,14 @@ class Cluster:
     hosts: Mapping[str, Inspection]
     unlisted_nodes: Sequence[str] = ()
     unhealthy: Mapping[str, str] = field(default_factory=dict)  # the reason, by host
+    broken: Sequence[str] = ()  # hosts that have partly joined, or are blank but still have a Node or an etcd member
+    down_members: Sequence[str] = ()  # of managed etcd: the host, or the member's name if it is not in the inventory
+    blank_balancers: Sequence[str] = ()  # this and the next are empty while a load balancer serves the endpoint
+    lost_balancers: Sequence[str] = ()
 
     def participants(self, names: Sequence[str]) -> list[str]:
         """The hosts that use these keys, in rollout order. Hosts that are not in the cluster are omitted."""
-        etcd_hosts = self.etcd_hosts if stages.ETCD_CA in names else ()
-        hosts = dict.fromkeys(
-            [*etcd_hosts, *self.control_planes, *(self.workers if stages.affects_pods(names) else ())]
-        )
+        hosts = stages.participants(names, self.etcd_hosts, self.control_planes, self.workers)
         return [host for host in hosts if host not in self.hosts or self.hosts[host].components]
 
 
@@ -68,13 +76,15 @@ def next_step(cluster: Cluster, order: Order) -> Plan:
     journals = {host: report.journal for host, report in cluster.hosts.items() if report.journal}
     if not journals:
         return _start(cluster, order, order.names)
+    _refuse_stale_hosts(cluster)
     names = next(iter(journals.values())).names
     hosts = cluster.participants(names)
-    _require_hosts(cluster, hosts)
+    _require_hosts(cluster, names)
     abandoned = any(journal.abandoned for journal in journals.values())
     asked = _present(cluster).union(names) if stages.ALL in order.names else set(order.names)
     if asked and (asked != set(names) or (abandoned and not order.abandon)):
-        fix = "first finish it (run rotate.yml without kube_rotate), or abandon it (-e kube_rotate_abandon=true)"
+        is_final = abandoned or any(journal.has_started(DISTRUST) for journal in journals.values())
+        fix = advise(_FINISH) if is_final else advise(_FINISH, _ABANDON)
         raise QuorumError("E2915", stages.status(journals.values()), fix)
     unmarked = [host for host, journal in journals.items() if not journal.abandoned]
     if unmarked and (order.abandon or abandoned):
@@ -82,11 +92,8 @@ def next_step(cluster: Cluster, order: Order) -> Plan:
     if all(journal.has_finished(VERIFY) for journal in journals.values()):
         return Plan(CLEANUP, names, hosts, abandoned)
     furthest = max(journals.values(), key=lambda journal: (stages.STAGES.index(journal.finished), journal.interrupted))
-    if unprepared := [host for host in hosts if journals.get(host, Journal()).rotation_id != furthest.rotation_id]:
-        if not furthest.has_started(TRUST):
-            return _start(cluster, order, names)
-        fix = "remove them with remove_node.yml, finish the rotation, and add them again"
-        raise QuorumError("E2910", f"these hosts lack the keys of the current rotation: {_listed(unprepared)}", fix)
+    if any(journals.get(host, Journal()).rotation_id != furthest.rotation_id for host in hosts):
+        return _start(cluster, order, names)  # the stage `prepare` was interrupted, or a host has joined since
     stage = min((journals[host].next_stage for host in hosts), key=stages.STAGES.index)
     if stage == SERVE and not (order.confirmed or furthest.has_started(SERVE)):
         return Plan(PAUSE, names, [], abandoned)
@@ -100,6 +107,8 @@ def _rollout(cluster: Cluster, stage: str, names: Sequence[str], journals: Mappi
     hosts = sorted(pending, key=lambda host: not journals[host].interrupted)
     one_by_one = sum(host in servers or journals[host].interrupted for host in hosts) + 1
     restarts = {host: stages.restarts(names, stage, cluster.hosts[host].components) for host in hosts}
+    if _has_two_members(cluster) and any(stages.ETCD in components for components in restarts.values()):
+        raise QuorumError("E2918", f"the stage '{stage}' cannot start: {_TWO_MEMBERS}", _add_member(cluster))
     started = any(journal.has_started(stage) for journal in journals.values())
     return Plan(stage, names, hosts, one_by_one=one_by_one, started=started, restarts=restarts)
 
@@ -110,26 +119,28 @@ def _resume_after(journals: Sequence[Journal]) -> str:
         return marked[0].finished
     if any(journal.has_started(DISTRUST) for journal in journals):
         problem = "the rotation can no longer be abandoned, because hosts have begun to refuse the old keys"
-        raise QuorumError("E2916", problem, "run rotate.yml without kube_rotate_abandon to finish it")
+        raise QuorumError("E2916", problem, advise(_FINISH))
     if any(journal.has_started(SWITCH) for journal in journals):
         return TRUST
     return SERVE if any(journal.has_started(TRUST) for journal in journals) else VERIFY
 
 
 def _start(cluster: Cluster, order: Order, asked: Sequence[str]) -> Plan:
-    _require_hosts(cluster, cluster.participants(stages.KEYS))
+    _require_hosts(cluster, stages.KEYS)
     if order.abandon or not asked:
-        fix = f"to start one, pass -e kube_rotate={stages.ALL}, or one or more of {','.join(stages.KEYS)}"
+        fix = advise(Route(Run("rotate", {"kube_rotate": stages.ALL}), when=f"to rotate {', '.join(stages.KEYS)}"))
         raise QuorumError("E2917", "no rotation is in progress", fix)
     for host, reason in cluster.unhealthy.items():
-        fix = "run check.yml and repair the cluster first, or remove the node with remove_node.yml"
+        fix = advise(Route(Run("check"), when="to find the cause"), _REPAIR, _replace([host]))
         raise QuorumError("E2918", f"a rotation needs a healthy cluster, but {host} {reason}", fix)
     present = _present(cluster)
     names = [name for name in stages.KEYS if name in asked or (stages.ALL in asked and name in present)]
     for name in names or [stages.CA]:
         absent = "" if name in present else _ABSENT.get(name, "no control plane has it")
         if reason := absent or _obstacle(cluster, order, name):
-            raise QuorumError("E2919", f"{name} cannot be rotated: {reason}", "correct this, or rotate only other keys")
+            raise QuorumError("E2919", f"{name} cannot be rotated: {reason}", _do_without(cluster, names, name))
+    if stages.ETCD_CA in names and _has_two_members(cluster):
+        raise QuorumError("E2919", f"{stages.ETCD_CA} cannot be rotated: {_TWO_MEMBERS}", _add_member(cluster))
     return Plan(PREPARE, names, cluster.participants(names))
 
 
@@ -153,19 +164,64 @@ def _obstacle(cluster: Cluster, order: Order, name: str) -> str:
             return f"it differs between {holders[0]} and {host}"
     if order.authorities.get(name) == reports[holders[0]].fingerprints[name]:
         return "kube_certificate_authorities still has the current CA; put the new one there, or remove the entry"
-    if name == stages.ETCD_CA and sum(stages.ETCD in report.components for report in reports.values()) == 2:
-        return "etcd has two members, so it would lose quorum while one restarts"
     return ""
 
 
-def _require_hosts(cluster: Cluster, hosts: Sequence[str]) -> None:
-    """A node that misses a stage is locked out of the cluster."""
-    if missing := [host for host in hosts if host not in cluster.hosts]:
+def _do_without(cluster: Cluster, names: Sequence[str], name: str) -> Advice:
+    """The alternatives if one of these keys cannot be rotated."""
+    retry = Route(Run("rotate", {"kube_rotate": ",".join(names) or name}), when="once this is corrected")
+    if any(report.journal for report in cluster.hosts.values()):
+        return advise(retry, _ABANDON)
+    if others := ",".join(other for other in names if other != name):
+        return advise(retry, Route(Run("rotate", {"kube_rotate": others}), when="to skip this key"))
+    return advise(retry)
+
+
+def _has_two_members(cluster: Cluster) -> bool:
+    return sum(stages.ETCD in report.components for report in cluster.hosts.values()) == 2
+
+
+def _add_member(cluster: Cluster) -> Advice:
+    is_listed = len(cluster.etcd_hosts or cluster.control_planes) > 2
+    return advise(_REPAIR if is_listed else Route(HostAction.ADD_TO_INVENTORY.of(THIRD_MEMBER), _REPAIR))
+
+
+def _replace(hosts: Sequence[str]) -> Route:
+    return Route(HostAction.REPLACE.of(*hosts), _REPAIR)
+
+
+def _refuse_stale_hosts(cluster: Cluster) -> None:
+    journals = Journals(
+        cluster.etcd_hosts,
+        cluster.control_planes,
+        cluster.workers,
+        by_host={host: report.journal for host, report in cluster.hosts.items()},
+        unjoined={*cluster.broken, *(host for host, report in cluster.hosts.items() if not report.components)},
+        unhealthy=cluster.unhealthy,
+    )
+    if stale := journals.stale():
+        problems = [f"{host} {problem}" for host, problem in stale.items()]
+        raise QuorumError("E2910", _listed(problems), journals.advice(stale))
+
+
+def _require_hosts(cluster: Cluster, names: Sequence[str]) -> None:
+    """A host that misses a stage is locked out of the cluster. Stages also wait for the endpoint and for all of etcd."""
+    users = stages.participants(names, cluster.etcd_hosts, cluster.control_planes, cluster.workers)
+    needed = dict.fromkeys([*users, *(host for host in cluster.etcd_hosts if host in cluster.down_members)])
+    if missing := [*(host for host in needed if host not in cluster.hosts), *cluster.lost_balancers]:
         problem = f"a rotation needs all hosts, but these are unreachable or excluded by --limit: {_listed(missing)}"
-        raise QuorumError("E2918", problem, "include them, or remove them with remove_node.yml and from the inventory")
-    if cluster.unlisted_nodes:
-        problem = f"a rotation needs all nodes, but these are not in the inventory: {_listed(cluster.unlisted_nodes)}"
-        raise QuorumError("E2918", problem, "add them to the inventory, or delete them with kubectl delete node")
+        raise QuorumError("E2918", problem, advise(HostAction.START.of(*missing), _replace(missing)))
+    unlisted = [*cluster.unlisted_nodes, *(name for name in cluster.down_members if name not in needed)]
+    if unlisted := list(dict.fromkeys(unlisted)):
+        problem = f"a rotation needs all nodes and etcd members, but the inventory lacks {_listed(unlisted)}"
+        routes = [Route(HostAction.ADD_TO_INVENTORY.of(*unlisted))]
+        if cluster.unlisted_nodes:
+            routes.append(Route(Run("remove_node", {"kube_remove_hosts": ",".join(cluster.unlisted_nodes)})))
+        raise QuorumError("E2918", problem, advise(*routes))
+    joining = [host for host, one in cluster.hosts.items() if one.journal and one.journal.joining]
+    if unfinished := [*cluster.blank_balancers, *(host for host in needed if host in (*cluster.broken, *joining))]:
+        problem = f"a rotation needs all hosts, but these are not fully set up: {_listed(unfinished)}"
+        raise QuorumError("E2918", problem, advise(_REPAIR))
 
 
 def describe(cluster: Cluster, order: Order, plan: Plan) -> list[str]:

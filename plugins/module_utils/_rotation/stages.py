@@ -65,12 +65,18 @@ class Journal:
     interrupted: bool = False  # the host has started the next stage
     abandoned: bool = False
     switched_at: float = 0.0  # since when all new pods get the kept keys; only on the delegate
+    joining: bool = False  # the host joins during the rotation, and has not stored its own certificates yet
 
     def has_finished(self, stage: str) -> bool:
         return is_at_least(self.finished, stage)
 
     def has_started(self, stage: str) -> bool:
         return self.has_finished(stage) or (self.interrupted and self.next_stage == stage)
+
+    @property
+    def is_midway(self) -> bool:
+        """Whether all hosts need a journal. Before and after, some may not have written it, or have deleted it."""
+        return self.has_started(TRUST) and not self.has_finished(VERIFY)
 
     @property
     def next_stage(self) -> str:
@@ -84,6 +90,14 @@ def is_at_least(stage: str, other: str) -> bool:
 def affects_pods(names: Collection[str]) -> bool:
     """Whether pods and users depend on one of these keys."""
     return CA in names or SERVICE_ACCOUNT in names
+
+
+def participants(
+    names: Collection[str], etcd_hosts: Sequence[str], control_planes: Sequence[str], workers: Sequence[str]
+) -> list[str]:
+    """The hosts that use these keys, in rollout order."""
+    hosts = [*(etcd_hosts if ETCD_CA in names else ()), *control_planes, *(workers if affects_pods(names) else ())]
+    return list(dict.fromkeys(hosts))
 
 
 def stages_of(names: Collection[str]) -> list[str]:
