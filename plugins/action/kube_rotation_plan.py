@@ -35,6 +35,15 @@ class ActionModule(ControllerAction):
         hosts = {
             host: records.from_json(Inspection, one) for host, one in registered(task_vars, "__rotate_host", "host")
         }
+        # Load balancers are not in the play. One that --limit excludes has no result, and may well work.
+        results = {
+            host: task_vars["hostvars"].raw_get(host).get("__preflight_info") for host in inventory.load_balancers
+        }
+        for host, result in results.items():
+            if not isinstance(result, dict):
+                facts[host] = HostFacts()
+            elif result.get("host"):
+                facts[host] = HostFacts.from_json(result["host"])
         cluster = cluster_of(inventory, facts, hosts)
         try:
             entries = inventory.mapping(authority.VARIABLE).items()
