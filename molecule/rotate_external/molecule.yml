@@ -1,4 +1,4 @@
-# The CA of external etcd and the encryption key are rotated under load.
+# The CA of external etcd and the encryption key are rotated under load; hosts are replaced during a rotation.
 ---
 ansible:
   env:

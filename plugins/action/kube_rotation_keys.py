@@ -1,11 +1,13 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Generates the new keys of a rotation for the hosts of the play. Does not connect to any host."""
+"""Provides the keys of a rotation for the hosts of the play. Does not connect to any host."""
 
 from __future__ import annotations
 
 import secrets
+from collections.abc import Mapping
 from datetime import UTC, datetime
+from typing import ClassVar
 
 from ..module_utils._core.errors import QuorumError
 from ..module_utils._core.module import Result
@@ -13,33 +15,70 @@ from ..module_utils._facts import records
 from ..module_utils._pki import authority
 from ..module_utils._rotation.host import Request
 from ..module_utils._rotation.layout import Pair
+from ..module_utils._rotation.stages import ETCD_CA, PREPARE
+from ..module_utils._rotation.store import SPARE_ETCD_CA, Generations
 from ..plugin_utils._actions import new_keys
 from ..plugin_utils._actions.controller_action import ControllerAction, read_inventory, registered
+from ..plugin_utils._actions.shared_keys import SharedKeys
+from ..plugin_utils._inventory.model import Inventory
 from ..plugin_utils._sources.ansible_types import TaskVars
 
 
 class ActionModule(ControllerAction):
+    ARGUMENT_SPEC: ClassVar = {
+        "step": {"type": "str", "choices": [PREPARE, "admit", "enroll"], "default": PREPARE},
+        "exports": {"type": "dict", "default": {}},
+    }
+
     def execute(self, task_vars: TaskVars) -> Result:
-        inventory, addresses = read_inventory(self, task_vars), dict(registered(task_vars, "quorum_host", "node_ips"))
-        applicants = {
-            host: new_keys.Applicant(
-                records.from_json(Request, request),
-                is_control_plane=inventory.is_control_plane(host),
-                is_etcd_host=host in inventory.etcd_hosts,
-                node_name=inventory.node_name(host) if host in inventory.nodes else "",
-                addresses=list(addresses.get(host, ())),
-            )
-            for host, request in registered(task_vars, "__rotate_request", "request")
-        }
-        # The control planes judge whether a certificate is valid yet, so the controller's clock must not matter.
-        now = min(one.request.now for one in applicants.values() if one.is_control_plane)
+        inventory, step = read_inventory(self, task_vars), self.arguments["step"]
+        exports = {host: Generations.from_json(*keys) for host, keys in self.arguments["exports"].items()}
+        shared = SharedKeys(exports, inventory.control_planes, inventory.etcd_hosts)
         try:
-            entries = {
-                name: authority.normalize(entry) for name, entry in inventory.mapping(authority.VARIABLE).items()
-            }
-            supplied = {name: Pair(entry.certificate, entry.key) for name, entry in entries.items()}
-            issued = new_keys.issue(applicants, supplied, datetime.fromtimestamp(now, UTC))
+            if step == PREPARE:
+                keys = _generate(inventory, _applicants(inventory, task_vars), exports)
+            elif step == "admit":
+                keys = shared.distribute(task_vars["ansible_play_hosts"])
+            else:
+                keys = _sign(_applicants(inventory, task_vars), shared)
         except QuorumError as error:
             return {"failed": True, "msg": str(error), "code": error.code}
-        as_json = {host: {name: list(pair) for name, pair in pairs.items()} for host, pairs in issued.items()}
-        return {"changed": False, "rotation_id": secrets.token_hex(8), "issued": as_json}
+        as_json = {host: generations.to_json() for host, generations in keys.items()}
+        return {
+            "changed": False,
+            "old": {host: old for host, (old, _new) in as_json.items()},
+            "issued": {host: new for host, (_old, new) in as_json.items()},
+            **({"rotation_id": secrets.token_hex(8)} if step == PREPARE else {}),
+        }
+
+
+def _applicants(inventory: Inventory, task_vars: TaskVars) -> dict[str, new_keys.Applicant]:
+    addresses = dict(registered(task_vars, "quorum_host", "node_ips"))
+    return {
+        host: new_keys.Applicant(
+            records.from_json(Request, request),
+            is_control_plane=inventory.is_control_plane(host),
+            is_etcd_host=host in inventory.etcd_hosts,
+            node_name=inventory.node_name(host) if host in inventory.nodes else "",
+            addresses=list(addresses.get(host, ())),
+        )
+        for host, request in registered(task_vars, "__rotate_request", "request")
+    }
+
+
+def _generate(
+    inventory: Inventory, applicants: Mapping[str, new_keys.Applicant], exports: Mapping[str, Generations]
+) -> dict[str, Generations]:
+    # The control planes judge whether a certificate is valid yet, so the controller's clock must not matter.
+    now = min(one.request.now for one in applicants.values() if one.is_control_plane)
+    entries = {name: authority.normalize(entry) for name, entry in inventory.mapping(authority.VARIABLE).items()}
+    supplied = {name: Pair(entry.certificate, entry.key) for name, entry in entries.items()}
+    issued = new_keys.issue(applicants, supplied, datetime.fromtimestamp(now, UTC))
+    spare = next(({SPARE_ETCD_CA: old[ETCD_CA]} for old, _new in exports.values() if old[ETCD_CA].private), {})
+    return {host: Generations(spare if SPARE_ETCD_CA in new else {}, new) for host, new in issued.items()}
+
+
+def _sign(applicants: Mapping[str, new_keys.Applicant], shared: SharedKeys) -> dict[str, Generations]:
+    now = datetime.fromtimestamp(min(one.request.now for one in applicants.values()), UTC)
+    old, new = (new_keys.sign(applicants, keys, now) for keys in shared.complete(list(applicants)))
+    return {host: Generations(old[host], new[host]) for host in applicants}

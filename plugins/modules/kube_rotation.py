@@ -23,8 +23,12 @@ options:
       - V(verify) proves that the host's servers refuse the retired keys.
       - V(cleanup) deletes the retired keys.
       - V(abandon) exchanges the roles of the old and the new keys.
+      - V(export) returns the cluster's old and new keys. Run it with C(no_log).
+      - V(admit) stores O(old), O(issued) and O(journal) on a host that is about to join during a rotation.
+      - V(enroll) follows the join and V(request). It stores the host's certificates, and restarts its kubelet.
     type: str
-    choices: [inspect, request, prepare, trust, switch, serve, distrust, verify, cleanup, abandon]
+    choices:
+      [inspect, request, prepare, trust, switch, serve, distrust, verify, cleanup, abandon, export, admit, enroll]
     required: true
   names:
     description: The keys to rotate. Used with V(request) and V(prepare).
@@ -38,6 +42,14 @@ options:
   issued:
     description: This host's new keys and certificates from M(quorum.kubernetes.kube_rotation_keys).
     type: dict
+  old:
+    description: The old keys and certificates that this host lacks, from M(quorum.kubernetes.kube_rotation_keys).
+    type: dict
+    version_added: 1.1.0
+  journal:
+    description: The progress with which the host joins. Used with V(admit).
+    type: dict
+    version_added: 1.1.0
   resume_after:
     description: The last stage that an abandoned rotation skips. Used with V(abandon).
     type: str
@@ -49,7 +61,7 @@ options:
 attributes:
   check_mode:
     support: partial
-    details: Every step except V(inspect) only reports a change.
+    details: Every step except V(inspect) and V(export) only reports a change.
     description: Changes nothing.
   diff_mode:
     support: full
@@ -73,6 +85,12 @@ request:
   description: The input for M(quorum.kubernetes.kube_rotation_keys). It contains no private key.
   returned: for the step request
   type: dict
+shared:
+  description: The old and the new keys, including the private ones.
+  returned: for the step export
+  type: list
+  elements: dict
+  version_added: 1.1.0
 proofs:
   description: What was proved.
   returned: for the step verify
@@ -89,12 +107,12 @@ from ..module_utils._core import paths
 from ..module_utils._core.disk import Disk
 from ..module_utils._core.module import Result, changed, finish
 from ..module_utils._core.runner import SubprocessRunner
-from ..module_utils._rotation import stages
+from ..module_utils._facts import records
+from ..module_utils._rotation import joining, stages
 from ..module_utils._rotation.components import Components
 from ..module_utils._rotation.host import Host, inspect
-from ..module_utils._rotation.layout import Pair
 from ..module_utils._rotation.openssl import OpenSsl
-from ..module_utils._rotation.store import Store
+from ..module_utils._rotation.store import Generations, Store
 
 
 class Params(TypedDict):
@@ -102,12 +120,16 @@ class Params(TypedDict):
     names: list[str]
     rotation_id: str
     issued: dict[str, list[str]]
+    old: dict[str, list[str]]
+    journal: dict[str, object]
     resume_after: str
 
 
 def run(params: Params, check_mode: bool, host: Host) -> Result:
     if params["step"] == "inspect":
         return {"changed": False, "host": asdict(inspect(host.disk))}
+    if params["step"] == "export":
+        return {"changed": False, "shared": Store(host.disk).shared.to_json()}
     if check_mode:
         return changed([params["step"]])
     with Store(host.disk).locked():
@@ -117,12 +139,17 @@ def run(params: Params, check_mode: bool, host: Host) -> Result:
 def change(params: Params, host: Host) -> Result:
     step = params["step"]
     if step == "request":
-        return {"changed": True, "request": asdict(host.request(params["names"]))}
+        request = joining.request(host) if joining.is_joining(host.disk) else host.request(params["names"])
+        return {"changed": True, "request": asdict(request)}
     if step == stages.VERIFY:
         return {"changed": True, "proofs": host.verify()}
+    keys = Generations.from_json(params["old"] or {}, params["issued"] or {})
     if step == stages.PREPARE:
-        issued = {name: Pair(*pair) for name, pair in params["issued"].items()}
-        host.prepare(stages.Journal(params["rotation_id"], params["names"]), issued)
+        host.prepare(stages.Journal(params["rotation_id"], params["names"]), keys.new, keys.old)
+    elif step == "admit":
+        joining.admit(host.disk, records.from_json(stages.Journal, params["journal"]), keys)
+    elif step == "enroll":
+        joining.enroll(host, keys)
     elif step == stages.ABANDON:
         host.abandon(params["resume_after"])
     elif step == stages.CLEANUP:
@@ -137,16 +164,23 @@ def main() -> None:
         argument_spec={
             "step": {
                 "type": "str",
-                "choices": ["inspect", "request", *stages.STAGES, stages.ABANDON],
+                "choices": ["inspect", "request", *stages.STAGES, stages.ABANDON, "export", "admit", "enroll"],
                 "required": True,
             },
             "names": {"type": "list", "elements": "str", "choices": list(stages.KEYS), "default": []},
             "rotation_id": {"type": "str"},
             "issued": {"type": "dict", "no_log": True},
+            "old": {"type": "dict", "no_log": True},
+            "journal": {"type": "dict"},
             "resume_after": {"type": "str", "choices": [stages.TRUST, stages.SERVE, stages.VERIFY]},
             "timeout": {"type": "int", "default": 300},
         },
-        required_if=[("step", stages.PREPARE, ["rotation_id", "issued"]), ("step", stages.ABANDON, ["resume_after"])],
+        required_if=[
+            ("step", stages.PREPARE, ["rotation_id", "issued"]),
+            ("step", stages.ABANDON, ["resume_after"]),
+            ("step", "admit", ["old", "issued", "journal"]),
+            ("step", "enroll", ["old", "issued"]),
+        ],
         supports_check_mode=True,
     )
     runner, disk = SubprocessRunner(), Disk()

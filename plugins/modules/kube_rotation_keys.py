@@ -14,6 +14,22 @@ description:
   - Reads the result of M(quorum.kubernetes.kube_rotation) with C(step=request), which each host of the play must have
     registered as C(__rotate_request).
   - Uses the CAs in C(kube_certificate_authorities), and generates self-signed ones for the others.
+options:
+  step:
+    description:
+      - The step of M(quorum.kubernetes.kube_rotation) that gets the result.
+      - V(prepare) generates the new keys.
+      - V(admit) selects the keys that each host of the play needs to join during a rotation. It reads no request.
+      - V(enroll) signs the requests of these hosts with the old and the new CAs.
+    type: str
+    choices: [prepare, admit, enroll]
+    default: prepare
+    version_added: 1.1.0
+  exports:
+    description: The results C(shared) of the external etcd hosts and, except for V(prepare), of one control plane.
+    type: dict
+    default: {}
+    version_added: 1.1.0
 extends_documentation_fragment:
   - quorum.kubernetes.on_controller
 """
@@ -29,10 +45,15 @@ EXAMPLES = r"""
 RETURN = r"""
 rotation_id:
   description: A random identifier of this set of keys.
-  returned: success
+  returned: for the step prepare
   type: str
 issued:
-  description: The keys and certificates by host. A host gets a private key only if it has the old one.
+  description: The new keys and certificates by host. A worker gets no private key.
   returned: success
   type: dict
+old:
+  description: The old keys and certificates that each host lacks.
+  returned: success
+  type: dict
+  version_added: 1.1.0
 """

@@ -134,6 +134,7 @@ from ..module_utils._kubeadm import disk_facts, documents, host_state
 from ..module_utils._kubeadm.command import CommonParams, common_options, ignore_flag, run_module
 from ..module_utils._lifecycle import cleanup, join_order
 from ..module_utils._lifecycle.discovery import with_endpoint_advice
+from ..module_utils._rotation import joining
 
 TITLE = "kubeadm join"
 
@@ -191,7 +192,7 @@ def join(params: Params, check_mode: bool, runner: Runner, disk: Disk, long_comm
         data_guard.require_no_other_files(disk, params["ignore_preflight_errors"], data_copies)
     if host_status.state == host_state.PARTIAL:
         host_state.refuse_interrupted(host_status, params["clean"])
-        refuse_foreign_etcd_data(on_disk, params["ca_cert_hashes"], check_mode)
+        refuse_foreign_etcd_data(on_disk, [*params["ca_cert_hashes"], *joining.ca_hashes(disk)], check_mode)
         cleanup.refuse_voting_member(disk)
         result["removed"] = cleanup.find_for_rejoin(runner, disk).describe()
     result["diff"] = {"before": "", "after": documents.to_text(params["documents"])}
@@ -236,12 +237,24 @@ def run(
     ignore = data_guard.ignored_preflight_checks(
         params["ignore_preflight_errors"], [data_guard.PREFLIGHT_CHECK] if runs_etcd else []
     )
-    argv = ["kubeadm", "join", f"--config={long_command.config_path}", *ignore_flag(ignore)]
+    config_flag = f"--config={long_command.config_path}"
+    argv = ["kubeadm", "join", config_flag, *ignore_flag(ignore)]
 
     def attempt() -> Outcome:
         if runs_etcd:
             data_guard.prepare(disk)
-        return long_command.run(TITLE, argv, params["timeout"], text, meanwhile)
+        if not (params["certificate_key"] and joining.is_joining(disk)):
+            return long_command.run(TITLE, argv, params["timeout"], text, meanwhile)
+        # During a key rotation, a control plane's files have to be corrected before its kubelet starts.
+        for phase in (["preflight", *ignore_flag(ignore)], ["control-plane-prepare", "all"]):
+            outcome = long_command.run(
+                TITLE, ["kubeadm", "join", "phase", *phase, config_flag], params["timeout"], text
+            )
+            if not outcome.ok:
+                return outcome
+        joining.align(runner, disk, runs_etcd)
+        remaining = [*argv, "--skip-phases=preflight,control-plane-prepare"]
+        return long_command.run(TITLE, remaining, params["timeout"], text, meanwhile)
 
     deadline = clock() + NODE_EXISTS_SECONDS
     with long_command.sequence(params["timeout"]):  # a later run must not reset this host while it waits

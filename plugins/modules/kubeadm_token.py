@@ -33,6 +33,13 @@ options:
     description: Text to add to the token's description, such as a run ID.
     type: str
     default: ''
+  during_rotation:
+    description:
+      - Whether to create a token during a key rotation. The joining host then needs the steps C(admit) and C(enroll) of
+        M(quorum.kubernetes.kube_rotation).
+    type: bool
+    default: false
+    version_added: 1.1.0
   token_id:
     description: The public ID, the first six characters of a token.
     type: str
@@ -90,6 +97,7 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils._api.kubectl import Kubectl
 from ..module_utils._core import paths
+from ..module_utils._core.advice import Route, Run, advise
 from ..module_utils._core.disk import Disk
 from ..module_utils._core.errors import QuorumError
 from ..module_utils._core.module import Result, finish
@@ -107,6 +115,7 @@ class Params(TypedDict):
     description: str
     token_id: str | None
     kubeconfig: str
+    during_rotation: bool
 
 
 def ttl_seconds(ttl: str) -> int:
@@ -122,8 +131,9 @@ def ttl_seconds(ttl: str) -> int:
 
 def create(kubectl: Kubectl, disk: Disk, params: Params, check_mode: bool, now: float) -> Result:
     lifetime = ttl_seconds(params["ttl"])
-    if disk.exists(paths.ROTATION_JOURNAL):
-        raise QuorumError("E2915", "no node can join during a key rotation", "run rotate.yml to finish it")
+    if disk.exists(paths.ROTATION_JOURNAL) and not params["during_rotation"]:
+        fix = advise(Run("cluster"), Route(Run("rotate"), when="to finish the rotation"))
+        raise QuorumError("E2915", "only cluster.yml can join a node during a key rotation", fix)
     ca_cert_hash = disk_facts.ca_hash(disk.read(paths.CA_CERTIFICATE))
     if check_mode:
         return {"changed": True, "ca_cert_hash": ca_cert_hash}
@@ -169,6 +179,7 @@ def main() -> None:
             "ttl": {"type": "str", "default": "30m"},
             "description": {"type": "str", "default": ""},
             "token_id": {"type": "str"},
+            "during_rotation": {"type": "bool", "default": False},
             "kubeconfig": {"type": "path", "default": "/etc/kubernetes/admin.conf"},
         },
         supports_check_mode=True,

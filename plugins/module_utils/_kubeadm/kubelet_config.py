@@ -36,6 +36,7 @@ class KubeletConfig(NamedTuple):
     fail_swap_on: bool
     rotate_certificates: bool
     eviction_hard: dict[str, str] | None
+    server_tls_bootstrap: bool = False
 
 
 def parse(text: str) -> KubeletConfig:
@@ -56,6 +57,7 @@ def parse(text: str) -> KubeletConfig:
         runtime_endpoint=fields.get("containerRuntimeEndpoint", ""),
         fail_swap_on=fields.get("failSwapOn") != "false",
         rotate_certificates=fields.get("rotateCertificates") != "false",
+        server_tls_bootstrap=fields.get("serverTLSBootstrap") == "true",
         eviction_hard=dict(_THRESHOLD.findall(eviction[1])) if eviction else None,
     )
 

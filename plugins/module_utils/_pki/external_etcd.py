@@ -14,7 +14,7 @@ import os
 import re
 import secrets
 import tempfile
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import TypedDict
 
@@ -112,7 +112,7 @@ def signing_plan(reports: Mapping[str, Report], candidates: Sequence[str]) -> Si
     problem = ""
     if len(ca_key_hosts) > 1:
         problem = f"{' and '.join(ca_key_hosts)} each have an etcd CA key (ca.key); keep it on one host only"
-    elif len(known_cas) > 1:
+    elif len(known_cas) > 1 and not _trust_each_other(known_cas):
         problem = "the hosts have different etcd CA certificates (ca.crt); copy the one that etcd uses to all hosts"
     elif not ca_key_hosts and known_cas and requests:
         problem = "no etcd host has the CA key (ca.key), which is needed to sign certificates; restore it from a backup"
@@ -122,6 +122,12 @@ def signing_plan(reports: Mapping[str, Report], candidates: Sequence[str]) -> Si
     signer = next(iter([*ca_key_hosts, *reporters, *candidates]), "")
     new_ca = not ca_key_hosts and not known_cas
     return {"host": signer, "requests": requests, "new_ca": new_ca, "ca": next(iter(known_cas), ""), "problem": problem}
+
+
+def _trust_each_other(bundles: Iterable[str]) -> bool:
+    """Whether each bundle has the first, signing CA of all others. That holds in every stage of a rotation."""
+    parsed = [x509.certificates(bundle) for bundle in bundles]
+    return all(one and one[0] in other for one in parsed for other in parsed)
 
 
 class Pki:

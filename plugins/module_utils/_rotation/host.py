@@ -90,8 +90,15 @@ class Host:
             now=time.time(),
         )
 
-    def prepare(self, journal: stages.Journal, issued: Mapping[str, Pair]) -> None:
-        """Store the new keys, and the certificates for the private keys that `request` generated."""
+    def prepare(
+        self, journal: stages.Journal, issued: Mapping[str, Pair], old: Mapping[str, Pair] | None = None
+    ) -> None:
+        """Store the new keys, and the certificates for the private keys that `request` generated.
+
+        `old` are current keys that this host does not have yet.
+        """
+        if old:
+            self._store.save(OLD, {**self._store.load(OLD), **old})
         own = self._store.load(NEW)
         self._store.save(NEW, {name: Pair(new.public, own.get(name, new).private) for name, new in issued.items()})
         self._store.record(journal)

@@ -64,9 +64,9 @@ def components(disk: Disk) -> list[str]:
     return host_state.static_pods(disk.has_content) + [name for name, path in services.items() if disk.exists(path)]
 
 
-def locations(disk: Disk) -> dict[str, Pair]:
-    """The paths of the keys and leaf certificates that this host has, by name."""
-    is_stacked = disk.exists(paths.manifest(stages.ETCD))
+def locations(disk: Disk, joins_etcd: bool = False) -> dict[str, Pair]:
+    """The paths of this host's keys and leaf certificates, by name. `joins_etcd`: its etcd manifest is yet to come."""
+    is_stacked = joins_etcd or disk.exists(paths.manifest(stages.ETCD))
     etcd = paths.STACKED_ETCD_PKI if is_stacked else paths.EXTERNAL_ETCD_PKI
     in_pki = (CA, FRONT_PROXY_CA, *paths.LEAF_CERTIFICATES)
     stems = {
@@ -96,10 +96,10 @@ def locations(disk: Disk) -> dict[str, Pair]:
 
 def read(disk: Disk, names: Collection[str]) -> dict[str, Pair]:
     """The current content of these keys and of their leaf certificates."""
-    return {name: _read(disk, at) for name, at in locations(disk).items() if ISSUERS.get(name, name) in names}
+    return {name: read_at(disk, at) for name, at in locations(disk).items() if ISSUERS.get(name, name) in names}
 
 
-def _read(disk: Disk, location: Pair) -> Pair:
+def read_at(disk: Disk, location: Pair) -> Pair:
     text = disk.read(location.public)
     if location.public == secret_encryption.PATH:
         config = secret_encryption.parse(text)
@@ -127,20 +127,28 @@ def obstacles(disk: Disk) -> Iterator[tuple[str, str]]:
 
 def desired_files(disk: Disk, stage: str, kept: Mapping[str, Pair], dropped: Mapping[str, Pair]) -> dict[str, str]:
     """The content of all affected files after a stage, by path, in the order in which to write them."""
+    return files_at(
+        disk, locations(disk), stage, kept, {name: dropped[name] for name in dropped if name not in ISSUERS}
+    )
+
+
+def files_at(
+    disk: Disk, found: Mapping[str, Pair], stage: str, kept: Mapping[str, Pair], dropped: Mapping[str, Pair]
+) -> dict[str, str]:
+    """Like `desired_files`, for these locations. Also has the `dropped` certificates that the stage still uses."""
     files: dict[str, str] = {}
-    found = {name: location for name, location in locations(disk).items() if name in kept}
-    for name in (name for name in stages.KEYS if name in found):
+    for name in (name for name in stages.KEYS if name in found and name in kept):
         both = [kept[name], dropped[name]]
         trusted = both[::-1] if stage == stages.TRUST else both[:1] if stage == stages.DISTRUST else both
         files.update(_key_files(disk, name, found[name], trusted))
-    for name in (name for name in found if name in ISSUERS):
-        if stages.is_at_least(stage, stages.SERVE if name in _SERVING else stages.SWITCH):
-            (path, key_path), leaf = found[name], kept[name]
-            if path in paths.KUBECONFIGS:
-                embedded = {"client-certificate-data": leaf.public, "client-key-data": leaf.private}
-                files[path] = kubeconfigs.with_data(files[path], embedded)
-            else:
-                files.update({path: "".join(leaf)} if path == key_path else {key_path: leaf.private, path: leaf.public})
+    for name, (path, key_path) in found.items():
+        is_due = stages.is_at_least(stage, stages.SERVE if name in _SERVING else stages.SWITCH)
+        leaf = (kept if is_due else dropped).get(name) if name in ISSUERS else None
+        if leaf and path in paths.KUBECONFIGS:
+            embedded = {"client-certificate-data": leaf.public, "client-key-data": leaf.private}
+            files[path] = kubeconfigs.with_data(files[path], embedded)
+        elif leaf:
+            files.update({path: "".join(leaf)} if path == key_path else {key_path: leaf.private, path: leaf.public})
     return files
 
 

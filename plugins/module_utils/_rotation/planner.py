@@ -205,7 +205,7 @@ def _refuse_stale_hosts(cluster: Cluster) -> None:
 
 
 def _require_hosts(cluster: Cluster, names: Sequence[str]) -> None:
-    """A host that misses a stage is locked out of the cluster. Stages also wait for the endpoint and for all of etcd."""
+    """A host that misses a stage is locked out of the cluster. Stages also wait for the endpoint and for etcd."""
     users = stages.participants(names, cluster.etcd_hosts, cluster.control_planes, cluster.workers)
     needed = dict.fromkeys([*users, *(host for host in cluster.etcd_hosts if host in cluster.down_members)])
     if missing := [*(host for host in needed if host not in cluster.hosts), *cluster.lost_balancers]:
@@ -214,10 +214,7 @@ def _require_hosts(cluster: Cluster, names: Sequence[str]) -> None:
     unlisted = [*cluster.unlisted_nodes, *(name for name in cluster.down_members if name not in needed)]
     if unlisted := list(dict.fromkeys(unlisted)):
         problem = f"a rotation needs all nodes and etcd members, but the inventory lacks {_listed(unlisted)}"
-        routes = [Route(HostAction.ADD_TO_INVENTORY.of(*unlisted))]
-        if cluster.unlisted_nodes:
-            routes.append(Route(Run("remove_node", {"kube_remove_hosts": ",".join(cluster.unlisted_nodes)})))
-        raise QuorumError("E2918", problem, advise(*routes))
+        raise QuorumError("E2918", problem, advise(HostAction.ADD_TO_INVENTORY.of(*unlisted)))
     joining = [host for host, one in cluster.hosts.items() if one.journal and one.journal.joining]
     if unfinished := [*cluster.blank_balancers, *(host for host in needed if host in (*cluster.broken, *joining))]:
         problem = f"a rotation needs all hosts, but these are not fully set up: {_listed(unfinished)}"

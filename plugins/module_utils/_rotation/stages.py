@@ -76,7 +76,7 @@ class Journal:
     @property
     def is_midway(self) -> bool:
         """Whether all hosts need a journal. Before and after, some may not have written it, or have deleted it."""
-        return self.has_started(TRUST) and not self.has_finished(VERIFY)
+        return self.joining or (self.has_started(TRUST) and not self.has_finished(VERIFY))
 
     @property
     def next_stage(self) -> str:

@@ -14,7 +14,7 @@ from .stages import Journal
 
 @dataclass(frozen=True)
 class Journals:
-    """`by_host` has all hosts that responded. `unjoined` ones wait for cluster.yml, and `unhealthy` ones may be down."""
+    """`by_host` has all hosts that responded. `unjoined` ones wait for cluster.yml; `unhealthy` ones may be down."""
 
     etcd_hosts: Sequence[str]
     control_planes: Sequence[str]
@@ -32,13 +32,16 @@ class Journals:
         midway = {host: journal for host, journal in self.by_host.items() if journal and journal.is_midway}
         if not (voters and midway):
             return {}
-        if len(votes) * 2 < len(voters):
+        users = stages.participants(
+            [*votes, *midway.values()][0].names, self.etcd_hosts, self.control_planes, self.workers
+        )
+        margins = [sum(1 if joined[host] else -1 for host in hosts if host in joined) for hosts in (voters, users)]
+        if margins < [0, 0]:  # the other hosts break a tie
             return dict.fromkeys(midway, "is in a key rotation that has ended on the control planes")
         ids = [journal.rotation_id for journal in votes]
         current = max(votes, key=lambda one: (ids.count(one.rotation_id), stages.STAGES.index(one.finished)))
         if not any(journal.rotation_id == current.rotation_id for journal in midway.values()):
             return dict.fromkeys(midway, "is in another key rotation than the control planes")
-        users = stages.participants(current.names, self.etcd_hosts, self.control_planes, self.workers)
         hosts = [host for host in self.by_host if (host in joined if host in users else host in midway)]
         return {host: problem for host in hosts if (problem := _mismatch(self.by_host[host], current))}
 

@@ -8,18 +8,39 @@ import contextlib
 import fcntl
 import json
 import os
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import asdict, dataclass, replace
+from typing import NamedTuple
 
 from .._core import paths
+from .._core.advice import HostAction, Route, Run, advise
 from .._core.disk import Disk, private_opener
 from .._core.errors import QuorumError
 from .._host import files as host_files
 from . import stages
-from .layout import Pair
+from .layout import ISSUERS, Pair
 
 OLD, NEW = f"{paths.ROTATION}/old.json", f"{paths.ROTATION}/new.json"
-LOST_FIX = "remove this node with remove_node.yml, finish the rotation, and add the node again"
+LOST_FIX = advise(Route(HostAction.REPLACE.of(), Run("cluster")))
+#: Each external etcd host stores the etcd CA with its key under this name, in case the one host that signs is lost.
+SPARE_ETCD_CA = "spare-etcd-ca"
+
+
+class Generations(NamedTuple):
+    """The old and the new keys and certificates, by name."""
+
+    old: dict[str, Pair]
+    new: dict[str, Pair]
+
+    @classmethod
+    def from_json(cls, *generations: Mapping[str, Sequence[str]]) -> Generations:
+        return cls(*({name: Pair(*pair) for name, pair in pairs.items()} for pairs in generations))
+
+    def to_json(self) -> list[dict[str, list[str]]]:
+        return [{name: list(pair) for name, pair in pairs.items()} for pairs in self]
+
+    def kept_first(self, journal: stages.Journal) -> tuple[dict[str, Pair], dict[str, Pair]]:
+        return (self.old, self.new) if journal.abandoned else (self.new, self.old)
 
 
 @dataclass(frozen=True)
@@ -54,7 +75,10 @@ class Store:
         return journal
 
     def record(self, journal: stages.Journal) -> None:
-        self.write({paths.ROTATION_JOURNAL: json.dumps(asdict(journal))})
+        fields = asdict(journal)
+        if not journal.joining:
+            del fields["joining"]  # version 1.0.0 rejects unknown fields
+        self.write({paths.ROTATION_JOURNAL: json.dumps(fields)})
 
     def finish(self, stage: str) -> None:
         self.record(replace(self.journal, finished=stage, interrupted=False))
@@ -67,6 +91,12 @@ class Store:
     @property
     def dropped(self) -> dict[str, Pair]:
         return self.load(NEW if self.journal.abandoned else OLD)
+
+    @property
+    def shared(self) -> Generations:
+        """The cluster's keys, without this host's own certificates."""
+        stored = map(self.load, (OLD, NEW))
+        return Generations(*({name: pair for name, pair in one.items() if name not in ISSUERS} for one in stored))
 
     def load(self, path: str) -> dict[str, Pair]:
         try:

@@ -16,6 +16,7 @@ from ...module_utils._encryption import secret_encryption
 from ...module_utils._rotation import layout, stages
 from ...module_utils._rotation.host import Request
 from ...module_utils._rotation.layout import Pair
+from ...module_utils._rotation.store import SPARE_ETCD_CA
 
 # ansible-core depends on cryptography, but ansible-test imports plugins without it.
 with contextlib.suppress(ImportError):
@@ -50,19 +51,32 @@ def issue(hosts: Mapping[str, Applicant], supplied: Mapping[str, Pair], now: dat
     """The new keys and certificates of each host. `supplied` are CAs to use instead of self-signed ones."""
     current = next(host.request.current for host in hosts.values() if host.is_control_plane)
     keys = {name: supplied.get(name) or _generate(name, current[name], now) for name in stages.KEYS if name in current}
-    signers = {name: _Signer(keys[name], now) for name in stages.AUTHORITIES if name in keys}
+    certificates = sign(hosts, keys, now)
     issued: dict[str, dict[str, Pair]] = {}
+    for hostname, host in hosts.items():
+        request = host.request
+        issued[hostname] = {
+            **{name: Pair(keys[name].public) for name in keys if name in request.current},
+            **{name: keys[name] for name in request.has_private},
+            **({SPARE_ETCD_CA: keys[stages.ETCD_CA]} if host.is_etcd_host else {}),
+            **certificates[hostname],
+        }
+    return issued
+
+
+def sign(hosts: Mapping[str, Applicant], keys: Mapping[str, Pair], now: datetime) -> dict[str, dict[str, Pair]]:
+    """The certificates that each host has requested, from these CAs."""
     for hostname, host in hosts.items():
         request = host.request
         if forbidden := [name for name in (*request.has_private, *request.public_keys) if not host.may_hold(name)]:
             problem = f"{hostname} has private keys that only control planes need: {', '.join(forbidden)}"
             raise QuorumError("E2919", problem, "delete them from /etc/kubernetes on that host, and run again")
-        issued[hostname] = {
-            **{name: Pair(keys[name].public) for name in keys if name in request.current},
-            **{name: keys[name] for name in request.has_private},
-            **{name: Pair(signers[layout.ISSUERS[name]].reissue(name, host)) for name in request.public_keys},
-        }
-    return issued
+    needed = {layout.ISSUERS[name] for host in hosts.values() for name in host.request.public_keys}
+    signers = {name: _Signer(keys[name], now) for name in needed}
+    return {
+        hostname: {name: Pair(signers[layout.ISSUERS[name]].reissue(name, host)) for name in host.request.public_keys}
+        for hostname, host in hosts.items()
+    }
 
 
 def _generate(name: str, current: str, now: datetime) -> Pair:

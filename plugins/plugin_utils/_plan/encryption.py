@@ -56,6 +56,8 @@ def plan(inventory: Inventory, facts: Mapping[str, HostFacts], first_host: str) 
 
     source = next(iter(keys or members))
     key_name = keys[source].key_name if keys else None
+    # During a rotation, control planes in different stages encrypt with different keys.
+    up_to_date = [host for host, state in keys.items() if state.key_name == key_name or servers[host].rotation]
     cluster = next(iter(members.values())).cluster
     is_rewritten = cluster is not None and cluster.encryption == (key_name if encrypt else secret_encryption.IDENTITY)
     is_switched = all(state.encrypts == encrypt for state in keys.values())
@@ -65,8 +67,6 @@ def plan(inventory: Inventory, facts: Mapping[str, HostFacts], first_host: str) 
         "encrypt": encrypt,
         "source": source,
         "generate": not (keys or is_in_use or (is_restored and has_newer_data)),
-        "copy_to": [
-            host for host in servers if host != source and not (host in keys and keys[host].key_name == key_name)
-        ],
+        "copy_to": [host for host in servers if host != source and host not in up_to_date],
         "finish": "record" if is_new and not keys else "" if is_switched and is_rewritten else "rewrite",
     }

@@ -5,6 +5,7 @@
     - name: Secrets | Create a bootstrap token
       quorum.kubernetes.kubeadm_token:
         description: "{{ __control_plane_token_description | default('') }}"
+        during_rotation: "{{ quorum_plan.repair_only | default(false) and __control_plane_token_description is undefined }}"
       delegate_to: "{{ control_plane_first }}"
       no_log: true
       register: control_plane_join_token

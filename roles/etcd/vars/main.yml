@@ -35,7 +35,8 @@ __etcd_reports: "{{ dict(__etcd_play_hosts | zip(__etcd_play_hosts | map('extrac
 __etcd_signing: "{{ __etcd_reports | quorum.kubernetes.etcd_signing(etcd_hosts) }}"
 __etcd_all_signed: "{{ __etcd_signed.certificates | default({}) }}"
 __etcd_certificates: "{{ __etcd_report.certificates | combine(__etcd_all_signed[inventory_hostname] | default({})) }}"
-__etcd_ca: "{{ __etcd_signed.ca | default(__etcd_signing.ca) }}"
+# A host keeps its own ca.crt, because the bundles differ while a stage of a rotation is rolled out.
+__etcd_ca: "{{ __etcd_report.ca or __etcd_signed.ca | default(__etcd_signing.ca) }}"
 
 __etcd_settings:
   name: "{{ etcd_name }}"

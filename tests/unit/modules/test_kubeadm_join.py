@@ -289,3 +289,15 @@ def test_etcd_member_generates_certificates_before_waiting_for_earlier_joins(tmp
     assert [argv[-2] for argv in before] == early
     assert last[:3] == ["kubeadm", "join", f"--config={command.config_path}"]
     assert all(JOIN["ca_cert_hashes"][0] in text for text in command.configs)
+
+
+def test_during_a_rotation_the_files_are_aligned_before_the_kubelet_starts(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    command = FakeLongCommand()
+    monkeypatch.setattr(kubeadm_join.joining, "is_joining", lambda _disk: True)
+    monkeypatch.setattr(kubeadm_join.joining, "align", lambda *_arguments: command.started.append(["align"]))
+    join_host(Host(tmp_path), command=command)
+    preflight, prepare, align, remaining = command.started
+    assert (preflight[3], prepare[3], align) == ("preflight", "control-plane-prepare", ["align"])
+    assert remaining[-1] == "--skip-phases=preflight,control-plane-prepare"

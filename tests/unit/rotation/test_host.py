@@ -6,75 +6,26 @@ import base64
 import os
 from dataclasses import replace
 from datetime import datetime, timezone
-from pathlib import Path
 
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core import paths
-from ansible_collections.quorum.kubernetes.plugins.module_utils._core.disk import Disk
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
-from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import SubprocessRunner
-from ansible_collections.quorum.kubernetes.plugins.module_utils._encryption import secret_encryption
 from ansible_collections.quorum.kubernetes.plugins.module_utils._pki import kubeconfigs
-from ansible_collections.quorum.kubernetes.plugins.module_utils._rotation import layout, proof, stages
-from ansible_collections.quorum.kubernetes.plugins.module_utils._rotation.host import Host, inspect
-from ansible_collections.quorum.kubernetes.plugins.module_utils._rotation.openssl import OpenSsl
+from ansible_collections.quorum.kubernetes.plugins.module_utils._rotation import layout
+from ansible_collections.quorum.kubernetes.plugins.module_utils._rotation.host import inspect
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._actions import new_keys
+from ansible_collections.quorum.kubernetes.tests.unit.rotation.hosts import (
+    MANIFEST,
+    NAMES,
+    ROLLOUT,
+    advance,
+    pems,
+)
 from cryptography import x509
 from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec, utils
 
 from tests.support.servers.registry_pki import issue
-
-NAMES = ["encryption-key", "ca"]
-MANIFEST = paths.manifest("kube-controller-manager")
-ROLLOUT = ("trust", "switch", "serve", "distrust")
-
-
-class FakeComponents:
-    failures = 0
-
-    def restart(self, _names):
-        if self.failures:
-            self.failures -= 1
-            raise QuorumError("E2913", "unhealthy")
-
-    def wait_until_reloaded(self, _keys):
-        pass
-
-
-def pems(identity):
-    return identity.certificate_pem, identity.key_pem
-
-
-@pytest.fixture
-def host(tmp_path, monkeypatch):
-    monkeypatch.setattr(proof, "require_rewritten", lambda *_arguments: None)
-    ca, disk = issue("kubernetes"), Disk(str(tmp_path))
-    fields = ("certificate-authority-data", "client-certificate-data", "client-key-data")
-    embedded = zip(fields, (pems(ca)[0], *pems(issue("admin", ca))))
-    files = {
-        paths.ADMIN_CONF: "".join(f"  {name}: {base64.b64encode(text.encode()).decode()}\n" for name, text in embedded),
-        f"{paths.KUBELET}/pki/kubelet-client-1.pem": "".join(pems(issue("forged-admin", ca))),
-        MANIFEST: f"- --cluster-signing-cert-file={paths.CA_CERTIFICATE}\n",
-        secret_encryption.PATH: secret_encryption.Config(secret_encryption.new_key(), True).text,
-    }
-    for name, identity in {"ca": ca, "apiserver": issue("api", ca), "apiserver-kubelet-client": issue("other")}.items():
-        files[f"{paths.PKI}/{name}.crt"], files[f"{paths.PKI}/{name}.key"] = pems(identity)
-    for path, text in files.items():
-        file = Path(disk.path(path))
-        file.parent.mkdir(parents=True, exist_ok=True)
-        file.write_text(text)
-        file.chmod(0o640)
-    os.symlink("kubelet-client-1.pem", disk.path(paths.KUBELET_CERTIFICATE))
-    return Host(disk, OpenSsl(SubprocessRunner(), disk.path(paths.ROTATION)), FakeComponents())
-
-
-def advance(host, *steps):
-    applicant = new_keys.Applicant(host.request(NAMES), True, node_name="cp1")
-    host.prepare(stages.Journal("1", NAMES), new_keys.issue({"cp1": applicant}, {}, datetime.now(timezone.utc))["cp1"])
-    for stage in steps:
-        host.apply(stage)
-    return applicant
 
 
 def contents(host):
