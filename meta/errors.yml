@@ -1188,6 +1188,10 @@ Before a key rotation:
     explanation: >-
       kubeadm would cut the CA bundles down to one certificate, and a new node would not get the new keys. So cluster.yml,
       upgrade.yml and renew_certs.yml wait until the rotation is finished or abandoned. The other playbooks work.
+  E1223:
+    title: A host has the keys of another rotation or stage
+    explanation: >-
+      The host was down or not in the inventory during a restore or a part of a key rotation. It has to join again.
 
 Settings of Docker nodes:
   E1230:
@@ -2149,7 +2153,7 @@ Rotating keys:
     title: A host lacks the files of the current rotation
     explanation: >-
       Each host keeps its old and new keys in /etc/kubernetes/pki/rotation. Without them it cannot follow the other hosts. The
-      directory was damaged, or the host joined after the rotation had started.
+      directory was damaged, the host missed a restore or a stage, or it joined without cluster.yml.
   E2911:
     title: The keys cannot be written
     explanation: >-
@@ -2172,7 +2176,7 @@ Rotating keys:
   E2915:
     title: Another rotation or stage must finish first
     explanation: >-
-      A cluster has one rotation at a time, its stages have a fixed order, and no node can join during it.
+      A cluster has one rotation at a time, its stages have a fixed order, and only cluster.yml can join a node during it.
   E2916:
     title: It is too late to abandon the rotation
     explanation: >-

@@ -32,6 +32,11 @@
 - name: Set up approval of kubelet serving certificates
   ansible.builtin.import_playbook: steps/kubelet_certificates.yml
 
+- name: Give joining hosts the keys of an unfinished rotation
+  ansible.builtin.import_playbook: steps/rotation_join.yml
+  vars:
+    __rotate_step: admit
+
 - name: Install and configure external etcd
   ansible.builtin.import_playbook: steps/external_etcd.yml
 
@@ -109,6 +114,11 @@
   roles:
     - role: quorum.kubernetes.worker
       worker_documents: "{{ quorum_host.documents }}"
+
+- name: Issue the certificates that joined hosts need for an unfinished rotation
+  ansible.builtin.import_playbook: steps/rotation_join.yml
+  vars:
+    __rotate_step: enroll
 
 - name: Remove the old API endpoint
   ansible.builtin.import_playbook: steps/old_endpoint.yml

@@ -63,6 +63,8 @@ plan:
     is_new: {type: bool, description: "Whether all control planes are without cluster state, including restored data."}
     can_check_cluster: {type: bool, description: "Whether check mode can query the cluster."}
     repair_only: {type: bool, description: "Whether cluster.yml only repairs hosts, and postpones all changes."}
+    rotation: {type: dict, description: "For joins during a key rotation, the C(journal) and the C(sources) of the
+      keys."}
     restore_only: {type: bool, description: "Whether restore.yml skips cluster.yml because a setting is invalid."}
     restore_keep_etcd: {type: bool, description: "C(kube_restore_keep_etcd), for play keywords, which cannot read a
       host's settings."}

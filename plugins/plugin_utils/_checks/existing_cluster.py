@@ -96,7 +96,8 @@ def check_cluster_ca(context: Context) -> Iterator[Finding]:
     if reference is None and context.maintains:
         return
     # Hosts differ during a rotation. restore.yml gives them one CA again, also after an interrupted restore.
-    may_differ = context.purpose == RESTORE or any(facts.rotation for facts in context.facts.values())
+    is_rotating = any(facts.rotation and facts.rotation.is_midway for facts in context.facts.values())
+    may_differ = context.purpose == RESTORE or is_rotating
     related = authorities.related(context.facts, reference.ca_sha256) if reference and may_differ else []
     for host, facts in context.found(context.inventory.nodes):
         if facts.state == NONE or not facts.ca_sha256 or facts.ca_sha256 == (reference.ca_sha256 if reference else ""):

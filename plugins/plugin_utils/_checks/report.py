@@ -64,6 +64,7 @@ from . import (
     secrets,
     security,
     sources,
+    stale_keys,
     takeover,
     unfinished,
     unknown_facts,
@@ -144,6 +145,7 @@ HOST_RULES: tuple[Rule[Context], ...] = (
     *patching.HOST_RULES,
     *existing_cluster.RULES,
     *unfinished.RULES,
+    *stale_keys.RULES,
     *upgrade.RULES,
     *docker.HOST_RULES,
     *etcd_data.RULES,
@@ -302,7 +304,7 @@ def _check_all(context: Context) -> Report:
     found = [one for one in run_rules(rules, context) if one.subject not in inventory.invalid]
     # The keys and flags of an unfinished rotation would be mistaken for manual changes.
     if refusal := tuple(one for one in found if one.code == unfinished.ROTATING):
-        return Report(refusal, (), operation)
+        return Report(tuple(one for one in found if one.code == stale_keys.STALE) or refusal, (), operation)
     result = report(inventory, [*(one for one in deferred if not one.downgrade_reason), *found], run_scope, operation)
     is_after_restore = operation == scope.AFTER_RESTORE and context.purpose == BUILD
     return replace(

@@ -39,6 +39,7 @@ from . import (
     proxy,
     renewal,
     repair,
+    rotation,
     runtimes,
     snapshots,
     state,
@@ -279,6 +280,7 @@ class _Planner:
         self.replaced = replaced_control_planes(inventory, facts)
         self.repair_only, postpones = repair_only, repair_only or bool(self.replaced)
         self.intact = facts.keys() - state.hosts_to_repair(inventory, facts) if repair_only else set()
+        self.rotation = rotation.joins(inventory, facts) if repair_only else rotation.Joins()
         self.images = plan_images.required_images(inventory)
         self.addresses = addresses = first_addresses(inventory, facts)
         self.node_subnets = proxy.networks(addresses.values())
@@ -358,6 +360,8 @@ class _Planner:
             "repair": self.repair,
             "repair_only": self.repair_only,
             "endpoint": str(endpoint),
+            "rotation": self.rotation.options(),
+            "endpoint": str(self.endpoint),
             "endpoint_kind": self.endpoint.kind,
             "former_endpoints": self.former_endpoints if endpoint == self.endpoint else [],
             "renewal": renewal.settings(inventory),
@@ -481,6 +485,7 @@ class _Planner:
             "dns": is_first and dns.is_pending(self.inventory, host_facts, applies_manifests or not self.is_build),
             "baseline": bool(node_settings.baseline_steps(self.inventory, host, host_facts)),
             **self.firewalls.groups(host, self.may_close_ports),
+            **self.rotation.groups(host),
             "keepalived": self._starts_keepalived_last(host),
             "load_balancer": self.initialized and host in self.haproxy_hosts and may_have_drained,
             "etcd_snapshot": snapshots.timer_differs(self.inventory, self.facts, host, self.etcd),

@@ -249,6 +249,7 @@ class Plan(TypedDict):
     is_new: bool  # Whether all control planes are without cluster state, including restored data.
     can_check_cluster: bool  # Whether check mode can query the cluster.
     repair_only: bool  # Whether cluster.yml only repairs hosts, and postpones all changes.
+    rotation: dict[str, object]  # For joins during a key rotation, the C(journal) and the C(sources) of the keys.
     restore_only: bool  # Whether restore.yml skips cluster.yml because a setting is invalid.
     restore_keep_etcd: bool  # C(kube_restore_keep_etcd), for play keywords, which cannot read a host's settings.
     unreachable: list[str]  # Hosts that were queried, but reported no facts. No task is delegated to them.

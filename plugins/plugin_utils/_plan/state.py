@@ -110,6 +110,7 @@ def hosts_to_repair(inventory: Inventory, facts: Facts) -> list[str]:
             (host in nodes and found.state != COMPLETE)
             or (host in inventory.etcd_hosts and lacks_etcd)
             or (host in inventory.load_balancers and lacks_haproxy)
+            or bool(found.rotation and found.rotation.joining)
         )
 
     return [host for host in inventory.hosts if host in facts and needs_repair(host, facts[host])]

@@ -63,6 +63,8 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
     ),
     "The directory of a rotation, and the key files that it replaces after a backup, keeping owner and mode.": (
         "module_utils/_rotation/host.py Host.clean_up: remove",
+        "module_utils/_rotation/joining.py admit: os.chmod",
+        "module_utils/_rotation/joining.py enroll: clear",
         "module_utils/_rotation/store.py Store.create: remove",
         "module_utils/_rotation/store.py Store.remove: clear",
         "module_utils/_rotation/store.py Store.write: os.remove, os.replace",
