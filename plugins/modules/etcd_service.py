@@ -13,7 +13,7 @@ description:
     member bootstraps a new cluster only if no member has data.
   - RV(needs) reports whether the member must still join an existing cluster, or restart because files have changed.
   - With V(joined), a member without data joins as a learner and is promoted when it has caught up. If it has lost its
-    data, its old entry is first removed from the member list.
+    data, its old entry is first removed from the member list. Stale or corrupt data counts as lost, and is renamed.
   - With V(restarted), a member whose files changed after it started transfers leadership and restarts as soon as that
     is safe for quorum. The module then waits until all members are healthy and consistent.
   - If a member with data fails with new O(files), the previous ones are restored, and the task fails with the cause.
@@ -129,6 +129,7 @@ steps:
 """
 
 import os
+from functools import cached_property
 
 from ansible.module_utils.basic import AnsibleModule
 
@@ -140,7 +141,7 @@ from ..module_utils._core.paths import ETCD_CHECKPOINT_NAME, ETCD_DATA, EXTERNAL
 from ..module_utils._core.runner import Runner, SubprocessRunner
 from ..module_utils._core.waiter import wait_until
 from ..module_utils._etcd import bootstrap as etcd_bootstrap
-from ..module_utils._etcd import data_directory, data_guard
+from ..module_utils._etcd import corruption, data_directory, data_guard
 from ..module_utils._etcd import options as etcd_options
 from ..module_utils._etcd import release as etcd_release
 from ..module_utils._etcd.members import ClusterView, disagreements
@@ -171,21 +172,25 @@ class LocalMember:
         checkpoint = os.path.join(os.path.dirname(params["bootstrap_file"]), ETCD_CHECKPOINT_NAME)
         has_peers = len(params["members"]) > 1
         self._settings = Settings(self.host, self._service, membership, self._peer_url, has_peers, checkpoint)
-        # Stale data lacks Raft entries that the member has acknowledged, for example after a VM was rolled back.
-        self._has_stale_data = not self._service.state.ready and self._crashed_on_stale_data()
 
-    def _crashed_on_stale_data(self) -> bool:
-        """Whether the service has logged Raft's stale-data panic since its current data was created."""
-        try:
-            created = os.stat(os.path.join(self._params["data_directory"], "member")).st_ctime
-        except OSError:
-            return False
-        return data_guard.reports_stale_data(self._service.log(created))
+    @cached_property
+    def _data_problem(self) -> str:
+        """Why the member cannot continue with the data that it has, or ""."""
+        if not self._has_wal:
+            return ""
+        if cause := self._service.crash_cause(self._params["data_directory"]):
+            return cause
+        members = self._membership.observe().as_dict()["members"] if self._service.state.ready else []
+        is_alarmed = any(self._peer_url in one["peer_urls"] for one in corruption.replaceable(members))
+        return corruption.ALARMED if is_alarmed else ""
+
+    @property
+    def _has_wal(self) -> bool:
+        return data_guard.has_wal(Disk(), os.path.join(self._params["data_directory"], data_guard.WAL))
 
     @property
     def _has_data(self) -> bool:
-        wal = os.path.join(self._params["data_directory"], data_guard.WAL)
-        return data_guard.has_wal(Disk(), wal) and not self._has_stale_data
+        return self._has_wal and not self._data_problem
 
     @property
     def _needs_restart(self) -> bool:
@@ -204,12 +209,8 @@ class LocalMember:
         start = self._decide_start()
         self._settings.write(self.files)
         if start.action == "join":
-            if start.lost:
-                problem = (
-                    data_guard.STALE_DATA
-                    if self._has_stale_data
-                    else f"has no data in {self._params['data_directory']}"
-                )
+            if start.lost or self._data_problem:
+                problem = self._data_problem or f"has no data in {self._params['data_directory']}"
                 self.warnings = [f"W1033 {self._name} etcd member: {problem}. Fix: {data_guard.REJOIN_FIX}."]
             return "join"
         cluster = etcd_bootstrap.initial_cluster(self._params["members"])
@@ -256,7 +257,7 @@ class LocalMember:
             return
         if start.lost:
             self.steps += self._membership.remove(*self._identifiers).steps
-        if self._has_stale_data:
+        if self._data_problem:
             self._control_service("stop the member", "stop")
             self._set_data_aside()
         self.steps += self._membership.add_learner(*self._identifiers).steps

@@ -28,6 +28,7 @@ from .._core.disk import Disk
 from .._core.errors import QuorumError
 from .._core.module import Json
 from .._core.paths import ETCD_DATA, ETCD_MANIFEST, KUBERNETES, MANIFESTS
+from . import corruption
 
 #: kubeadm applies all patches in this directory, including those of an administrator.
 PATCHES = f"{KUBERNETES}/patches"
@@ -54,6 +55,7 @@ _EXPECTED_ENTRIES = ("lost+found", "member", WAL)
 
 REJOIN_FIX = "no action is needed if the other members have quorum: the member is removed and added again automatically"
 STALE_DATA = "has stale data (its Raft log lacks entries that it has acknowledged)"
+CRASH_CAUSES = (STALE_DATA, corruption.DATABASE, corruption.WAL)
 POD_LOGS = "/var/log/pods"
 _STALE_LOG_PANIC = re.compile(r"tocommit\(\d+\) is out of range \[lastIndex\(\d+\)\]")
 _RESTART_WINDOW = 60.0  # seconds
@@ -109,11 +111,11 @@ def data_problem(disk: Disk, manifest: str) -> str:
     """What is wrong with the data of the member with this manifest. "" if no problem was found."""
     if not has_data(disk, manifest):
         return f"has no data in {wal_directory(manifest)}"
-    return STALE_DATA if _crashes_on_stale_data(disk) else ""
+    return _crash_loop_cause(disk)
 
 
-def _crashes_on_stale_data(disk: Disk) -> bool:
-    """Whether the member is in a crash loop because its Raft log lacks entries that it has acknowledged.
+def _crash_loop_cause(disk: Disk) -> str:
+    """The `crash_cause` in the log of the member's container.
 
     A container that has just restarted may not have reached the leader yet, so the previous log is read too.
     """
@@ -121,14 +123,14 @@ def _crashes_on_stale_data(disk: Disk) -> bool:
     logs = [f"{pod}/{name}" for pod in pods for name in disk.names(pod) if name.endswith(".log")]
     latest = sorted(logs, key=disk.modified)[-2:]
     if not latest:
-        return False
+        return ""
     just_restarted = disk.modified(latest[-1]) - disk.modified(latest[0]) < _RESTART_WINDOW
-    return any(reports_stale_data(disk.tail(path)) for path in (latest if just_restarted else latest[-1:]))
+    return crash_cause("\n".join(disk.tail(path) for path in (latest if just_restarted else latest[-1:])))
 
 
-def reports_stale_data(log: str) -> bool:
-    """Whether the log has Raft's panic about a commit index beyond the member's last log entry."""
-    return bool(_STALE_LOG_PANIC.search(log))
+def crash_cause(log: str) -> str:
+    """The problem with its data on which etcd crashed according to this log: one of CRASH_CAUSES, or ""."""
+    return STALE_DATA if _STALE_LOG_PANIC.search(log) else corruption.in_log(log)
 
 
 def require_no_other_files(disk: Disk, ignored_checks: Sequence[str], allowed: Sequence[str] = ()) -> None:

@@ -17,6 +17,7 @@ from typing import Callable, TypeVar
 from .._core.errors import QuorumError
 from .._core.waiter import wait_until
 from . import client as etcd_client
+from . import corruption
 from .client import CHECK_LOGS, MEMBER_ADD, MEMBER_PROMOTE, MEMBER_REMOVE, MOVE_LEADER, Gateway
 from .members import ClusterView, Member, best_transferee, decimal_id, has_caught_up
 from .quorum import LIST_MEMBERS, ControlPlane, Step, decide
@@ -112,12 +113,16 @@ class Membership:
         view, steps = self.query(), []
         for member in sorted(_matching_members(view, keys), key=lambda other: not other.learner):
             self._check_quorum(view, Step("remove", member.member_id))
+            is_corrupt = corruption.CORRUPT in member.alarms
+            if is_corrupt:
+                corruption.require_agreement(self.gateway, view, member)
             steps += self._transfer_leadership(view, member) if member.leads else []
             steps.append(f"remove {member.label}")
             if self.dry_run:
                 view = ClusterView(tuple(other for other in view.members if other != member))
                 continue
-            self._remove(view, member.member_id)
+            remove = self._remove_with_alarm if is_corrupt else self._remove
+            remove(view, member.member_id)
             view = self.query()
         return Change(tuple(steps), view)
 
@@ -150,6 +155,13 @@ class Membership:
     def _remove(self, view: ClusterView, member_id: str) -> None:
         request = partial(self._request, MEMBER_REMOVE, {"ID": decimal_id(member_id)}, member_id)
         self._retry(view, request, lambda current: current.find(member_id) is None)
+
+    def _remove_with_alarm(self, view: ClusterView, member_id: str) -> None:
+        """An alarm would outlive its member and block all writes, so it goes first. etcd may raise it again."""
+        endpoint = _healthy_url(view, member_id)
+        corruption.disarm(self.gateway, endpoint, member_id)
+        self._remove(view, member_id)
+        corruption.disarm(self.gateway, endpoint, member_id)
 
     def _transfer_leadership(self, view: ClusterView, member: Member) -> list[str]:
         transferee = _require_transferee(view, member)

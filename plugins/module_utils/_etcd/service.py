@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import os
 from collections.abc import Sequence
 
 from .._core import log_lines
@@ -11,6 +12,7 @@ from .._core.runner import Runner, run_checked
 from .._core.waiter import wait_until
 from .._host import services
 from .._host.services import DesiredService
+from . import data_guard
 
 
 class Service:
@@ -36,6 +38,14 @@ class Service:
         log = self._journal(f"_SYSTEMD_INVOCATION_ID={self._properties.get('InvocationID')}")
         return log_lines.exit_reason(log.splitlines())
 
+    def crash_cause(self, data_directory: str) -> str:
+        """The `data_guard.crash_cause` of a service that is down, from its log since the current data was created."""
+        try:
+            created = os.stat(os.path.join(data_directory, "member")).st_ctime
+        except OSError:
+            return ""
+        return "" if self.state.ready else data_guard.crash_cause(self.log(created))
+
     def is_older_than(self, paths: Sequence[str]) -> bool:
         """Whether the running process started before one of the files was written."""
         desired = DesiredService(self.name, restart_on=tuple(paths))
@@ -59,7 +69,7 @@ class Service:
 
     def _journal(self, *filters: str) -> str:
         return self._runner.run(
-            ["journalctl", *filters, "--lines=100", "--output=cat", "--no-pager"], timeout=30
+            ["journalctl", *filters, "--lines=1000", "--output=cat", "--no-pager"], timeout=30
         ).stdout
 
     def _systemctl(self, *arguments: str) -> str:
