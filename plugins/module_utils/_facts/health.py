@@ -25,6 +25,8 @@ from .._core.disk import Disk
 from .._core.errors import QuorumError
 from .._core.runner import Runner, run_checked
 from .._distro import kubespray, os_family, package_backends, system, updates
+from .._etcd import data_directory
+from .._etcd.service import Service
 from .._host import apparmor, dns, network, services
 from .._host.kernel import KernelView
 from .._host.runtime import CONTAINERD, Runtime
@@ -125,6 +127,9 @@ def collect(runner: Runner, disk: Disk, options: Options) -> HealthFacts:
             snapshots=probe("snapshots", lambda: monitoring.snapshot_status(runner, disk)),
             haproxy_servers=probe("haproxy_servers", lambda: haproxy_servers(disk)),
             slow_writes=etcd_probe("slow_writes", monitoring.slow_fsyncs),
+            etcd_data_problem=_only_if(disk.exists(data_directory.ENVIRONMENT), probe)(
+                "etcd_data_problem", lambda: external_etcd_data_problem(runner, disk)
+            ),
             reboot_reason=probe("reboot_reason", lambda: packages.reboot_reason(disk)),
             runtime_versions=node_probe("runtime_versions", lambda: updates.runtime_versions(packages)),
             containers=node_probe("containers", lambda: containers(runner, disk)),
@@ -257,6 +262,14 @@ def units(runner: Runner, runtime: Runtime) -> dict[str, Unit]:
             last_log = (services.log_tail(runner, name) or "no log output") if has_failed else ""
             states[name] = Unit(unit.ready, unit.enabled, unit.settled_at, last_log)
     return states
+
+
+def external_etcd_data_problem(runner: Runner, disk: Disk) -> str:
+    """What is wrong with the data of this host's etcd service, or ""."""
+    directory = data_directory.of_host(disk)
+    if not disk.names(f"{directory}/{data_directory.MEMBER}"):
+        return f"has no data in {directory}"
+    return Service(runner, "etcd").crash_cause(disk.path(directory))
 
 
 def certificate_expiry(disk: Disk) -> list[Certificate]:

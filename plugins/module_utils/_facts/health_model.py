@@ -180,6 +180,7 @@ class HealthFacts:
     snapshots: BackupStatus | Unknown = NOT_REPORTED
     haproxy_servers: Mapping[str, bool] | Unknown = NOT_REPORTED
     slow_writes: float | Unknown = NOT_REPORTED  # the fraction of etcd's WAL fsyncs that were slow
+    etcd_data_problem: str | Unknown = NOT_REPORTED  # of an external member; `kubeadm` has that of a stacked one
     reboot_reason: str | Unknown = NOT_REPORTED  # "" if no reboot is pending
     # Only on nodes:
     runtime_versions: RuntimeVersions | Unknown = NOT_REPORTED

@@ -110,7 +110,7 @@ CONDITIONS = (
         lambda cluster: chain(
             stopped_service("etcd", cluster), crashed_containers(ETCD, cluster), unstarted_static_pods((ETCD,), cluster)
         ),
-        (*NODE_CAUSES, "ContainerdRuns", "ManifestsAreRead", "HostsAreNodes"),
+        (*NODE_CAUSES, "ContainerdRuns", "ManifestsAreRead", "HostsAreNodes", "EtcdDataIsIntact"),
     ),
     Condition(
         "ComponentsRun",

@@ -9,10 +9,14 @@ from collections.abc import Iterator, Sequence
 from itertools import chain
 
 from ...module_utils._backup import monitoring
+from ...module_utils._core.advice import Advice, Run, advise
+from ...module_utils._etcd import corruption
 from ...module_utils._etcd.members import MemberStatus
 from ...module_utils._etcd.quorum import NOSPACE_FIX, majority
 from ...module_utils._facts.records import Unknown
+from ...module_utils._kubeadm.host_state import NONE
 from .._inventory.model import Inventory
+from .._plan import quorum_loss
 from .machines import DAY, duration
 from .model import WARNING, Cluster, Condition, Fault, common_hosts
 
@@ -61,14 +65,48 @@ def lost_quorum(cluster: Cluster) -> Iterator[Fault]:
         down_hosts = [host for one in voters if not responds(one) for host in cluster.host_of_member(one)]
         total, up, is_lost = len(voters), sum(map(responds, voters)), is_leaderless(voters)
     else:  # no member returned the member list, so count the inventory's hosts
-        down_hosts = list(filter(cluster.is_down, hosts))
+        down_hosts = [host for host in hosts if cluster.is_down(host) or _lacks_data(cluster, host)]
         total, up = len(hosts), len(hosts) - len(down_hosts)
         is_lost = up < majority(total) and any(cluster.facts_of(cluster.control_planes)) and is_api_down(cluster)
     if is_lost:
         message = f"etcd has no quorum: {up} of {total} members respond, {majority(total)} are needed"
         if up >= majority(total):
             message = f"etcd has no leader, although {up} of {total} members respond"
-        yield Fault(message, suspects=tuple(down_hosts or hosts), cluster_wide=True)
+        # Members that are only stopped or partitioned need no restore.
+        intact = [host for host in hosts if not (cluster.is_down(host) or _lacks_data(cluster, host))]
+        fix = _quorum_advice(cluster, intact) if len(intact) < majority(total) else ""
+        yield Fault(message, suspects=tuple(down_hosts or hosts), cluster_wide=True, fix=fix)
+
+
+def _quorum_advice(cluster: Cluster, intact: Sequence[str]) -> Advice:
+    return quorum_loss.advice(
+        (cluster.inventory or Inventory({}, {})).text("kube_cluster_name"),
+        intact if cluster.views else (),
+        list(filter(cluster.is_down, dict.fromkeys((*cluster.control_planes, *cluster.etcd_hosts)))),
+    )
+
+
+def _lacks_data(cluster: Cluster, host: str) -> bool:
+    """Whether the host of a member is known to have no usable data, for example because it was reinstalled."""
+    facts = cluster.facts.get(host)
+    if facts is None:
+        return False
+    if cluster.etcd_hosts:
+        return bool(facts.etcd_data_problem) or not (isinstance(facts.services, Unknown) or "etcd" in facts.services)
+    return bool(facts.kubeadm and (facts.kubeadm.data_loss or facts.kubeadm.state == NONE))
+
+
+def unusable_data(cluster: Cluster) -> Iterator[Fault]:
+    """Members whose data is missing, stale or corrupt."""
+    for host, facts in cluster.facts_of(cluster.etcd_hosts or cluster.control_planes):
+        if problem := facts.etcd_data_problem or (facts.kubeadm and facts.kubeadm.data_loss):
+            yield Fault(f"the etcd member {problem}", (host,))
+    members = all_members(cluster)
+    for member in members:
+        if corruption.CORRUPT in member["alarms"]:
+            fix = "" if corruption.replaceable(members) else _quorum_advice(cluster, ())
+            message, detail = f"the etcd member {corruption.ALARMED}", "all members reject writes"
+            yield Fault(message, cluster.host_of_member(member), detail=detail, cluster_wide=True, fix=fix)
 
 
 def unhealthy_members(cluster: Cluster) -> Iterator[Fault]:
@@ -232,6 +270,7 @@ def unused_api_servers(cluster: Cluster) -> Iterator[Fault]:
 
 
 _HOST_CAUSES = (
+    "EtcdDataIsIntact",
     "HostsAnswer",
     "HostsAreNodes",
     "DisksHaveRoom",
@@ -279,6 +318,13 @@ CONDITIONS = (
             "ClocksAgree",
             "CertificatesAreValid",
         ),
+    ),
+    Condition(
+        "EtcdDataIsIntact",
+        "The member does not recover by itself. It must rejoin, and copy the data of the other members.",
+        advise(Run("cluster")),
+        unusable_data,
+        ("DisksHaveRoom", "DisksMounted"),
     ),
     Condition(
         "EtcdMembersConnect",

@@ -37,6 +37,7 @@ ORDER = (
     "ClocksAgree",
     "CertificatesAreValid",
     "ManifestsAreRead",  # the kubelet can parse all static pod manifests
+    "EtcdDataIsIntact",
     "EtcdRuns",
     "EtcdMembersConnect",
     "EtcdMembersWork",
@@ -75,6 +76,8 @@ ORDER = (
     "ApplicationsRun",
 )
 CONDITIONS = tuple(sorted(_ALL, key=lambda condition: ORDER.index(condition.name)))
+#: Their usual fixes, remove_node.yml and cluster.yml, do not work without quorum.
+_FIX_NEEDS_QUORUM = ("HostsAnswer", "HostsAreNodes", "EtcdDataIsIntact", "EtcdRuns")
 
 
 @dataclass(frozen=True)
@@ -88,6 +91,10 @@ class Problem:
     @property
     def fix(self) -> str:
         return str(self.fault.fix or self.condition.fix)  # Ansible does not serialize `Advice`
+        recovery = next((one.fault.fix for one in self.effects if one.condition.name == "EtcdHasQuorum"), "")
+        if recovery and self.condition.name in _FIX_NEEDS_QUORUM:
+            return str(recovery)  # Ansible does not serialize `Advice`
+        return str(self.fault.fix or self.condition.fix)
 
     @property
     def sort_key(self) -> tuple[bool, int]:

@@ -132,7 +132,7 @@ CONDITIONS = (
         "Components of a partly configured node may not run, or may not start again after a reboot.",
         "run cluster.yml, which completes an interrupted setup",
         lambda cluster: chain(incomplete_nodes(cluster), duplicate_machine_ids(cluster)),
-        ("DisksHaveRoom", "DisksMounted"),
+        ("DisksHaveRoom", "DisksMounted", "EtcdDataIsIntact"),
     ),
     Condition(
         "VersionsAgree",

@@ -79,7 +79,20 @@ def snapshots(world: World) -> None:
     world.facts["cp2"]["snapshots"] = {"last": NOW - DAY, "error": ""}
 
 
+def corrupt(world: World) -> None:
+    """The etcd container on cp3 crashes on its database."""
+    world.facts["cp3"]["kubeadm"].update(state="partial", data_loss="has a corrupt database")
+    world.facts["cp3"]["containers"] = ended(container("etcd", "kube-system", 2, "slow fdatasync"))
+
+
+def raise_corrupt_alarm(world: World) -> None:
+    for host in ("cp1", "cp2", "cp3"):
+        world.members(host)[2].update(alarms=["CORRUPT"])
+
+
 CASES = (
+    Case("EtcdDataIsIntact", "cp3", "has a corrupt database", corrupt, effects="EtcdRuns HostsAreNodes"),
+    Case("EtcdDataIsIntact", "cp3", "CORRUPT alarm", raise_corrupt_alarm, effects="EtcdMembersWork"),
     Case(
         "HostsAnswer",
         "cp2",
