@@ -1,20 +1,36 @@
 ---
 # Save a verified etcd snapshot and the PKI in one encrypted file, and copy it to the controller and to kube_backup_repository.
 # The passphrase comes from ansible-vault or from KUBE_BACKUP_PASSPHRASE in the environment.
+#   ansible-playbook quorum.kubernetes.backup -e kube_backup_from_member=HOST     after etcd has lost quorum
 
 - name: Validate the inventory
   ansible.builtin.import_playbook: steps/inventory.yml
   vars:
     __operation: backup
+    __confirmations: [kube_backup_from_member, kube_confirm_lost]
 
 - name: Gather facts and plan
   ansible.builtin.import_playbook: steps/hosts.yml
   vars:
     __purpose: maintain
-    __queried_hosts: ~^(kube_control_plane|etcd)$
+    # In a network partition, only workers or load balancers may still reach the other members.
+    __probes_peers: "{{ kube_backup_from_member | default('') is truthy }}"
+    __queried_hosts: "~^(kube_control_plane|etcd{{ '|kube_node|load_balancer' if __probes_peers else '' }})$"
 
 - name: Back up the cluster
   ansible.builtin.import_playbook: steps/backup.yml
+  vars:
+    __member: "{{ kube_backup_from_member | default('') }}"
 
 - name: Release the cluster lock
   ansible.builtin.import_playbook: steps/unlock.yml
+
+- name: Succeed without the lost hosts
+  hosts: "{{ '~^(kube_control_plane|etcd|kube_node|load_balancer)$' if kube_backup_from_member | default('') else [] }}"
+  gather_facts: false
+  tasks:
+    - name: Ignore that they are unreachable
+      ansible.builtin.include_role:
+        name: quorum.kubernetes.restore
+        tasks_from: lost
+      when: kube_backup_from_member in ansible_play_hosts  # it has not failed

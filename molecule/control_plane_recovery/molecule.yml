@@ -13,4 +13,5 @@ scenario:
     - verify ../../tests/clusters/etcd
     - verify ../../tests/clusters/restore
     - verify ../../tests/clusters/recovery
+    - verify ../../tests/clusters/survivor
     - destroy

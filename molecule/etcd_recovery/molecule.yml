@@ -11,4 +11,5 @@ scenario:
     - verify ../../tests/clusters/etcd_upgrade
     - verify ../../tests/clusters/etcd
     - verify ../../tests/clusters/recovery
+    - verify ../../tests/clusters/survivor
     - destroy

@@ -15,11 +15,11 @@
       when: groups['quorum_first'] | default([]) | intersect(groups['etcd']) | length == 0
 
 - name: Back up the cluster
-  hosts: "{{ [] if __skip_backup | default(false) else groups['quorum_first'] | default([]) }}"
+  hosts: "{{ [] if __skip_backup | default(false) or __member | default('') else groups['quorum_first'] | default([]) }}"
   gather_facts: false
   become: true
   any_errors_fatal: true
-  vars:
+  vars: &archives
     __etcd_hosts: "{{ groups['quorum_etcd_ca_archived'] | default([]) }}"
     __encrypted_archives: "{{ __etcd_hosts | map('extract', hostvars, ['__backup_ca_archive', 'sealed']) }}"
   tasks:
@@ -28,3 +28,18 @@
         name: quorum.kubernetes.backup
       vars:
         backup_more_secrets: "{{ dict(__etcd_hosts | zip(__encrypted_archives)) }}"
+
+- name: Back up the surviving etcd member
+  hosts: "{{ __member | default([], true) }}"
+  gather_facts: false
+  become: true
+  any_errors_fatal: true
+  vars: *archives
+  tasks:
+    - name: Back up the member's data
+      ansible.builtin.include_role:
+        name: quorum.kubernetes.backup
+        tasks_from: from_member
+      vars:
+        backup_more_secrets: "{{ dict(__etcd_hosts | zip(__encrypted_archives)) }}"
+        __backup_servers: "{{ (groups['kube_control_plane'] + groups['etcd'] | default([])) | select('in', groups['quorum_planned']) }}"

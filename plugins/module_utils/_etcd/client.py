@@ -116,14 +116,16 @@ class HttpGateway:
             while line := response.readline(MAX_LINE):
                 yield decode_chunk(line, endpoint)
 
-    @contextlib.contextmanager
-    def _post(self, endpoint: str, path: str, body: Mapping[str, object]) -> Iterator[http.client.HTTPResponse]:
-        """Yield the open response. Errors in reading or parsing it become QuorumError too."""
+    def _connection(self, endpoint: str, timeout: float) -> http.client.HTTPConnection:
         host, port = split_endpoint(endpoint)
         # Loaded on first use, because a new host has no certificate yet.
         self._context = self._context or client_context(self.credentials)
-        timeout = max(self.timeout, LONG_TIMEOUTS.get(path, 0.0))
-        connection = http.client.HTTPSConnection(host, port, timeout=timeout, context=self._context)
+        return http.client.HTTPSConnection(host, port, timeout=timeout, context=self._context)
+
+    @contextlib.contextmanager
+    def _post(self, endpoint: str, path: str, body: Mapping[str, object]) -> Iterator[http.client.HTTPResponse]:
+        """Yield the open response. Errors in reading or parsing it become QuorumError too."""
+        connection = self._connection(endpoint, max(self.timeout, LONG_TIMEOUTS.get(path, 0.0)))
         try:
             connection.request("POST", path, json.dumps(body), {"Content-Type": "application/json"})
             response = connection.getresponse()

@@ -8,7 +8,7 @@ from collections.abc import Iterable, Iterator
 
 from ...module_utils._distro.kubespray import ADOPTING
 from .._inventory.model import Inventory
-from . import existing_cluster, machines, reachability, scope, takeover
+from . import existing_cluster, lost_quorum, machines, reachability, scope, takeover
 from .common import Rule
 from .context import MAINTAIN, Context
 from .findings import Finding
@@ -87,4 +87,4 @@ ADOPTION_RULES = (
     Rule("E1052", takeover.check_shared_load_balancers),
     Rule("E1054", takeover.check_containerd_package),
 )
-READ_ONLY_RULES = (Rule("E1012", reachability.check_missing_hosts), *_SAME_CLUSTER)
+READ_ONLY_RULES = (Rule("E1012", reachability.check_missing_hosts), *_SAME_CLUSTER, lost_quorum.FROM_MEMBER_RULE)

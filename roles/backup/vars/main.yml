@@ -13,6 +13,8 @@ __backup_etcd_archives: >-
   {{ __backup_etcd_files.results | default([]) | selectattr('paths', 'defined')
      | selectattr('paths', 'contains', __backup_etcd_ca ~ '.key') | map(attribute='sealed') }}
 
+__backup_binaries: /usr/local/lib/quorum-etcd-recovery
+
 # kubespray's etcdutl is never replaced. Before 3.6 it cannot verify a snapshot, so a newer one is installed elsewhere.
 __backup_kubespray_etcdutl: "{{ __backup_kubespray_tools.installed.etcdutl | default('') }}"
 __backup_etcdutl_is_old: "{{ __backup_kubespray_etcdutl != '' and __backup_kubespray_etcdutl is version('3.6', '<') }}"

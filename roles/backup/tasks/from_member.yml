@@ -1,0 +1,63 @@
+---
+- name: From member | Read the revisions of all surviving members and snapshots
+  quorum.kubernetes.member_backup:
+    step: inspect
+    name: "{{ item }}"
+    cluster: "{{ backup_cluster }}"
+    directory: "{{ backup_directory }}"
+  delegate_to: "{{ item }}"
+  loop: "{{ __backup_servers | default([inventory_hostname]) }}"
+  register: __backup_inspected
+
+- name: From member | Encrypt the keys of a control plane
+  quorum.kubernetes.member_backup:
+    step: keys
+    name: "{{ inventory_hostname }}"
+    cluster: "{{ backup_cluster }}"
+    passphrase: "{{ backup_passphrase }}"
+    host_archives: "{{ backup_more_secrets }}"
+  delegate_to: "{{ quorum_plan.first_control_plane if backup_external_etcd | bool else inventory_hostname }}"
+  register: __backup_keys
+
+- name: From member | Write the backup
+  block:
+    - name: From member | Download etcd, which a stacked member has only as an image
+      quorum.kubernetes.etcd_release:
+        version: "{{ backup_etcd_version }}"
+        url: "{{ backup_etcd_archive_url }}"
+        checksum: "{{ backup_etcd_archive_checksum }}"
+        programs: [etcd, etcdutl]
+        directory: "{{ __backup_binaries }}"
+        proxy: "{{ quorum_proxy }}"
+      when: not backup_external_etcd | bool
+
+    - name: From member | Back up a copy of the member's data
+      quorum.kubernetes.member_backup:
+        step: write
+        name: "{{ inventory_hostname }}"
+        cluster: "{{ backup_cluster }}"
+        directory: "{{ backup_directory }}"
+        passphrase: "{{ backup_passphrase }}"
+        control_plane: "{{ __backup_keys.control_plane }}"
+        revisions: "{{ __backup_inspected.results | map(attribute='revisions') | combine }}"
+        binaries: "{{ '/usr/local/bin' if backup_external_etcd | bool else __backup_binaries }}"
+      register: __backup_result
+  always:
+    - name: From member | Remove the downloaded etcd
+      ansible.builtin.file:
+        path: "{{ __backup_binaries }}"
+        state: absent
+
+- name: From member | Fetch the backup
+  ansible.builtin.include_tasks: fetch.yml
+  when: backup_fetch_directory | length > 0 and not ansible_check_mode
+
+- name: From member | Show how recent the backup is
+  ansible.builtin.debug:
+    msg:
+      - "Backup: {{ backup_fetch_directory or inventory_hostname ~ ':' ~ backup_directory }}/{{ __backup_result.path | basename }}"
+      - >-
+        Revision {{ __backup_result.manifest.snapshot.revision }}, newest Lease renewal {{ __backup_result.newest_renewal or 'unknown' }}.
+        Later writes are missing, even if they were acknowledged.
+      - Keep the lost hosts powered off until they are wiped. Together they could form a second cluster.
+  when: not ansible_check_mode
