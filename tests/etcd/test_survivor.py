@@ -109,11 +109,11 @@ def test_alarms_do_not_reach_the_restored_cluster_and_a_corrupt_survivor_is_refu
     path, _snapshot, alarms = take(etcd)
     assert alarms == ["CORRUPT", "NOSPACE"]
     new = etcd.new("d")
-    options = snapshots.restore_options("d", f"d={new.peer_url}", new.peer_url, "restored", 0)
+    options = snapshots.restore_options("d", f"d={new.peer_url}", new.peer_url, "restored", 1000)
     snapshots.EtcdUtl(SubprocessRunner(), str(etcd.binaries / "etcdutl")).restore(path, str(new.directory), *options)
     etcd.start("d")
     etcd.settle()
-    put(etcd, 1)
+    assert put(etcd, 3) == snapshot_content.values(take(etcd, "d")[0], b"/k")
 
 
 def test_the_temporary_etcd_has_no_network_and_ends_with_a_killed_run(etcd: RealEtcd) -> None:

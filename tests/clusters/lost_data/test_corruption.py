@@ -48,7 +48,7 @@ def test_a_corrupt_member_is_named_and_replaced(site: Site, kind: str, index: in
     with site.writer(f"corrupt-{kind}") as writer:
         wait_acknowledged(writer, 10)
         corrupt(site, host, kind)
-        site.run("check.yml", f"--extra-vars=kube_check_json={report}")
+        site.run("check.yml", f"--extra-vars=kube_check_json={report} kube_check_timeout=60")
         outcome = site.succeed("cluster.yml")
         wait_acknowledged(writer, 10)
     figure(f"corrupt member ({kind}): replaced in {outcome.seconds:.0f} s")

@@ -49,7 +49,7 @@ def test_the_advice_of_check_recovers_every_write(restore_site: RestoreSite, lab
     lab.node("start", survivor.name)
 
     report = site.folder / "survivor.json"
-    site.run("check.yml", f"--extra-vars=kube_check_json={report}")
+    site.run("check.yml", f"--extra-vars=kube_check_json={report} kube_check_timeout=60")
     back_up, restore = re.findall(
         r"run (\w+\.yml.*?)(?:, then|$)", json.loads(report.read_text())["troubles"][0]["fix"]
     )
