@@ -25,7 +25,7 @@
 - name: Release the cluster lock
   ansible.builtin.import_playbook: steps/unlock.yml
 
-- name: Succeed without the lost hosts
+- name: Succeed without the lost members
   hosts: "{{ '~^(kube_control_plane|etcd|kube_node|load_balancer)$' if kube_backup_from_member | default('') else [] }}"
   gather_facts: false
   tasks:

@@ -63,7 +63,7 @@
         ignore_preflight_errors: "{{ __control_plane_join_options.ignore_preflight_errors }}"
         clean: "{{ control_plane_clean }}"
         # If etcd no longer lists this host, rejoin even though its kubeadm files are complete.
-        removed_from_etcd: "{{ __control_plane_member_removal is changed or __control_plane_removed_from_etcd }}"
+        removed_from_etcd: "{{ __control_plane_removed_from_etcd }}"
         # The control planes to wait for, because etcd adds one member at a time.
         after: "{{ __control_plane_join_options.after }}"
         local_etcd: "{{ control_plane_local_etcd }}"

@@ -20,7 +20,8 @@ __control_plane_url_host: "{{ '[' ~ control_plane_node_ip ~ ']' if ':' in contro
 __control_plane_peer_url: "https://{{ __control_plane_url_host }}:2380"
 # Whether this host was removed from etcd although its kubeadm files are complete. The members must agree on that.
 __control_plane_removed_from_etcd: >-
-  {{ __control_plane_members.agreement | default(false) and __control_plane_members.members | length > 0
+  {{ (__control_plane_member_removal | default({})).changed | default(false)
+  or __control_plane_members.agreement | default(false) and __control_plane_members.members | length > 0
   and control_plane_node_name not in __control_plane_members.members | map(attribute='name')
   and __control_plane_peer_url not in __control_plane_members.members | map(attribute='peer_urls') | sum(start=[]) }}
 # In a new cluster, workers join together with the control planes. They never get the certificate key.
