@@ -121,8 +121,10 @@ class Membership:
             if self.dry_run:
                 view = ClusterView(tuple(other for other in view.members if other != member))
                 continue
-            remove = self._remove_with_alarm if is_corrupt else self._remove
-            remove(view, member.member_id)
+            if is_corrupt:
+                self._remove_with_alarm(view, member.member_id)
+            else:
+                self._remove(view, member.member_id)
             view = self.query()
         return Change(tuple(steps), view)
 
