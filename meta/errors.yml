@@ -1285,6 +1285,16 @@ Before and after a restore:
   E1353:
     title: An external etcd host has data, but is not a member
     explanation: It missed a restore, or was removed from etcd. It can only join without that data.
+Lost quorum and corrupt etcd data:
+  E1345:
+    title: No backup can be made from this member
+    explanation: It is only for lost quorum, and needs a member with its data and a control plane node with its keys.
+  E1346:
+    title: Unreachable hosts may still be running
+    explanation: Behind a network partition they may have quorum and newer data. Power them off, and name them in `kube_confirm_lost`.
+  E1347:
+    title: etcd has a CORRUPT alarm and no healthy majority
+    explanation: etcd rejects all writes. If it cannot tell which member is corrupt, the alarm applies to all of them.
 
 The API server and kubectl:
   E2011:
@@ -2290,3 +2300,10 @@ Restores of a cluster that has changed since the backup:
   E2988:
     title: The pod network of a node could not be reset
     explanation: The restore gave the node another pod CIDR, and its bridge still has the former one. A reboot also removes it.
+Corrupt and surviving etcd members:
+  E2983:
+    title: A CORRUPT alarm may name the wrong member
+    explanation: The members that would remain have different data, so none was removed. Compare them with `etcdctl endpoint hashkv`.
+  E2984:
+    title: The data of the surviving member cannot be backed up
+    explanation: The member's own data was not modified. Use another member or an earlier backup if the cause cannot be removed.

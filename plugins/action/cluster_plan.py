@@ -57,8 +57,8 @@ class ActionModule(ControllerAction):
         result = output.report_findings(check_report, "the preflight checks")
         if not result["failed"]:
             unreachable = [*context.lost, *(str(info["item"]) for info in items if not info.get("host"))]
-            result["plan"] = {**report.plan(context, check_report), "unreachable": unreachable}
             result["plan"] = plan = report.plan(context, check_report)
+            plan["unreachable"] = unreachable
             if purpose == RESTORE:
                 result["restore"] = phases = restore.make(inventory, facts, plan)
                 result["plan"] = restore.with_groups(plan, phases)

@@ -28,7 +28,8 @@ def values(path: str, prefix: bytes, length: int | None = None) -> dict[bytes, b
     with open(path, "rb") as file, mmap.mmap(file.fileno(), 0, access=mmap.ACCESS_READ) as data:
         for start, end in _bucket(data, b"key"):
             fields = _fields(data, start, end)
-            if (key := data[fields[_KEY_FIELD]]).startswith(prefix):
+            # A restore raises the revision with an empty message.
+            if _KEY_FIELD in fields and (key := data[fields[_KEY_FIELD]]).startswith(prefix):
                 found[key] = data[fields.get(_VALUE_FIELD, slice(0))][:length]
     return {key: value for key, value in found.items() if value}
 
@@ -64,7 +65,30 @@ def _entries(data: mmap.mmap, page: int, page_size: int) -> Iterator[tuple[bytes
             yield data[element + offset : value], value, value + value_size
 
 
-def _fields(data: mmap.mmap, position: int, end: int) -> dict[int, slice]:
+def revision(path: str) -> int:
+    """The newest revision in a snapshot or a member's database."""
+    newest = 0
+    with open(path, "rb") as file, mmap.mmap(file.fileno(), 0, access=mmap.ACCESS_READ) as data:
+        for start, _end in _bucket(data, b"key"):
+            # The key precedes the value: 8 bytes of revision, "_", 8 more bytes, and "t" for a deletion.
+            separator = start - 9 if data[start - 9] == ord("_") else start - 10
+            newest = int.from_bytes(data[separator - 8 : separator], "big")
+    return newest
+
+
+def field(message: bytes, *numbers: int) -> bytes:
+    """The byte string at this path of field numbers in a protobuf message. Empty if it is missing."""
+    for number in numbers:
+        message = message[_fields(message, 0, len(message)).get(number, slice(0))]
+    return message
+
+
+def first_number(message: bytes) -> int:
+    """The varint in the first field of a protobuf message, such as the seconds of a timestamp."""
+    return _varint(message, 1)[0]
+
+
+def _fields(data: mmap.mmap | bytes, position: int, end: int) -> dict[int, slice]:
     """Where the byte strings of a protobuf message are, by field number. Its other fields are varints."""
     fields = {}
     while position < end:
@@ -76,7 +100,7 @@ def _fields(data: mmap.mmap, position: int, end: int) -> dict[int, slice]:
     return fields
 
 
-def _varint(data: mmap.mmap, position: int) -> tuple[int, int]:
+def _varint(data: mmap.mmap | bytes, position: int) -> tuple[int, int]:
     number = shift = 0
     while data[position] & 0x80:
         number |= (data[position] & 0x7F) << shift

@@ -24,7 +24,7 @@ from .._core.threads import parallel
 from .._distro import kubespray, os_family, system
 from .._dns import coredns
 from .._encryption import secret_encryption
-from .._etcd import data_directory, data_guard
+from .._etcd import corruption, data_directory, data_guard
 from .._host import baseline, network, timers
 from .._host.kernel import KernelView
 from .._host.runtime import Runtime
@@ -205,6 +205,8 @@ def kubernetes_facts(runner: Runner, disk: Disk, options: Options) -> tuple[Kube
     if on_disk.api and paths.ADMIN_CONF in on_disk.observed.files:
         may_be_starting = current.state == host_state.COMPLETE and is_kubelet_active(runner)
         cluster = query_cluster(runner, disk, on_disk.api, options["api_timeout"] if may_be_starting else 0)
+        if may_be_starting and not cluster.api_ready:  # etcd may have crashed during the wait
+            on_disk = disk_facts.read(disk)
         current = host_state.classify(observed_with_cluster(on_disk, cluster, options["node_name"]))
     return kubeadm_state(on_disk, current, options["node_name"]), cluster
 
@@ -283,11 +285,12 @@ def observed_with_cluster(on_disk: OnDisk, cluster: ClusterFacts, node: str) -> 
     name = on_disk.node_name or node
     node_names = {summary["name"] for summary in cluster.nodes or ()}
     address = on_disk.api[0] if on_disk.api else ""
-    data_loss = on_disk.observed.data_loss
+    alarmed = cluster_facts.local_membership(corruption.replaceable(cluster.etcd_members), name, address)
+    data_loss = corruption.ALARMED if alarmed == host_state.MEMBER_VOTER else on_disk.observed.data_loss
     return replace(
         on_disk.observed,
         # etcd returns the UID only once this member has caught up with the others, so its data is no longer stale.
-        data_loss="" if data_loss == data_guard.STALE_DATA and cluster.uid else data_loss,
+        data_loss="" if data_loss in data_guard.CRASH_CAUSES and cluster.uid else data_loss,
         node_exists=name in node_names if node_names and name else None,
         member=cluster_facts.local_membership(cluster.etcd_members, name, address),
     )

@@ -121,8 +121,8 @@ SCOPES: dict[str, Scope] = {
     ),
     "backup": Scope(
         MAINTAIN,
-        _codes(_GROUP_ERRORS, "E0603 E1007 E1031"),
-        _variables(_BACKUP_VARIABLES),
+        _codes(_GROUP_ERRORS, "E0603 E1007 E1031 E1345 E1346"),
+        _variables(_BACKUP_VARIABLES, "backup_from_member"),
         _variables(_FACT_VARIABLES, _ARCHIVE_VARIABLES),
         only_servers=True,
     ),

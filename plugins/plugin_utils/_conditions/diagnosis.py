@@ -90,7 +90,6 @@ class Problem:
 
     @property
     def fix(self) -> str:
-        return str(self.fault.fix or self.condition.fix)  # Ansible does not serialize `Advice`
         recovery = next((one.fault.fix for one in self.effects if one.condition.name == "EtcdHasQuorum"), "")
         if recovery and self.condition.name in _FIX_NEEDS_QUORUM:
             return str(recovery)  # Ansible does not serialize `Advice`

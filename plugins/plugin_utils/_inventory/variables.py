@@ -800,6 +800,13 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             path_on="hosts",
         ),
         Variable(
+            "kube_backup_from_member",
+            "str",
+            "",
+            "The surviving etcd member whose data backup.yml saves after quorum is lost. Pass it with `-e`.",
+            needed_by=None,
+        ),
+        Variable(
             "kube_backup_keep",
             "int",
             7,

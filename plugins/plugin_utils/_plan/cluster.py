@@ -361,7 +361,6 @@ class _Planner:
             "repair_only": self.repair_only,
             "endpoint": str(endpoint),
             "rotation": self.rotation.options(),
-            "endpoint": str(self.endpoint),
             "endpoint_kind": self.endpoint.kind,
             "former_endpoints": self.former_endpoints if endpoint == self.endpoint else [],
             "renewal": renewal.settings(inventory),

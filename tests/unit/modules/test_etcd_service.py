@@ -200,6 +200,16 @@ def test_member_with_stale_data_keeps_a_copy_and_rejoins(host: Host) -> None:
     assert len(list(host.config.parent.rglob("member.before-*/wal/*.wal"))) == 1
 
 
+@pytest.mark.parametrize("alarm", ["", "CORRUPT"])
+def test_a_corrupt_member_must_rejoin(host: Host, alarm: str) -> None:
+    host.give_data()
+    host.running = host.etcd.member("etcd3").up = bool(alarm)
+    host.etcd.member("etcd3").alarm = alarm
+    host.runner.on("journalctl", Result(0, "" if alarm else "panic: assertion failed: Page expected to be: 4"))
+    result = host.apply("started")
+    assert (result["needs"], "has a corrupt database" in result["warnings"][0]) == ("join", True)
+
+
 def test_a_join_that_was_killed_before_the_promotion_is_finished(tmp_path: Path) -> None:
     host = Host(tmp_path, "etcd1", "etcd2", "etcd3")
     host.etcd.member("etcd3").learner = True

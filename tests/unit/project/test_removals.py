@@ -158,6 +158,9 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
         "module_utils/_etcd/snapshots.py remove_legacy_leftovers: shutil.rmtree",
     ),
     "In a directory that this run made, or one that is this collection's by its name.": (
+        "module_utils/_etcd/survivor.py copy: shutil.copytree, shutil.rmtree",
+        "module_utils/_etcd/survivor.py _serve: open",
+        "modules/member_backup.py write: remove_leftovers",
         "module_utils/_kubeadm/journal.py Journal.end: remove",
         "module_utils/_lifecycle/reconfiguration.py Host._generate: remove",
         "module_utils/_addons/charts.py _extract: open, os.fchmod",
@@ -276,6 +279,8 @@ IN_TASKS: dict[str, tuple[str, ...]] = {
         "restore/legacy_cleanup.yml: Legacy cleanup | Remove the leftover directory",
     ),
     "Names of this collection's or of Kubernetes' own.": (
+        "backup/from_member.yml: From member | Download etcd, which a stacked member has only as an image",
+        "backup/from_member.yml: From member | Remove the downloaded etcd",
         "addons/certificates.yml: Certificates | Configure the approver of kubelet serving certificates",
         "container_runtime/main.yml: Configure containerd, enable the kubelet and pull images",
         "node/main.yml: Configure kernel modules, sysctls and swap",
