@@ -341,7 +341,7 @@ Versions:
     explanation: etcd's upgrade guide asks for a later patch release first. Take a backup before the upgrade.
   E0510:
     title: A node would join with a different version than the cluster
-    explanation: Set `kube_version` to the cluster's version, or upgrade the cluster first.
+    explanation: Set `kube_version` to the cluster's version, and upgrade after the node has joined.
   E0511:
     title: cluster.yml does not upgrade Kubernetes
     explanation: >-
@@ -902,7 +902,9 @@ The existing cluster:
     explanation: The run removes the member and adds it again, provided that the other members have quorum.
   W1034:
     title: Changed settings are deferred to the next run
-    explanation: This run replaces a lost control plane node first. Run cluster.yml again afterwards.
+    explanation: >-
+      This run replaces a control plane node first, or [another operation is unfinished](safety.md#unfinished-operations).
+      Run cluster.yml again afterwards.
   E1035:
     title: A node no longer has its original IP address
     explanation: The cluster still refers to that address. Give it back to the host, or remove the node and add it again.
@@ -950,8 +952,8 @@ The existing cluster:
     title: The cluster uses unmanaged external etcd
     explanation: This collection did not set it up. No playbook backs it up, upgrades it or renews its certificates.
   W1057:
-    title: A kubelet is older than the cluster
-    explanation: cluster.yml leaves it at that version. Run upgrade.yml, which drains the node first.
+    title: A kubelet or kube-proxy is older than the cluster
+    explanation: cluster.yml leaves it at that version. Run upgrade.yml.
   W1060:
     title: NetworkPolicies are not enforced
     explanation: The CNI plugin ignores them, so pods accept traffic that the policies deny.
@@ -987,7 +989,7 @@ The existing cluster:
     title: The cluster's nodes or stored configuration cannot be read
     explanation: An API server is ready, but the queries failed. The run cannot plan safely without them.
   E1081:
-    title: Objects that an upgrade needs are missing
+    title: Objects that an upgrade needs are missing or out of date
     explanation: >-
       kubeadm needs its ConfigMaps and the administrator's ClusterRoleBinding. Run cluster.yml at the current version to restore
       them.
@@ -1186,8 +1188,8 @@ Before a key rotation:
   E1222:
     title: A key rotation is in progress
     explanation: >-
-      kubeadm would cut the CA bundles down to one certificate, and a new node would not get the new keys. So cluster.yml,
-      upgrade.yml and renew_certs.yml wait until the rotation is finished or abandoned. The other playbooks work.
+      kubeadm would cut the CA bundles down to one certificate, so [changes wait](safety.md#unfinished-operations) until the
+      rotation is finished or abandoned. cluster.yml still replaces hosts.
   E1223:
     title: A host has the keys of another rotation or stage
     explanation: >-
@@ -1269,6 +1271,7 @@ The cluster's endpoint and collection version:
     title: A newer version of the collection manages the cluster
     explanation: >-
       An older version would remove the settings that it does not know. [Update this controller](support.md#update-from-an-earlier-version).
+
 Before and after a restore:
   E1350:
     title: A running control plane or etcd member is not in the inventory
@@ -1285,6 +1288,18 @@ Before and after a restore:
   E1353:
     title: An external etcd host has data, but is not a member
     explanation: It missed a restore, or was removed from etcd. It can only join without that data.
+  E1360:
+    title: A restore is unfinished
+    explanation: >-
+      The control planes may be stopped, or have different data. Run restore.yml again with the same options. It also
+      replaces hosts that were lost meanwhile.
+  E1361:
+    title: An etcd member that is not in the inventory is unhealthy
+    explanation: The run would wait in vain for a healthy etcd. Playbooks replace or remove only hosts of the inventory.
+  E1362:
+    title: The data of external etcd cannot be kept
+    explanation: "`kube_restore_keep_etcd` needs a running majority of the members, with the CA that the backup has."
+
 Lost quorum and corrupt etcd data:
   E1345:
     title: No backup can be made from this member
@@ -2293,6 +2308,7 @@ Unavailable hosts:
   W2982:
     title: The pods of an unreachable node stay in Terminating
     explanation: Only the kubelet can confirm that a pod has stopped, so maintenance.yml does not wait for these pods.
+
 Restores of a cluster that has changed since the backup:
   E2987:
     title: The backup is from a newer Kubernetes minor version
@@ -2300,6 +2316,7 @@ Restores of a cluster that has changed since the backup:
   E2988:
     title: The pod network of a node could not be reset
     explanation: The restore gave the node another pod CIDR, and its bridge still has the former one. A reboot also removes it.
+
 Corrupt and surviving etcd members:
   E2983:
     title: A CORRUPT alarm may name the wrong member

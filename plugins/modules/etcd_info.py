@@ -153,7 +153,7 @@ from ..module_utils._core.waiter import wait_until
 from ..module_utils._etcd import client as etcd_client
 from ..module_utils._etcd import options as etcd_options
 from ..module_utils._etcd.members import ClusterView, disagreements, missing_members
-from ..module_utils._etcd.quorum import ACTIONS, Decision, Step, decide
+from ..module_utils._etcd.quorum import ACTIONS, ALREADY_IN_USE_FIX, Decision, Step, decide
 
 
 def step_decision(module: AnsibleModule, view: ClusterView) -> Decision | None:
@@ -185,8 +185,7 @@ def require_only_nodes(only_nodes: list[str], view: ClusterView, gateway: etcd_c
         raise QuorumError(
             "E2335",
             f"etcd already stores a Kubernetes cluster, with the nodes {', '.join(unexpected)}",
-            "to rebuild its lost control planes from this etcd data, run restore.yml with kube_restore_keep_etcd; "
-            "if the cluster is no longer needed, run reset.yml",
+            ALREADY_IN_USE_FIX,
         )
 
 

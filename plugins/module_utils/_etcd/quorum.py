@@ -39,6 +39,8 @@ LIST_MEMBERS = "check the name as root with etcdctl member list; this needs etcd
 NOSPACE = "NOSPACE"
 NOSPACE_FIX = advise(Route(Run("defrag"), when="to free space in etcd and clear the NOSPACE alarm"))
 RESET_CLUSTER = Route(Run("reset"), when="to delete the whole cluster")
+_KEEP_DATA = {"kube_restore_backup": "FILE", "kube_confirm_restore": "CLUSTER", "kube_restore_keep_etcd": "true"}
+ALREADY_IN_USE_FIX = advise(Route(Run("restore", _KEEP_DATA), when="to rebuild its lost control planes"), RESET_CLUSTER)
 DATA_NEEDED = "this host cannot be reset: no etcd member reports a quorum, and its data may be needed to regain one"
 DATA_NEEDED_FIX = advise(Route(Run("check"), when="to see how to recover etcd"), RESET_CLUSTER)
 

@@ -269,6 +269,7 @@ def query_cluster(runner: Runner, disk: Disk, api: tuple[str, str], wait_seconds
             runtime_classes=probe("runtime_classes", lambda: runtime_classes.states(kubectl)),
             network=probe("network", lambda: pod_network.read(kubectl)),
             dns=probe("dns", lambda: coredns.read(kubectl).state),
+            proxy_image=probe("proxy_image", lambda: cluster_facts.proxy_image(kubectl)),
             manifests=probe("manifests", lambda: user_manifests.applied(kubectl)),
             flannel=probe("flannel", lambda: pod_network.flannel(kubectl)),
             encryption=probe("encryption", lambda: secret_encryption.recorded_provider(kubectl) if has_key else ""),

@@ -159,6 +159,7 @@ class ClusterFacts:
     network: PodNetwork | Unknown = field(default=NOT_REPORTED, metadata=json_format(empty={}, requires=_READY))
     flannel: Flannel | Unknown | None = field(default=NOT_REPORTED, metadata=json_format(empty={}, requires=_READY))
     dns: coredns.State | Unknown = field(default=NOT_REPORTED, metadata=json_format(requires=_READY))
+    proxy_image: str | Unknown = field(default=NOT_REPORTED, metadata=json_format(requires=_READY))
     #: Fingerprints of the applied files of kube_manifests.
     manifests: Sequence[str] | Unknown = field(default=NOT_REPORTED, metadata=json_format(requires=_READY))
     #: See `runtime_classes.states`.

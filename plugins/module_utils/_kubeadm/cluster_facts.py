@@ -85,6 +85,12 @@ def configured_version(kubectl: Kubectl) -> str:
     return match[1] if match else ""
 
 
+def proxy_image(kubectl: Kubectl) -> str:
+    """The image of the DaemonSet kube-proxy, "" if there is none."""
+    daemon_set = kubectl.workload("daemonset", "kube-proxy", "kube-system")
+    return daemon_set["spec"]["template"]["spec"]["containers"][0].get("image", "") if daemon_set else ""
+
+
 def local_kubectl(
     runner: Runner, api: tuple[str, str], timeout: int = REQUEST_SECONDS, kind: type[Kubectl] = Kubectl
 ) -> Kubectl:

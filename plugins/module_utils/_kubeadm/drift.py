@@ -23,6 +23,7 @@ import posixpath
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from functools import cache
 from typing import Any, NamedTuple
 
 from .._api.schema import Pod
@@ -336,6 +337,7 @@ def _differences(settings: Iterable[str], previous: Sequence[str], target: Seque
     ]
 
 
+@cache
 def normalized(setting: str) -> str:
     """Normalize a setting, so that `2h` equals `2h0m0s` and the order of a list flag does not matter."""
     name, equals, value = setting.partition("=")

@@ -127,7 +127,7 @@ def host_changes(
     """Like `drift.host_changes`. With `overwrite`, also remove manual settings unless that would move etcd's data."""
     changes = drift.host_changes(running, stored, desired)
     manual = find(running, stored, desired) if overwrite else {}
-    if moved_data(running, stored):
+    if manual and moved_data(running, stored):
         manual.pop(ETCD, None)
     for name, settings in manual.items():
         changes[name] = [*(f"- {one}" for one in settings), *changes.get(name, ())]

@@ -14,8 +14,9 @@ from dataclasses import dataclass
 
 from .._api.kubectl import Kubectl
 from .._core.paths import API_SERVER, COMPONENTS
-from .._kubeadm import cluster_objects, config_facts, pod_manifest
+from .._kubeadm import cluster_facts, cluster_objects, config_facts, pod_manifest
 from .._kubeadm.documents import API_VERSION, Document
+from .._kubeadm.drift import Configuration
 from .upgrade_plan import has_outdated_addons, tag
 
 APPLY = "apply"
@@ -37,7 +38,7 @@ class Versions:
     """The versions on a host: each component's image tag, and the kubelet version.
 
     On a control plane, `configured` is the version in the stored ClusterConfiguration, and `control_planes` has the
-    kubelet versions of all control plane nodes. For `proxy`, see `proxy_version`.
+    kubelet versions of all control plane nodes. For `proxy`, see `managed_proxy_version`.
     """
 
     manifests: Mapping[str, str]
@@ -58,15 +59,14 @@ def manifest_tag(text: str) -> str:
 
 
 def proxy_version(kubectl: Kubectl) -> str:
-    """The image tag of kube-proxy, "" unless kubeadm upgrades it."""
-    daemon_set = kubectl.workload("daemonset", "kube-proxy", cluster_objects.SYSTEM)
-    if daemon_set is None:
-        return ""
-    stored = config_facts.stored(kubectl)
-    is_managed = stored.proxy and cluster_objects.KUBE_PROXY not in cluster_objects.disabled_addon_phases(
-        stored.cluster
-    )
-    return tag(daemon_set["spec"]["template"]["spec"]["containers"][0].get("image", "")) if is_managed else ""
+    image = cluster_facts.proxy_image(kubectl)
+    return image and managed_proxy_version(image, config_facts.stored(kubectl))
+
+
+def managed_proxy_version(image: str, stored: Configuration) -> str:
+    """The tag of kube-proxy's image, "" unless kubeadm upgrades it."""
+    is_disabled = cluster_objects.KUBE_PROXY in cluster_objects.disabled_addon_phases(stored.cluster)
+    return tag(image) if stored.proxy and not is_disabled else ""
 
 
 def reasons(versions: Versions, version: str) -> list[str]:

@@ -47,6 +47,11 @@ class Context:
         return str(self.inventory.deferred.get("operation", ""))
 
     @property
+    def playbook(self) -> str:
+        """The name of the running playbook, without .yml."""
+        return {BUILD: "cluster", UPGRADE: "upgrade", RESTORE: "restore"}.get(self.purpose, self.operation)
+
+    @property
     def maintains(self) -> bool:
         """Whether the playbook only operates on an existing cluster, like backup.yml, and joins no nodes."""
         return self.purpose in (MAINTAIN, RESTORE)

@@ -8,8 +8,10 @@ from collections.abc import Iterator
 
 from ...module_utils._api.nodes import CONTROL_PLANE_ROLE
 from ...module_utils._core import log_lines
+from ...module_utils._core.advice import HostAction, Route, advise
 from ...module_utils._core.paths import API_SERVER
 from ...module_utils._encryption.secret_encryption import IDENTITY, PATH, configured_file
+from ...module_utils._etcd.quorum import repair_routes
 from ...module_utils._kubeadm import drift
 from ...module_utils._kubeadm.control_plane_files import ENCRYPTION_FLAG, FileState, fingerprint
 from ...module_utils._kubeadm.host_state import NONE
@@ -19,6 +21,7 @@ from . import unfinished
 from .common import Rule
 from .context import BUILD, UPGRADE, Context
 from .findings import Finding
+from .restore import restore_run
 from .scope import AFTER_RESTORE
 
 _SUBJECT = "encryption at rest"
@@ -91,7 +94,7 @@ def check_key(context: Context) -> Iterator[Finding]:
     key_names = {f"on {host}": facts.encryption.key_name for host, facts in servers if facts.encryption}
     if not key_names and not plan["generate"]:
         problem = "is missing on all control planes in this run, so API servers cannot start or read encrypted Secrets"
-        fix = "copy it from another control plane, or run restore.yml with a backup that was taken with encryption on"
+        fix: str = advise(Route(restore_run(context, keep_etcd=False), when="unless you can copy it from another host"))
         yield Finding("E1095", PATH, "", problem, fix)
     if first and first.cluster and first.cluster.encryption and first.cluster.encryption != IDENTITY:
         key_names["for the Secrets in etcd"] = first.cluster.encryption
@@ -126,7 +129,12 @@ def check_all_control_planes(context: Context) -> Iterator[Finding]:
     absent = sorted(nodes.union(map(inventory.node_name, inventory.control_planes)) - reached)
     if absent and _plan(context)["finish"]:
         problem = f"cannot be enabled or disabled while control planes are missing from the run: {', '.join(absent)}"
-        yield Finding("E1096", _SUBJECT, "", problem, "include them in the run, or remove them with remove_node.yml")
+        hosts = {inventory.node_name(host): host for host in inventory.control_planes}
+        if unlisted := [name for name in absent if name not in hosts]:
+            fix = advise(HostAction.ADD_TO_INVENTORY.of(*unlisted))
+        else:
+            fix = advise(*repair_routes([hosts[name] for name in absent]))
+        yield Finding("E1096", _SUBJECT, "", problem, fix)
 
 
 def check_unset_variable(context: Context) -> Iterator[Finding]:

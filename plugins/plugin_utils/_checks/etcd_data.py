@@ -130,8 +130,10 @@ def check_rejoin_confirmed(context: Context) -> Iterator[Finding]:
     if len(non_members) > len(remaining) and not set(non_members) <= set(confirmed_hosts):
         source = ", ".join(remaining)
         problem = f"are not members of the etcd cluster on {source}; joining it would replace their etcd data"
-        fix = f"if {source} has the data that you need, run again with -e kube_confirm_rejoin={','.join(non_members)}; "
-        fix += f"otherwise stop etcd on {source} and start it on these hosts"
+        rejoin = Run("cluster", {"kube_confirm_rejoin": ",".join(non_members)})
+        fix = advise(
+            Route(rejoin, when=f"if {source} has the data that you need"), Route(Run("check"), when="to compare them")
+        )
         yield Finding("E1038", ", ".join(non_members), "", problem, fix)
 
 

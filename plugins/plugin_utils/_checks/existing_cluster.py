@@ -7,8 +7,10 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 
 from ...module_utils._core.addresses import ETCD_CLIENT_PORT
+from ...module_utils._core.advice import HostAction, Route, Run, advise
 from ...module_utils._core.paths import API_SERVER, ETCD_DATA
 from ...module_utils._etcd import data_guard
+from ...module_utils._etcd.quorum import RESET_CLUSTER
 from ...module_utils._facts.model import HostFacts
 from ...module_utils._host.runtime import RUNTIMES
 from ...module_utils._kubeadm.documents import DUAL_STACK_MASKS, find
@@ -18,9 +20,12 @@ from .._inventory.model import parse_networks
 from .._inventory.values import show
 from .._plan import authorities, changes, cluster, container_runtime, documents, predicates
 from .._plan import images as plan_images
+from .._plan.quorum_loss import FROM_MEMBER
+from . import lost_quorum
 from .common import Rule, about, flags, nested, socket_path
 from .context import BUILD, MAINTAIN, RESTORE, Context
 from .findings import Finding
+from .restore import rebuild
 
 _REBUILD_FIX = "build a new cluster and migrate the workloads"
 
@@ -30,9 +35,12 @@ def check_api_available(context: Context) -> Iterator[Finding]:
     existing = context.existing()
     is_ready = any(context.facts[host].api_ready for host in existing)
     rolls_back = context.purpose == BUILD and any(context.facts[host].running_config.unverified for host in existing)
-    if existing and not (is_ready or rolls_back or context.maintains or context.moved()):
+    needs_etcd = context.playbook in ("backup", "remove_node") and not context.inventory.text(FROM_MEMBER)
+    is_blocked = (needs_etcd and not lost_quorum.has_quorum(context)) or not (context.maintains or context.moved())
+    if existing and is_blocked and not (is_ready or rolls_back):
         problem = f"exists on {', '.join(existing)}, but no API server is ready"
-        fix = "run check.yml to find the cause; if etcd's data is lost, run restore.yml"
+        recovery = () if lost_quorum.has_quorum(context) else lost_quorum.advice(context).routes
+        fix = advise(Route(Run("check"), when="to find the cause"), *recovery)
         yield Finding("E1013", "cluster", "", problem, fix)
 
 
@@ -42,7 +50,7 @@ def check_incomplete_control_planes(context: Context) -> Iterator[Finding]:
     lost = any(context.facts[host].data_loss for host in partial)
     if (len(partial) > 1 or lost) and not context.existing() and not context.maintains:
         problem = f"kubeadm has run, but no control plane is fully set up ({_reasons(context, partial)})"
-        fix = "repair one of these control planes, restore the cluster with restore.yml, or remove it with reset.yml"
+        fix = advise(Route(Run("check"), when="to see whether one can be repaired"), rebuild(context), RESET_CLUSTER)
         yield Finding("E1014", ", ".join(partial), "", problem, fix)
 
 
@@ -66,7 +74,7 @@ def check_single_cluster(context: Context) -> Iterator[Finding]:
     groups = sorted(clusters.values(), key=lambda hosts: (-len(hosts), -_node_count(context, hosts)))
     stray_hosts = ",".join(host for hosts in groups[1:] for host in hosts)
     problem = f"belong to different clusters: {'; '.join(' and '.join(hosts) for hosts in groups)}"
-    fix = f"if nothing on {stray_hosts} is needed, run reset.yml --limit {stray_hosts}, then cluster.yml"
+    fix = advise(Route(Run("reset", limit=stray_hosts), Run("cluster"), when=f"if nothing on {stray_hosts} is needed"))
     yield Finding("E1031", "control planes", "", problem, fix)
 
 
@@ -108,11 +116,11 @@ def check_cluster_ca(context: Context) -> Iterator[Finding]:
             problem = (
                 f"belongs to a cluster (CA {_short_digest(facts.ca_sha256)}) that has no control plane in the inventory"
             )
-            fix = "restore the control planes with restore.yml, or reset this host if that cluster is not needed"
+            fix = advise(rebuild(context), RESET_CLUSTER)
         else:
             expected = _short_digest(reference.ca_sha256 or "")
             problem = f"belongs to another cluster (its CA is {_short_digest(facts.ca_sha256)}, expected {expected})"
-            fix = "run kubeadm reset on this host, if the other cluster no longer needs it"
+            fix = advise(Route(Run("reset", limit=host), Run("cluster"), when="if that cluster no longer needs it"))
         yield Finding("E1007", "", "", problem, fix, host)
 
 
@@ -248,7 +256,12 @@ def check_unknown_nodes(context: Context) -> Iterator[Finding]:
     """Check that the inventory has all nodes of the cluster. Other nodes are reported but not changed."""
     extra = nodes_not_in_inventory(context)
     if extra and not context.maintains:
-        fix = "add these nodes to the inventory, or remove them with remove_node.yml"
+        fix = advise(Route(HostAction.ADD_TO_INVENTORY.of(*extra), when="to manage or to remove them"))
+        members = context.facts[context.existing()[0]].etcd_members
+        if down := [one["name"] for one in members if one["name"] in extra and not one["healthy"]]:
+            yield Finding(
+                "E1361", "etcd", "", f"has unhealthy members that are not in the inventory: {', '.join(down)}", fix
+            )
         yield Finding("W1027", "cluster", "", f"has nodes that are not in the inventory: {', '.join(extra)}", fix)
 
 

@@ -6,6 +6,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from ...module_utils._core.advice import HostAction, Route, Run, advise
 from .._inventory.model import ALWAYS, IF_CLUSTER_IS_NEW, UNLESS_CLUSTER_EXISTS, Inventory, RawInventory, parse_address
 from .._inventory.reading import own_groups
 from .._inventory.spelling import groups_as_hosts, is_about_kubernetes, may_be_unrelated, misspelt_groups
@@ -86,7 +87,10 @@ def check_control_plane_count(inventory: Inventory) -> Iterator[Finding]:
             "kube_control_plane",
             f"the group has {count} hosts,",
             problem,
-            f"use {count - 1} or {count + 1} control planes",
+            advise(
+                Route(HostAction.ADD_TO_INVENTORY.of("NEW_HOST"), when=f"for {count + 1} control planes"),
+                Route(Run("remove_node", {"kube_remove_hosts": "HOST"}), when=f"for {count - 1}"),
+            ),
         )
 
 

@@ -73,7 +73,12 @@ def check_backup_from_member(context: Context) -> Iterator[Finding]:
     elif witnesses := _running_elsewhere(context):
         problem = "is refused, because " + "; ".join(f"{by} still reaches {name}" for name, by in witnesses.items())
         listed = [one for one in unreachable if witnesses.keys() & {context.inventory.node_name(one), one}]
-        yield Finding("E1346", FROM_MEMBER, show(host), problem, advise(HostAction.START.of(*listed or witnesses)))
+        step = (
+            HostAction.START.of(*listed)
+            if listed
+            else Route(HostAction.ADD_TO_INVENTORY.of(*witnesses), Run("cluster"))
+        )
+        yield Finding("E1346", FROM_MEMBER, show(host), problem, advise(step))
     elif unconfirmed := [one for one in unreachable if one not in confirmed]:
         confirm = Route(quorum_loss.back_up(host, unreachable), when="if they are lost and powered off")
         problem = "could not be queried, and may still be serving behind a network partition"

@@ -27,7 +27,7 @@ def _nodes_to_install(context: Context) -> Iterator[tuple[str, HostFacts]]:
     desired = str(target(context.inventory))
     for host, facts in context.found(context.inventory.nodes):
         kubelet = (facts.versions or {}).get("kubelet")
-        if context.repair_only and facts.state == COMPLETE:
+        if context.purpose == BUILD and not context.plan["hosts"][host]["sets_up_node"]:
             continue
         if context.purpose == BUILD or (context.purpose == UPGRADE and kubelet != desired):
             yield host, facts

@@ -6,10 +6,15 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from ...module_utils._core.advice import HostAction, Route, Run, advise
 from .._plan import cluster
 from .common import Rule
 from .context import BUILD, Context
 from .findings import Finding
+from .restore import rebuild
+
+_START = HostAction.START.of()
+_REPLACE = Route(HostAction.REPLACE.of(), Run("cluster"), when="if it is lost for good")
 
 
 def check_missing_hosts(context: Context) -> Iterator[Finding]:
@@ -21,7 +26,10 @@ def check_missing_hosts(context: Context) -> Iterator[Finding]:
             continue  # see restore.py
         if inventory.is_control_plane(host) and not exists:
             if not context.maintains:
-                fix = "make it reachable, or remove it from kube_control_plane; do not exclude it with --limit"
+                lost = Route(
+                    HostAction.REPLACE.of(), *rebuild(context).steps, when="if it had a cluster and is lost for good"
+                )
+                fix = advise(_START, lost, HostAction.REMOVE_FROM_INVENTORY.of())
                 yield Finding(
                     "E1012",
                     "",
@@ -39,10 +47,11 @@ def check_missing_hosts(context: Context) -> Iterator[Finding]:
             or (inventory.is_for_restore and not is_server)
             or (host in inventory.workers and host not in inventory.load_balancers)
         ):
-            fix = "run again when it is reachable, or remove it with remove_node.yml"
+            remove = [Run("remove_node", {"kube_remove_hosts": "HOST"})] if host in inventory.nodes else []
+            fix = advise(_START, _REPLACE, *remove)
             yield Finding("W1011", "", "", f"{context.lost[host]}; the run continues without it", fix, host)
         else:
-            fix = f"make it reachable, or continue without it: --limit '!{host}'"
+            fix = advise(_START, _REPLACE, Route(Run(context.playbook, limit=f"!{host}"), when="to skip it"))
             yield Finding("E1015", "", "", f"{context.lost[host]}; the playbook cannot continue without it", fix, host)
 
 

@@ -14,6 +14,7 @@ from .._inventory.model import ALWAYS, Deferred, Inventory, RawInventory
 from .._inventory.reading import inventory_of
 from .._plan import cluster, control_plane
 from .._plan.model import Plan
+from .._plan.state import State
 from . import (
     addons,
     addresses,
@@ -297,6 +298,11 @@ def _check_all(context: Context) -> Report:
     """
     context = unfinished.restrict(context)
     inventory, operation = context.inventory, context.operation
+    # The keys and flags of an unfinished operation would be mistaken for manual changes.
+    first = run_rules([rule for rule in HOST_RULES if rule.code in ("E1222", stale_keys.STALE)], context)
+    if refusal := tuple(one for one in first if one.code in unfinished.CODES.values()):
+        stale = tuple(one for one in first if one not in refusal and context.state == State.ROTATING)
+        return Report(stale or refusal, (), operation)
     rules = [rule for rule in HOST_RULES if not (context.repair_only and rule in _CHANGE_RULES)]
     run_scope = scope.on_hosts(operation, context)
     deferred = scope.downgrade_errors(
@@ -304,9 +310,6 @@ def _check_all(context: Context) -> Report:
     )
     # An invalid variable falls back to its default, so findings about it would be misleading.
     found = [one for one in run_rules(rules, context) if one.subject not in inventory.invalid]
-    # The keys and flags of an unfinished rotation would be mistaken for manual changes.
-    if refusal := tuple(one for one in found if one.code == unfinished.ROTATING):
-        return Report(tuple(one for one in found if one.code == stale_keys.STALE) or refusal, (), operation)
     result = report(inventory, [*(one for one in deferred if not one.downgrade_reason), *found], run_scope, operation)
     is_after_restore = operation == scope.AFTER_RESTORE and context.purpose == BUILD
     return replace(
@@ -317,7 +320,10 @@ def _check_all(context: Context) -> Report:
 def plan(context: Context, accepted: Report) -> Plan:
     """The plan of a run that `check_hosts` has accepted."""
     context = unfinished.restrict(context)
-    builds = context.purpose == BUILD
-    result = cluster.make(scope.plannable(context), context.facts, builds, context.delegates, context.repair_only)
+    inventory, builds = scope.plannable(context), context.purpose == BUILD
+    if builds and inventory is context.inventory:
+        result = context.plan.copy()
+    else:
+        result = cluster.make(inventory, context.facts, builds, context.delegates, context.repair_only)
     result["restore_only"] = accepted.restore_only
     return result

@@ -10,22 +10,52 @@ from urllib.parse import urlsplit
 
 from ...module_utils._core.addresses import ETCD_PEER_PORT, canonical, etcd_client_url, etcd_peer_url
 from ...module_utils._core.advice import HostAction, Route, Run, advise
+from ...module_utils._etcd.quorum import majority
 from ...module_utils._facts.model import HostFacts, Peer
 from ...module_utils._kubeadm.drift import flag_value
 from .._inventory.model import parse_address
-from .._plan import cluster, endpoint
+from .._plan import cluster, endpoint, state
 from .common import Rule
 from .context import BUILD, RESTORE, Context
 from .findings import Finding
 
 LOST = "kube_confirm_lost"
+KEEP_ETCD = "kube_restore_keep_etcd"
 
 
-def restore_run(context: Context, lost: Iterable[str] = ()) -> Run:
-    """The command that restores a backup without these hosts."""
-    names = ",".join(lost)
-    variables = {"kube_restore_backup": "FILE", "kube_confirm_restore": context.inventory.text("kube_cluster_name")}
-    return Run("restore", {**variables, **({LOST: names} if names else {})})
+def restore_run(context: Context, lost: Iterable[str] = (), keep_etcd: bool | None = None) -> Run:
+    """The command that restores a backup without these hosts. By default it keeps etcd if this run does."""
+    inventory = context.inventory
+    variables = {
+        "kube_restore_backup": "FILE",
+        "kube_confirm_restore": inventory.text("kube_cluster_name"),
+        LOST: ",".join(lost),
+        KEEP_ETCD: "true" if (inventory.flag(KEEP_ETCD) if keep_etcd is None else keep_etcd) else "",
+    }
+    return Run("restore", {name: value for name, value in variables.items() if value})
+
+
+def rebuild(context: Context) -> Route:
+    """How to restore a cluster that has lost all control planes. External etcd with quorum has the newest data."""
+    keep_etcd = bool(context.inventory.etcd_hosts) and not _obstacle_to_keeping_etcd(context)
+    return Route(restore_run(context, keep_etcd=keep_etcd), when="to rebuild the control planes")
+
+
+def _obstacle_to_keeping_etcd(context: Context) -> str:
+    members = context.inventory.etcd_hosts
+    running = dict(context.found(set(members).difference(state.hosts_to_repair(context.inventory, context.facts))))
+    if len(running) < majority(len(members)):
+        return "does not run on a majority of its hosts"
+    return "is in a key rotation" if any(one.rotation and one.rotation.is_midway for one in running.values()) else ""
+
+
+def check_kept_etcd(context: Context) -> Iterator[Finding]:
+    inventory = context.inventory
+    is_kept = context.purpose == RESTORE and inventory.etcd_hosts and inventory.flag(KEEP_ETCD)
+    if is_kept and (obstacle := _obstacle_to_keeping_etcd(context)):
+        discard = Route(restore_run(context, inventory.confirmed_lost, False), when="to use the data in the backup")
+        fix = advise(Route(Run("check"), when="to see whether it can be repaired"), discard)
+        yield Finding("E1362", "etcd", "", f"cannot be kept, because it {obstacle}", fix)
 
 
 def _peers(facts: HostFacts) -> Iterator[Peer]:
@@ -53,7 +83,7 @@ def _witnesses(context: Context) -> dict[str, list[str]]:
     names = {peer.address: peer.name for _host, peer in reports if peer.name}
     found: dict[str, list[str]] = {}
     for witness, peer in reports:
-        if endpoint.is_loopback(peer.address) or (peer.is_etcd and inventory.flag("kube_restore_keep_etcd")):
+        if endpoint.is_loopback(peer.address) or (peer.is_etcd and inventory.flag(KEEP_ETCD)):
             continue
         name = peer.name or names.get(peer.address, peer.address)
         key = by_address.get(canonical(peer.address)) or by_name.get(name, name)
@@ -75,7 +105,8 @@ def check_unlisted_servers(context: Context) -> Iterator[Finding]:
             f"lacks running control planes or etcd members ({', '.join(running)}); a restore would split the cluster"
         )
         fix = advise(
-            HostAction.ADD_TO_INVENTORY.of(*running),
+            # They may have newer data than the backup, which cluster.yml would point out.
+            Route(HostAction.ADD_TO_INVENTORY.of(*running), *([] if context.existing() else [Run("cluster")])),
             Route(HostAction.REPLACE.of(*running), when="if they are no longer needed"),
         )
         yield Finding("E1350", "inventory", "", problem, fix)
@@ -89,6 +120,8 @@ def _irreplaceable(context: Context, lost: Iterable[str]) -> list[str]:
     """Those of the lost hosts without which there is no control plane, no etcd or no API endpoint."""
     inventory, gone = context.inventory, set(lost)
     groups = [inventory.control_planes, inventory.etcd_hosts, inventory.load_balancers]
+    if inventory.flag(KEEP_ETCD):  # a lost host would stay a member
+        groups += [(host,) for host in inventory.groups.get("etcd", ())]
     addresses = cluster.first_addresses(inventory, context.facts)
     api = endpoint.decide(inventory, addresses, inventory.control_planes[0])
     if api.kind == endpoint.USER:
@@ -164,6 +197,7 @@ def check_returned_members(context: Context) -> Iterator[Finding]:
 
 
 RULES = (
+    Rule("E1362", check_kept_etcd),
     Rule("E1350", check_unlisted_servers),
     Rule("E2364", check_servers_reachable),
     Rule("E1351", check_lost_hosts),

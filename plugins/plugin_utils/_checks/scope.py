@@ -94,7 +94,7 @@ _CHECK_VARIABLES = "check_accept check_strict check_json check_page check_metric
 
 _RESTORE = Scope(
     RESTORE,
-    _codes(_GROUP_ERRORS, _HOST_ERRORS, _MEMBERSHIP_ERRORS, _ADDRESS_ERRORS, "E1015 E1032 E1350 E1351 E2364"),
+    _codes(_GROUP_ERRORS, _HOST_ERRORS, _MEMBERSHIP_ERRORS, _ADDRESS_ERRORS, "E1015 E1032 E1350 E1351 E1362 E2364"),
     _variables("cluster_name backup_directory node_name node_ip restore_backup restore_snapshot restore_keep_etcd")
     | _variables("restore_from_repository confirm_lost")
     | _EXTERNAL_ETCD_VARIABLES,
@@ -121,7 +121,7 @@ SCOPES: dict[str, Scope] = {
     ),
     "backup": Scope(
         MAINTAIN,
-        _codes(_GROUP_ERRORS, "E0603 E1007 E1031 E1345 E1346"),
+        _codes(_GROUP_ERRORS, "E0603 E1007 E1013 E1031 E1345 E1346"),
         _variables(_BACKUP_VARIABLES, "backup_from_member"),
         _variables(_FACT_VARIABLES, _ARCHIVE_VARIABLES),
         only_servers=True,
@@ -178,7 +178,7 @@ SCOPES: dict[str, Scope] = {
     ),
     "remove_node": Scope(
         MAINTAIN,
-        _codes(_GROUP_ERRORS, _HOST_ERRORS, _MEMBERSHIP_ERRORS, _ADDRESS_ERRORS, "E1340 E1342"),
+        _codes(_GROUP_ERRORS, _HOST_ERRORS, _MEMBERSHIP_ERRORS, _ADDRESS_ERRORS, "E1013 E1340 E1342"),
         _variables(_DRAIN_VARIABLES, "remove_hosts cluster_name api_endpoint"),
         _variables(_FACT_VARIABLES),
     ),

@@ -12,18 +12,20 @@ from ...module_utils._rotation import stages
 from .._plan import cluster, state
 from .._plan.state import Permission, State
 from .common import Rule
-from .context import BUILD, RESTORE, UPGRADE, Context
+from .context import BUILD, Context
 from .findings import Finding
 from .releases import target
+from .restore import rebuild, restore_run
 from .scope import AFTER_RESTORE
 
-ROTATING = "E1222"
-_PLAYBOOKS = {BUILD: "cluster", UPGRADE: "upgrade", RESTORE: "restore"}
+#: During an upgrade, the checks of versions and packages refuse instead.
+CODES = {State.ROTATING: "E1222", State.RESTORING: "E1360"}
 
 
 def _permission(context: Context) -> Permission:
     """A user's own playbook is restricted like renew_certs.yml, because it may run kubeadm."""
-    playbook = _PLAYBOOKS.get(context.purpose, context.operation)
+    is_restoring = context.operation == AFTER_RESTORE and context.state == State.RESTORING
+    playbook = "restore" if is_restoring else context.playbook
     return state.permission(playbook if playbook in state.TABLE else "renew_certs", context.state)
 
 
@@ -32,32 +34,53 @@ def restrict(context: Context) -> Context:
 
     A restore always repairs, even with the wrong kube_version, because it has already replaced the data.
     """
-    if context.purpose != BUILD or context.version is None:
+    if context.purpose != BUILD or context.repair_only or context.version is None:
         return context
     is_restored = context.operation == AFTER_RESTORE
     if _permission(context) != Permission.REPAIR and not (is_restored and target(context.inventory) != context.version):
         return context
     repair = replace(context, inventory=state.with_running_versions(context.inventory, context.facts), repair_only=True)
+    if is_restored or state.hosts_to_repair(context.inventory, context.facts):
+        return repair
     has_stale_objects = "quorum_repair" in repair.plan["hosts"][repair.plan["first_control_plane"]]["groups"]
-    is_needed = is_restored or has_stale_objects or state.hosts_to_repair(context.inventory, context.facts)
-    return repair if is_needed else context
+    return repair if has_stale_objects else context
 
 
 def check_permitted(context: Context) -> Iterator[Finding]:
-    """Refuse to run during a rotation. During an upgrade, the checks of versions and packages refuse."""
-    if context.state == State.ROTATING and _permission(context) != Permission.RUN and not context.repair_only:
-        status = stages.status(state.journals(context.inventory, context.facts))
-        yield Finding(ROTATING, "cluster", "", status, finish(context))
+    if context.state == State.ROTATING and not context.maintains and _needs_recovery(context):
+        return  # other checks refuse, and say how to recover
+    if context.state in CODES and _permission(context) != Permission.RUN and not context.repair_only:
+        journals = state.journals(context.inventory, context.facts)
+        problem = stages.status(journals) if context.state == State.ROTATING else "has an unfinished restore"
+        yield Finding(CODES[context.state], "cluster", "", problem, finish(context))
+
+
+def _needs_recovery(context: Context) -> bool:
+    """Whether the API is down and servers are lost. rotate.yml only restarts what it has stopped itself."""
+    inventory = context.inventory
+    lost = {*context.lost, *state.hosts_to_repair(inventory, context.facts)}
+    return context.version is None and not lost.isdisjoint((*inventory.control_planes, *inventory.etcd_hosts))
 
 
 def finish(context: Context) -> Advice:
     """How to finish the unfinished operation."""
+    if context.state == State.RESTORING:
+        return advise(Route(restore_run(context), when="to finish it") if context.existing() else rebuild(context))
     if context.state == State.ROTATING:
-        confirm = Run("rotate", {"kube_confirm_rotate": context.inventory.text("kube_cluster_name")})
-        abandon = Run("rotate", {"kube_rotate_abandon": "true"})
-        return advise(Route(Run("rotate"), confirm, when="to finish it"), Route(abandon, when="to keep the old keys"))
+        return _finish_rotation(context)
     version = state.upgrade_target(context.inventory, context.facts) or context.version
     return advise(Route(SetVariable("kube_version", str(version)), Run("upgrade"), when="to finish the upgrade"))
+
+
+def _finish_rotation(context: Context) -> Advice:
+    journals = state.journals(context.inventory, context.facts)
+    steps = [Run("rotate")]
+    if stages.affects_pods(journals[0].names) and not any(one.has_started(stages.SERVE) for one in journals):
+        confirm = Run("rotate", {"kube_confirm_rotate": context.inventory.text("kube_cluster_name")})
+        steps = [confirm] if all(one.has_finished(stages.SWITCH) for one in journals) else [*steps, confirm]
+    is_final = any(one.abandoned or one.has_started(stages.DISTRUST) for one in journals)
+    abandon = Route(Run("rotate", {"kube_rotate_abandon": "true"}), when="to return to the old keys")
+    return advise(Route(*steps, when="to finish it"), *([] if is_final else [abandon]))
 
 
 def repair_steps(context: Context) -> list[SetVariable | Run]:
@@ -89,4 +112,4 @@ def check_postponed_changes(context: Context) -> Iterator[Finding]:
     yield Finding("W1034", "cluster", "", problem, fix)
 
 
-RULES = (Rule(ROTATING, check_permitted), Rule("W1034", check_postponed_changes))
+RULES = (Rule("E1222", check_permitted), Rule("W1034", check_postponed_changes))

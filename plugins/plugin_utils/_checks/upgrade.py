@@ -9,6 +9,8 @@ from collections.abc import Iterator
 from ...module_utils._core import versions
 from ...module_utils._core.advice import HostAction, Route, Run, SetVariable, advise
 from ...module_utils._kubeadm import drift
+from ...module_utils._lifecycle.upgrade import managed_proxy_version
+from ...module_utils._lifecycle.upgrade_plan import has_outdated_addons
 from .._plan import predicates, repair, state
 from . import unfinished
 from .common import Rule, about
@@ -165,7 +167,21 @@ def check_stored_settings(context: Context) -> Iterator[Finding]:
             yield Finding("E1081", "kubeadm-config", "", problem, unfinished.repair_first(context))
 
 
+def check_addons(context: Context) -> Iterator[Finding]:
+    """Warn if an upgrade has missed kube-proxy and CoreDNS."""
+    first = context.first_control_plane()
+    if not (first and first.cluster) or context.purpose != BUILD or context.plan["repair"]["upgrade_addons"]:
+        return
+    proxy = managed_proxy_version(first.cluster.proxy_image or "", first.stored_config)
+    kubelets = map(str, state.kubelet_versions(context.inventory, context.facts).values())
+    if has_outdated_addons(proxy, kubelets, str(context.version)):
+        yield Finding(
+            "W1057", "kube-proxy", proxy, f"is older than the cluster ({context.version})", advise(Run("upgrade"))
+        )
+
+
 RULES = (
+    Rule("W1057", check_addons),
     Rule("E0511", check_version_change),
     Rule("E1010", check_nodes_ready),
     Rule("E1030", check_hosts_joined),

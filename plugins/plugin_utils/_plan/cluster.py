@@ -174,7 +174,7 @@ def existing_control_planes(inventory: Inventory, facts: Mapping[str, HostFacts]
 
 
 def replaced_control_planes(inventory: Inventory, facts: Mapping[str, HostFacts]) -> list[str]:
-    """Control planes that rejoin while etcd still lists their old member.
+    """Control planes that join while etcd still lists their old member, or has only two members.
 
     Until they have joined, no other member may restart, so no other control plane can be changed.
     """
@@ -183,7 +183,9 @@ def replaced_control_planes(inventory: Inventory, facts: Mapping[str, HostFacts]
     if not existing or inventory.etcd_hosts:
         return []
     first = facts[existing[0]]
-    return [host for host in joining if _lists_member(first, inventory.node_name(host), facts[host])]
+    listed = [host for host in joining if _lists_member(first, inventory.node_name(host), facts[host])]
+    has_two_members = len(first.etcd_members) == 2 and _lists_member(first, first.node_name, first)
+    return listed or (joining if has_two_members else [])
 
 
 def incomplete_control_planes(inventory: Inventory, facts: Mapping[str, HostFacts]) -> list[str]:
@@ -280,6 +282,8 @@ class _Planner:
         self.replaced = replaced_control_planes(inventory, facts)
         self.repair_only, postpones = repair_only, repair_only or bool(self.replaced)
         self.intact = facts.keys() - state.hosts_to_repair(inventory, facts) if repair_only else set()
+        if builds and not initialized:  # the control planes were lost during an upgrade
+            self.intact |= state.half_upgraded(inventory, facts)
         self.rotation = rotation.joins(inventory, facts) if repair_only else rotation.Joins()
         self.images = plan_images.required_images(inventory)
         self.addresses = addresses = first_addresses(inventory, facts)

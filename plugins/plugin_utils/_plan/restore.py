@@ -69,6 +69,8 @@ def _phases(inventory: Inventory, facts: Mapping[str, HostFacts], plan: Plan) ->
     restored = [host for host in control_planes if facts[host].state == COMPLETE] or [plan["first_control_plane"]]
     started = [host for host in restored if exists or facts[host].data_loss]
     workers = [host for host in inventory.workers if host in facts and facts[host].state != NONE]
+    # cluster.yml replaces such a member before it checks etcd's health.
+    has_blank_member = any((data := facts[host].etcd_data) and not data["has_data"] for host in etcd_hosts)
 
     def may_be_running(one: HostFacts) -> bool:
         return one.state != NONE and bool(exists or one.data_loss or one.manifests)
@@ -76,7 +78,7 @@ def _phases(inventory: Inventory, facts: Mapping[str, HostFacts], plan: Plan) ->
     return {
         "servers": control_planes + etcd_hosts,
         "control_planes": control_planes,
-        "kept_etcd": etcd_hosts[:1] if plan["restore_keep_etcd"] else [],
+        "kept_etcd": etcd_hosts[:1] if plan["restore_keep_etcd"] and not has_blank_member else [],
         "stop": [host for host in control_planes if may_be_running(facts[host])],
         "pki": [] if exists else restored,
         "stacked": [] if plan["etcd"]["external"] else restored,

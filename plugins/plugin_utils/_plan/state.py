@@ -20,6 +20,7 @@ from ...module_utils._facts.records import Unknown
 from ...module_utils._kubeadm.host_state import COMPLETE
 from ...module_utils._rotation.stages import Journal
 from .._inventory.model import Inventory
+from . import restore
 
 Facts = Mapping[str, HostFacts]
 
@@ -30,6 +31,7 @@ class State(Enum):
     STEADY = "none"
     UPGRADING = "upgrade"
     ROTATING = "key rotation"
+    RESTORING = "restore"
 
 
 class Permission(Enum):
@@ -41,11 +43,10 @@ class Permission(Enum):
 _RUN, _REPAIR, _REFUSE = Permission
 #: What each playbook may do, in the order of `State`. `make docs` writes this table into docs/safety.md.
 TABLE: Mapping[str, tuple[Permission, ...]] = {
-    "cluster": (_RUN, _REPAIR, _REPAIR),
-    "upgrade": (_RUN, _RUN, _REFUSE),
-    "renew_certs": (_RUN, _RUN, _REFUSE),
-    **dict.fromkeys(("rotate", "remove_node", "patch", "maintenance", "defrag", "backup"), (_RUN, _RUN, _RUN)),
-    **dict.fromkeys(("restore", "check", "kubeconfig", "reset"), (_RUN, _RUN, _RUN)),
+    "cluster": (_RUN, _REPAIR, _REPAIR, _REFUSE),  # restore.yml ends with the repairs
+    **dict.fromkeys(("upgrade", "renew_certs"), (_RUN, _RUN, _REFUSE, _REFUSE)),
+    **dict.fromkeys(("rotate", "remove_node", "patch", "maintenance", "defrag"), (_RUN, _RUN, _RUN, _REFUSE)),
+    **dict.fromkeys(("restore", "backup", "check", "kubeconfig", "reset"), (_RUN, _RUN, _RUN, _RUN)),
 }
 
 
@@ -55,15 +56,19 @@ def permission(playbook: str, state: State) -> Permission:
 
 def of(inventory: Inventory, facts: Facts) -> State:
     """The cluster's state. If several operations are unfinished, it names the one that has to finish first."""
+    if restore.unfinished(inventory, facts):
+        return State.RESTORING
     if journals(inventory, facts):
         return State.ROTATING
     return State.UPGRADING if upgrade_target(inventory, facts) else State.STEADY
 
 
 def journals(inventory: Inventory, facts: Facts) -> list[Journal]:
-    """The progress of a key rotation. Workers do not count: one may have missed the end of a rotation."""
-    servers = (facts[host] for host in (*inventory.control_planes, *inventory.etcd_hosts) if host in facts)
-    return [server.rotation for server in servers if server.rotation]
+    """The progress of a key rotation. A worker that is midway does not count: it may have missed a restore."""
+    servers = (*inventory.control_planes, *inventory.etcd_hosts)
+    return [
+        one.rotation for host, one in facts.items() if one.rotation and (host in servers or not one.rotation.is_midway)
+    ]
 
 
 def version(inventory: Inventory, facts: Facts) -> Version | None:
@@ -92,11 +97,18 @@ def upgrade_target(inventory: Inventory, facts: Facts) -> Version | None:
     if current is None:
         return None
     targets = [current for kubelet in kubelet_versions(inventory, facts).values() if kubelet < current]
-    for node in _joined(inventory.nodes, facts).values():
-        kubeadm, kubelet = _installed(node, "kubeadm"), _installed(node, "kubelet")
-        if kubeadm and kubelet and kubeadm > min(kubelet, current):
-            targets.append(max(kubeadm, current))
-    return max(targets, default=None)
+    installed = (_installed(node, "kubeadm") for node in _joined(inventory.nodes, facts).values())
+    targets += [kubeadm for kubeadm in installed if kubeadm and kubeadm > current]
+    return max(targets, default=current if half_upgraded(inventory, facts) else None)
+
+
+def half_upgraded(inventory: Inventory, facts: Facts) -> set[str]:
+    """The nodes whose kubeadm is newer than their kubelet."""
+    return {
+        host
+        for host, node in _joined(inventory.nodes, facts).items()
+        if (kubeadm := _installed(node, "kubeadm")) and kubeadm > (_installed(node, "kubelet") or kubeadm)
+    }
 
 
 def hosts_to_repair(inventory: Inventory, facts: Facts) -> list[str]:

@@ -30,7 +30,15 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.world import (
     node,
 )
 
+
+def unlisted_member(made):
+    cluster = next(clusters(made))
+    cluster["nodes"].append(node("cp9", "1.37.1", ready=False))
+    cluster["etcd"]["members"].append({"name": "cp9", "healthy": False})
+
+
 WRONG = [
+    Case("E1361", unlisted_member, "etcd", "add cp9 to the inventory", deployed, repaired),
     Case(
         "E0605",
         configured("etcd", {"external": {}}),
@@ -77,7 +85,7 @@ WRONG = [
         "E1007",
         joins("w3", state="partial", role="worker", ca_sha256=OTHER_CA),
         "w3",
-        "kubeadm reset",
+        "reset.yml --limit w3",
         deployed,
         fix=reset("w3"),
     ),
@@ -133,7 +141,7 @@ WRONG = [
         "E1031",
         lambda w: [c.update(uid="ab"[place == 1]) for place, c in enumerate(clusters(w))],
         "control planes",
-        "cp1 and cp3; cp2. Fix: if nothing on cp2 is needed, run reset.yml --limit cp2, then cluster.yml.",
+        "cp1 and cp3; cp2. Fix: if nothing on cp2 is needed, run reset.yml --limit cp2, then run cluster.yml.",
         deployed,
         fix=repaired,
     ),

@@ -56,8 +56,13 @@ def external() -> World:
     return made
 
 
+def keeping() -> World:
+    return changed(external, purpose("restore"), value("kube_restore_keep_etcd", True))
+
+
 LOST = "kube_confirm_lost"
 WRONG = [
+    Case("E1362", both(fact("etcd1", "ports", {}), fact("etcd2", "ports", {})), "etcd", "majority", keeping, repaired),
     Case("E1350", knows("cp1", "cp4", "10.0.0.14", True), "inventory", "add cp4 to", restoring, fix=repaired),
     Case("E1351", value(LOST, "cp2"), LOST, "cp2 is reachable", restoring, fix=unset(LOST)),
     Case("E1351", value(LOST, "cp9"), LOST, "cp9 is not in the inventory", restoring, fix=unset(LOST)),

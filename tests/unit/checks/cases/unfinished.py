@@ -20,6 +20,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.world import (
 JOURNAL = {"rotation_id": "1", "names": ["ca"], "finished": "trust"}
 
 WRONG = [
+    Case("E1360", fact("cp2", "restoring", True), "cluster", "run restore.yml", deployed, repaired),
     Case(
         "W1034",
         both(
