@@ -16,7 +16,7 @@ export PATH := $(CURDIR)/.venv/bin:$(PATH)
 GATES := .venv/bin/python -m tools.gates
 LAB := .venv/bin/python -m lab
 
-.PHONY: help venv lab lab-down test test-clusters test-conformance test-long test-newest test-unit test-resume-all test-vm upstream native lint sanity bench bench-upgrade bench-validator bench-scale bench-backup docs site lock release clean
+.PHONY: help venv lab lab-down test test-clusters test-chaos test-conformance test-long test-newest test-unit test-resume-all test-vm upstream native lint sanity bench bench-upgrade bench-validator bench-scale bench-backup docs site lock release clean
 
 help:  ## List these commands
 	@sed -n 's/^\([a-z-]*\):.*##  *\(.*\)/\1|\2/p' $(MAKEFILE_LIST) | while IFS='|' read -r name text; do \
@@ -55,6 +55,9 @@ test-newest: venv  ## Try the newest version of every tool, and report what brea
 
 test-vm: venv  ## Test clusters on one and two virtual machines (emulated without KVM)
 	@$(GATES) vm
+
+test-chaos: venv  ## Let random failures and operations happen to a real cluster, then follow the printed advice (SEED=1; KEEP=1 keeps it)
+	@pytest --quiet --capture=no --tb=short tests/chaos
 
 test-%: venv
 	@$(GATES) $*
@@ -99,6 +102,7 @@ docs: venv  ## Regenerate the reference pages from the source
 	@.venv/bin/python -m tools.todays_versions
 	@.venv/bin/python -m tools.plugin_docs
 	@.venv/bin/python -m tools.scenario_docs
+	@.venv/bin/python -m tools.state_docs
 
 site: venv  ## Build the manual as a static site in build/site; a broken link fails
 	@rm -rf build/site

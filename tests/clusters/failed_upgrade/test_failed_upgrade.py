@@ -74,13 +74,13 @@ def test_the_pre_upgrade_snapshot_restores_the_cluster(restore_site: RestoreSite
     name = min(remote.output(host, f"ls {SAVED}").split())
     snapshot = restore_site.folder / name
     snapshot.write_bytes(base64.b64decode(remote.output(host, f"base64 {SAVED}/{name}")))
-    restored, _errors = restore_site.run(
+    restored = restore_site.succeed(
         "restore.yml",
         f"--extra-vars=kube_restore_backup={old}",
         f"--extra-vars=kube_restore_snapshot={snapshot}",
         CONFIRMED,
     )
-    restore_site.wait_healthy()
+    assert "W1034" in restore_site.last_log()
     upgraded = restore_site.succeed("upgrade.yml")
     restore_site.assert_as_saved()
     assert {view.version for view in views(restore_site.inventory).values()} == {TARGET.etcd}

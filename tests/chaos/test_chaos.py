@@ -1,0 +1,46 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""A random sequence of events happens to a real cluster. Then an administrator follows the printed advice."""
+
+import os
+import shutil
+
+import pytest
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.advice import Run
+
+from tests.support.hosts.nodes import ROOT, Lab
+from tests.support.recovery import sequences
+from tests.support.recovery.administrator import recover
+from tests.support.recovery.lab_site import LabSite
+from tests.support.sites.restoring import passphrase
+from tests.support.waiting import wait_until
+
+SEED = os.environ.get("SEED", "1")
+LAYOUT, EVENTS = sequences.of(SEED)
+
+
+@pytest.fixture
+def site():
+    logs, lab = ROOT / "build" / "chaos" / SEED, Lab(LAYOUT, "chaos")
+    shutil.rmtree(logs, ignore_errors=True)
+    logs.mkdir(parents=True)
+    print(f"Seed {SEED} on {LAYOUT}, with logs in {logs}: {'; '.join(event.name for event, _kill in EVENTS)}")
+    lab.down()
+    with passphrase():
+        yield LabSite(lab, logs, lambda line: print(line, flush=True))
+    if not os.environ.get("KEEP"):
+        lab.down()
+
+
+def test_advice_leads_to_a_healthy_cluster(site):
+    assert not site.do(Run("cluster")).errors
+    with site.ledger.writing():
+        wait_until(lambda: "" if site.ledger.acknowledged else "no write yet", timeout=30, what="a write")
+        assert not site.do(Run("backup")).errors
+        for event, kill in EVENTS:
+            site.happen(event, kill)
+        print("recovery:")
+        recover(site)
+    print(f"{len(site.ledger.acknowledged)} writes, of which restores rolled back {len(site.ledger.rolled_back)}")
+    assert site.ledger.lost(site.api) == set()
+    assert site.unpredicted == []

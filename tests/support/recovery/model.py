@@ -1,0 +1,161 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""The state of a simulated cluster. It is immutable, so that the search can recognize a state that it has seen."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+from functools import cache, cached_property
+from typing import NamedTuple
+
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd.quorum import majority
+from ansible_collections.quorum.kubernetes.plugins.module_utils._rotation.stages import Journal
+
+from lab.topology import TOPOLOGIES
+
+OLD, NEW = "1.36.3", "1.37.3"
+#: Lab topologies: stacked etcd, external etcd, and a single control plane. w2 is a spare machine.
+STACKED, EXTERNAL, SINGLE = LAYOUTS = ("five-nodes", "external-etcd", "workers")
+SPARE = "w2"
+
+
+class Host(NamedTuple):
+    """A machine. The defaults describe a newly installed one."""
+
+    name: str
+    is_up: bool = True
+    is_set_up: bool = False  # it has the files of its role, and etcd's data if it runs a member
+    is_partial: bool = False  # kubeadm has begun, or a restore has left the PKI for it
+    is_stopped: bool = False  # by a restore
+    is_restoring: bool = False
+    kubeadm: str = ""
+    images: str = ""  # of the static pods
+    kubelet: str = ""
+    keys: int = 0  # the number of the rotation that generated its keys
+    known_keys: int = 0  # the newest keys that it has had
+    journal: Journal | None = None
+    can_decrypt: bool = False  # its API server has the encryption flag
+
+    @property
+    def role(self) -> str:
+        """cp, w, etcd or lb."""
+        return self.name[:-1]
+
+
+class Data(NamedTuple):
+    """The content of etcd."""
+
+    nodes: frozenset[str]
+    version: str = OLD  # in kubeadm-config
+    addons: str = OLD
+    has_encryption_flag: bool = False  # in kubeadm-config
+    is_encrypted: bool = False
+
+
+class Backup(NamedTuple):
+    data: Data
+    keys: int = 0
+
+
+class Inventory(NamedTuple):
+    hosts: frozenset[str]
+    version: str = OLD
+    encrypts: bool = False
+
+    @property
+    def variables(self) -> dict[str, object]:
+        return {"kube_version": self.version, **({"kube_encrypt_secrets": True} if self.encrypts else {})}
+
+
+@dataclass(frozen=True)
+class Cluster:
+    layout: str
+    hosts: tuple[Host, ...]
+    members: frozenset[str]
+    data: Data
+    inventory: Inventory
+    backup: Backup  # the newest one
+    keys: int = 0  # those that the cluster signs with, or did before the current rotation
+
+    def __getitem__(self, name: str) -> Host:
+        return next(host for host in self.hosts if host.name == name)
+
+    def change(self, *names: str, **fields: object) -> Cluster:
+        return replace(self, hosts=tuple(one._replace(**fields) if one.name in names else one for one in self.hosts))
+
+    def wipe(self, *names: str) -> Cluster:
+        return replace(self, hosts=tuple(Host(one.name) if one.name in names else one for one in self.hosts))
+
+    def write(self, **fields: object) -> Cluster:
+        return replace(self, data=self.data._replace(**fields))
+
+    def edit(self, **fields: object) -> Cluster:
+        return replace(self, inventory=self.inventory._replace(**fields))
+
+    def listed(self, *roles: str) -> list[Host]:
+        """The inventory's hosts with these roles, or all of them."""
+        return [one for one in self.hosts if one.name in self.inventory.hosts and (not roles or one.role in roles)]
+
+    @property
+    def member_role(self) -> str:
+        return "etcd" if self.layout == EXTERNAL else "cp"
+
+    def is_running(self, host: Host) -> bool:
+        """Whether its services run, with keys that the cluster accepts."""
+        accepted = (self.keys, self.keys + 1) if self.is_rotating else (self.keys,)
+        return host.is_up and host.is_set_up and not host.is_stopped and (host.role == "lb" or host.keys in accepted)
+
+    @cached_property
+    def is_rotating(self) -> bool:
+        return any(one.journal for one in self.hosts if one.role == "cp" and one.name in self.data.nodes)
+
+    @cached_property
+    def healthy_members(self) -> frozenset[str]:
+        """None without quorum."""
+        running = frozenset(name for name in self.members if self.is_running(self[name]))
+        return running if len(running) >= majority(len(self.members)) else frozenset()
+
+    @cached_property
+    def api_servers(self) -> list[str]:
+        """The control planes whose API server is ready."""
+        running = [one.name for one in self.hosts if one.role == "cp" and self.is_running(one) and self.healthy_members]
+        return [name for name in running if self.layout == EXTERNAL or name in self.members]
+
+    @cached_property
+    def has_endpoint(self) -> bool:
+        return bool(self.api_servers) and all(self.is_running(one) for one in self.hosts if one.role == "lb")
+
+    @property
+    def is_lost(self) -> bool:
+        return not any(one.is_up and one.is_set_up for one in self.listed("cp", "w", "etcd"))
+
+    def is_ready(self, host: Host) -> bool:
+        """Whether its Node is Ready. The kubelet of a control plane connects to its own API server."""
+        is_connected = host.name in self.api_servers if host.role == "cp" else self.has_endpoint
+        return host.name in self.data.nodes and self.is_running(host) and is_connected
+
+    def problems(self) -> list[str]:
+        """What separates it from a healthy cluster that has full fault tolerance and matches its inventory."""
+        nodes, data = self.listed("cp", "w"), self.data
+        versions = {data.version, data.addons, *(part for one in nodes for part in (one.kubeadm, one.kubelet))}
+        encryption = {data.has_encryption_flag, data.is_encrypted, *(one.can_decrypt for one in self.listed("cp"))}
+        found = {
+            "a host does not work": not (all(map(self.is_running, self.listed())) and all(map(self.is_ready, nodes))),
+            "the Nodes differ from the inventory": data.nodes != {one.name for one in nodes},
+            "etcd lacks a member": len(self.healthy_members) < len(initial(self.layout).members),
+            "an operation is unfinished": any(one.journal or one.is_restoring for one in self.listed()),
+            "versions differ": versions != {self.inventory.version},
+            "encryption is incomplete": len(encryption) > 1 or (self.inventory.encrypts and not data.is_encrypted),
+        }
+        return [problem for problem, is_found in found.items() if is_found]
+
+
+@cache
+def initial(layout: str) -> Cluster:
+    """A healthy cluster at the old version, with a backup."""
+    machines = tuple(Host(node.name) for node in TOPOLOGIES[layout].nodes)
+    names = frozenset(one.name for one in machines) - {SPARE}
+    data = Data(frozenset(name for name in names if name.startswith(("cp", "w"))))
+    members = frozenset(name for name in names if name.startswith("etcd" if layout == EXTERNAL else "cp"))
+    cluster = Cluster(layout, machines, members, data, Inventory(names), Backup(data)).change(*names, is_set_up=True)
+    return cluster.change(*data.nodes, kubeadm=OLD, images=OLD, kubelet=OLD)

@@ -1,0 +1,279 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""The playbooks on a simulated cluster. The real checks and planners decide; only the effects of tasks are modelled."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from ansible_collections.quorum.kubernetes.plugins.action.kube_rotation_plan import cluster_of
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.advice import Run
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd import quorum
+from ansible_collections.quorum.kubernetes.plugins.module_utils._lifecycle import removal_plan, upgrade
+from ansible_collections.quorum.kubernetes.plugins.module_utils._rotation import planner, stages
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks import scope
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks.context import Context
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.model import split_list
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._plan import restore as restore_plan
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._plan import rotation as rotation_plan
+
+from tests.support.recovery import facts, preflight
+from tests.support.recovery.administrator import Message, Outcome
+from tests.support.recovery.model import EXTERNAL, Backup, Cluster, initial
+from tests.support.recovery.preflight import Preflight
+
+FIRST_BACKUP = "FIRST_FILE"  # any other value of kube_restore_backup stands for the newest backup
+
+
+class _StoppedError(Exception):
+    """The run has ended with errors."""
+
+
+class Simulation:
+    """One run. `points` has the states in which it can be killed, each with a description of what is done by then."""
+
+    def __init__(self, cluster: Cluster, run: Run) -> None:
+        self.state, self._run = cluster, run
+        self.points: dict[str, Cluster] = {}
+        self.outcome = Outcome()
+        try:
+            getattr(self, f"_{run.playbook}")()
+        except QuorumError as error:
+            self.outcome = Outcome([Message(error.code, str(error), error.routes)])
+        except _StoppedError:
+            pass
+
+    def _reach(self, point: str, state: Cluster) -> None:
+        self.state = self.points[point] = state
+
+    def _require(self, condition: object, problem: str) -> None:
+        """A task that would fail on a real cluster. The checks should have refused the run."""
+        if not condition:
+            self.outcome = Outcome([Message("", f"the run fails: {problem}")])
+            raise _StoppedError
+
+    def _preflight(self, operation: str, *roles: str) -> Preflight:
+        result = preflight.run(self.state, operation, self._run.variables, roles)
+        self.outcome = result.outcome
+        if result.outcome.errors:
+            raise _StoppedError
+        return result
+
+    def _members(self) -> list[quorum.MemberView]:
+        return [
+            quorum.MemberView(one, one, responds=one in self.state.healthy_members)
+            for one in sorted(self.state.members)
+        ]
+
+    def _require_health(self) -> None:
+        self._require(self.state.has_endpoint, "the API endpoint is down")
+        self._require(self.state.healthy_members == self.state.members, "an etcd member is down")
+
+    def _restart(self, name: str) -> None:
+        """Take a control plane out of service."""
+        self._require_health()
+        if name in self.state.members:
+            decision = quorum.decide(self._members(), quorum.Step("restart", name))
+            if not decision.allowed:
+                raise QuorumError("E2307", decision.reason, decision.fix)
+
+    def _finalize(self, context: Context) -> None:
+        self._require_health()
+        for name, _facts in context.found(context.inventory.nodes):
+            self._require(self.state.is_ready(self.state[name]), f"{name} is NotReady")
+
+    def _cluster(self, operation: str = "build") -> None:
+        context, plan, _ = self._preflight(operation)
+        if not plan["restore_only"] and (version := plan["repair"]["version"]):
+            flag = self.state[plan["first_control_plane"]].can_decrypt
+            addons = version if plan["repair"]["upgrade_addons"] else self.state.data.addons
+            self._reach(
+                "updated kubeadm-config", self.state.write(version=version, addons=addons, has_encryption_flag=flag)
+            )
+            context, plan, _ = self._preflight(operation)
+        if not plan["restore_only"]:
+            self._apply(context, plan)
+        self._finalize(context)
+
+    def _apply(self, context: Context, plan) -> None:
+        def group(name: str) -> list[str]:
+            return [host for host in context.facts if f"quorum_{name}" in plan["hosts"][host]["groups"]]
+
+        version, has_key = plan["versions"]["kubernetes"], bool(plan["encryption"]["source"])
+        joins = rotation_plan.joins(context.inventory, context.facts)
+        balancers = (one.name for one in self.state.listed("lb") if one.is_up)
+        self._reach("set up the load balancers", self.state.change(*balancers, is_set_up=True))
+        for name, _facts in context.found(context.inventory.etcd_hosts):
+            if not self.state[name].is_set_up:
+                self._require(self.state.healthy_members, "etcd has no quorum")
+                self._join(name, joins.journal)
+        for name in group("change_control_plane"):
+            if plan["changes"][name]:
+                self._restart(name)
+            self._reach(f"reconfigured {name}", self.state.change(name, can_decrypt=has_key))
+        if group("change_control_plane"):
+            self._reach("stored the configuration", self.state.write(has_encryption_flag=has_key))
+        for name in group("init"):
+            if context.inventory.etcd_hosts and not self.state[name].is_restoring:
+                raise QuorumError("E2335", "etcd already stores a Kubernetes cluster", quorum.ALREADY_IN_USE_FIX)
+            self._require(self.state[name].is_restoring, "it would initialize a new, empty cluster")
+            self.state = self.state.write(version=version, addons=version, has_encryption_flag=has_key)
+            self._join(name, None, version)
+            self._finish_restore()
+        for name in dict.fromkeys([*group("replaced"), *group("join_control_plane"), *group("join_worker")]):
+            self._require(version == self.state.data.version, f"{name} would join at another version")
+            self._require(self.state.has_endpoint, "the API endpoint is down")
+            cleaned = replace(self.state.wipe(name), members=self.state.members - {name})
+            partial = cleaned.change(name, is_partial=True, kubeadm=version, kubelet=version, keys=cleaned.keys)
+            self._reach(f"begun to join {name}", partial)
+            self._join(name, joins.journal, version)
+        if group("encryption"):
+            self._reach("encrypted the Secrets", self.state.write(is_encrypted=plan["encryption"]["encrypt"]))
+
+    def _join(self, name: str, journal: stages.Journal | None, version: str = "") -> None:
+        state, role = self.state, self.state[name].role
+        can_decrypt = role == "cp" and state.data.has_encryption_flag
+        others = [state[one] for one in state.api_servers]
+        self._require(can_decrypt or role != "cp" or not state.data.is_encrypted, f"{name} cannot decrypt Secrets")
+        keys = min((one.keys for one in others), default=state.keys)
+        state = state.change(name, kubeadm=version, images=version, kubelet=version, can_decrypt=can_decrypt)
+        state = state.change(
+            name, is_set_up=True, is_partial=False, is_stopped=False, keys=keys, known_keys=keys, journal=journal
+        )
+        if role == state.member_role:
+            state = replace(state, members=state.members | {name})
+        self._reach(f"joined {name}", state if role == "etcd" else state.write(nodes=state.data.nodes | {name}))
+
+    def _upgrade(self) -> None:
+        context, *_ = self._preflight("upgrade")
+        self._require(self.state.has_endpoint, "the API endpoint is down")
+        version, names = self.state.inventory.version, [name for name, _ in context.found(context.inventory.nodes)]
+        for name in names:
+            self._require(self.state[name].is_set_up, f"{name} has no container runtime")
+            self._reach(f"installed kubeadm on {name}", self.state.change(name, kubeadm=version))
+        for name in (name for name in names if self._needs_upgrade(name)):
+            if self.state[name].role == "cp":
+                self._restart(name)
+                self._require(
+                    self.state.data.has_encryption_flag or not self.state[name].can_decrypt, "it drops a flag"
+                )
+            state = self.state.change(name, images=version)
+            if state[name].role == "cp":
+                is_last = all(
+                    one.images == version for one in state.hosts if one.role == "cp" and one.name in state.data.nodes
+                )
+                state = state.write(version=version, addons=version if is_last else state.data.addons)
+            self._reach(f"run kubeadm on {name}", state)
+            self._reach(f"upgraded {name}", state.change(name, kubelet=version))
+        self._finalize(context)
+
+    def _needs_upgrade(self, name: str) -> bool:
+        state, host = self.state, self.state[name]
+        found = upgrade.Versions({}, host.kubelet)
+        if host.role == "cp":
+            kubelets = tuple(node["version"] for node in facts.nodes(state) if node["roles"])
+            found = upgrade.Versions(
+                {stages.API_SERVER: host.images}, host.kubelet, state.data.version, kubelets, state.data.addons
+            )
+        return bool(upgrade.reasons(found, state.inventory.version))
+
+    def _rotate(self) -> None:
+        context, *_ = self._preflight("rotate")
+        given = self._run.variables
+        names = [given["kube_rotate"]] if "kube_rotate" in given else []
+        order = planner.Order(names, "kube_confirm_rotate" in given, "kube_rotate_abandon" in given)
+        while True:
+            hosts = {
+                one.name: facts.inspect(self.state, one) for one in self.state.listed("cp", "w", "etcd") if one.is_up
+            }
+            plan = planner.next_step(cluster_of(context.inventory, context.facts, hosts), order)
+            self._require_health()
+            if plan.stage == stages.CLEANUP:
+                self.state = replace(self.state, keys=self.state[self.state.api_servers[0]].keys)
+            if plan.stage in (stages.PREPARE, planner.PAUSE, stages.CLEANUP):
+                self._back_up()
+            for name in plan.hosts:
+                self._perform_stage(plan, name)
+            if plan.stage in (planner.PAUSE, stages.CLEANUP):
+                return
+
+    def _perform_stage(self, plan: planner.Plan, name: str) -> None:
+        old_keys, host = self.state.keys, self.state[name]
+        if stages.ETCD in plan.restarts.get(name, ()):
+            self._restart(name)
+        if plan.stage == stages.PREPARE:
+            fields = {"journal": stages.Journal(str(old_keys + 1), tuple(plan.names)), "known_keys": old_keys + 1}
+        elif plan.stage == stages.ABANDON:
+            fields = {"journal": replace(host.journal, abandoned=True, finished=plan.resume_after)}
+        else:
+            fields = {"journal": None if plan.stage == stages.CLEANUP else replace(host.journal, finished=plan.stage)}
+        if plan.stage == stages.SWITCH:
+            fields["keys"] = old_keys if plan.abandoned else old_keys + 1
+        self._reach(f"performed {plan.stage} on {name}", self.state.change(name, **fields))
+
+    def _backup(self) -> None:
+        self._preflight("backup", "cp", "etcd")
+        survivor = self._run.variables.get("kube_backup_from_member")
+        self._require(survivor or self.state.api_servers, "the API is down")
+        self._back_up()
+
+    def _back_up(self) -> None:
+        self._reach("taken a backup", replace(self.state, backup=Backup(self.state.data, self.state.keys)))
+
+    def _restore(self) -> None:
+        context, cluster_plan, _ = self._preflight("restore")
+        self._restore_plan = plan = restore_plan.make(context.inventory, context.facts, cluster_plan)
+        state, phases = self.state, plan["phases"]
+        backup = (initial(state.layout) if self._run.variables["kube_restore_backup"] == FIRST_BACKUP else state).backup
+        members = frozenset(phases["stacked"] + phases["external"])
+        self._require(not phases["kept_etcd"] or state.healthy_members == state.members, "the kept etcd is unhealthy")
+        state = state.change(*phases["control_planes"], is_restoring=True)
+        self._reach("marked the control planes", state)
+        self._reach("stopped the control planes", state.change(*phases["stop"], *phases["external"], is_stopped=True))
+        self._require(not (members and self.state.healthy_members), "it would split the cluster")
+        keys = {"keys": backup.keys, "journal": None}
+        state = self.state.change(*phases["control_planes"], *phases["external"], **keys).change(
+            *phases["external"], is_set_up=True, is_stopped=False
+        )
+        state = replace(state, keys=backup.keys, **({"data": backup.data, "members": members} if members else {}))
+        self._reach(
+            "replaced the data", state.change(*phases["pki"], is_partial=True, can_decrypt=backup.data.is_encrypted)
+        )
+        self._reach("started the control planes", self.state.change(*phases["start"], is_stopped=False))
+        self.state = self.state.change(*phases["workers"], **keys)
+        if phases["start"]:
+            self._finish_restore()
+        self._cluster(scope.AFTER_RESTORE)
+
+    def _finish_restore(self) -> None:
+        plan = self._restore_plan
+        nodes = self.state.data.nodes.intersection(plan["nodes"]).union(plan["restarted"], plan["reconnecting"])
+        self._reach(
+            "updated the Nodes",
+            self.state.write(nodes=nodes).change(*plan["phases"]["control_planes"], is_restoring=False),
+        )
+
+    def _remove_node(self) -> None:
+        self._preflight("remove_node", "cp", "w", "lb")
+        state = self.state
+        self._require(state.has_endpoint, "the API endpoint is down")
+        hosts = [
+            removal_plan.HostToRemove(
+                one.name, one.name, "", one.is_up, one.is_set_up or one.is_partial, one.role == "cp"
+            )
+            for one in map(state.__getitem__, split_list(self._run.variables["kube_remove_hosts"]))
+        ]
+        servers = [quorum.ControlPlane(one.name, state.is_ready(one)) for one in state.listed("cp")]
+        for removal in removal_plan.plan(
+            hosts, facts.nodes(state), [] if state.layout == EXTERNAL else self._members(), servers
+        ):
+            name = removal.host
+            self._reach(f"removed the member {name}", replace(self.state, members=self.state.members - {name}))
+            self._reach(f"reset {name}", self.state.wipe(name) if removal.reset else self.state)
+            self._reach(f"deleted the Node {name}", self.state.write(nodes=self.state.data.nodes - {name}))
+
+    def _reset(self) -> None:
+        names = self._run.limit.split(",")
+        self._require(self.state.healthy_members.isdisjoint(names), "a voting member cannot be reset")
+        self.state = self.state.wipe(*names)

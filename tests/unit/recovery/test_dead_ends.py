@@ -1,0 +1,50 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""From every state that three events can cause, the printed advice leads to a healthy cluster."""
+
+import pytest
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._plan import state
+
+from tests.support.recovery import preflight, printed, sequences
+from tests.support.recovery.model import EXTERNAL, LAYOUTS, STACKED
+from tests.support.recovery.search import Search
+
+
+@pytest.fixture
+def search():
+    preflight.check.cache_clear()
+    yield Search()
+    preflight.check.cache_clear()
+
+
+@pytest.mark.parametrize("layout", LAYOUTS)
+def test_no_dead_end(search, layout):
+    states = search.states(layout, depth=3)
+    for cluster, sequence in states.items():  # the shortest sequences come first
+        if log := search.dead_end(cluster):
+            pytest.fail(
+                "\n".join(["After these events:", *sequence, "", "the administrator is stuck:", log]), pytrace=False
+            )
+    print(f"{layout}: {len(states)} states, {len(search.runs)} runs")
+    # test-chaos has only the text, and must read the same steps from it.
+    for message in {one.text: one for run in search.runs.values() for one in run.outcome.errors if one.routes}.values():
+        (parsed,) = printed.messages(message.text)
+        assert [one.steps for one in parsed.routes] == [one.steps for one in message.routes], message.text
+
+
+@pytest.mark.parametrize(
+    ("layout", "sequence"),
+    [
+        (STACKED, ("upgrade, killed when it has upgraded cp1", "cp3 is replaced")),
+        (EXTERNAL, ("rotation", "lb1 is replaced")),
+        (EXTERNAL, ("rotation", "etcd3 dies")),
+    ],
+)
+def test_search_finds_the_dead_ends_of_a_cluster_yml_that_refuses_repairs(search, monkeypatch, layout, sequence):
+    monkeypatch.setitem(state.TABLE, "cluster", (state.Permission.RUN, *[state.Permission.REFUSE] * 3))
+    cluster = next(cluster for cluster, events in search.states(layout, depth=2).items() if events == sequence)
+    assert "circles" in search.dead_end(cluster)
+
+
+def test_seed_repeats_its_sequence():
+    assert sequences.of("1") == sequences.of("1") != sequences.of("4")
