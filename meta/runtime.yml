@@ -52,7 +52,6 @@ plugin_routing:
     kubeadm_upgrade: *needs_lock
     kubelet_certificate: *needs_lock
     load_balancer_failover: *needs_lock
-    load_balancer_server: *needs_lock
     restore_keys: *needs_lock
     restore_kubelet: *needs_lock
     sealed_files: *needs_lock

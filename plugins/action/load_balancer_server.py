@@ -13,22 +13,22 @@ from typing import cast
 
 from ansible.errors import AnsibleConnectionFailure
 from ansible.module_utils.parsing.convert_bool import boolean
-from ansible.plugins.action.normal import ActionModule as NormalAction
 
 from ..module_utils._core.advice import HostAction, Route, Run, Step, advise
 from ..module_utils._core.module import Json, Result
 from ..plugin_utils._sources.ansible_types import TaskVars
+from .kube_lock import ActionModule as LockedAction
 
 _PROBLEMS = {"E2530": "haproxy does not respond", "E2531": "haproxy's configuration lacks an API server"}
 _COMMAND_NOT_FOUND = 127  # higher exit statuses mean that the module was killed, as in a shutdown
 
 
-class ActionModule(NormalAction):
+class ActionModule(LockedAction):
     def run(self, tmp: str | None = None, task_vars: TaskVars | None = None) -> Result:
         """Run the module, and turn the failures of an unavailable load balancer into a warning."""
         variables = task_vars or {}
         if not boolean(self._task.args.get("skip_unavailable", False), strict=False):
-            return cast("Result", super().run(tmp, variables))
+            return super().run(tmp, variables)
         host = self._task.delegate_to or variables["inventory_hostname"]
         if host in cast("Json", variables.get("quorum_plan") or {}).get("unreachable", ()):
             return {"changed": False, "skipped": True, "serves": False}  # the preflight checks have reported it
