@@ -83,7 +83,7 @@ from ..module_utils._api import apply, pods, rollout
 from ..module_utils._api.direct import DirectKubectl
 from ..module_utils._api.health import COREDNS
 from ..module_utils._api.kubectl import Kubectl
-from ..module_utils._core.change import Advice, Change, exclusive
+from ..module_utils._core.change import Change, Failure, exclusive
 from ..module_utils._core.module import Result, finish
 from ..module_utils._core.runner import SubprocessRunner
 from ..module_utils._dns import coredns, dns_canary
@@ -122,7 +122,7 @@ def roll_out(kubectl: Kubectl, current: Snapshot, new: Settings, timeout: int) -
 
     fix = "correct the kube_dns_* variables, then run again"
     coredns.save_record(kubectl, current.state.applied, previous)
-    with Change(restore, Advice("E2862", fix), rolled_back=lambda _cause: Advice("E2861", fix)):
+    with Change(restore, Failure("E2862", fix), rolled_back=lambda _cause: Failure("E2861", fix)):
         switch_to(new)
 
 

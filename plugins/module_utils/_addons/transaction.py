@@ -20,7 +20,7 @@ from .._api.kubectl import Kubectl
 from .._api.nodes import selects
 from .._api.objects import Reference
 from .._api.schema import Workload, WorkloadSpec, of_kind
-from .._core.change import Advice, Change
+from .._core.change import Change, Failure
 from .._core.errors import QuorumError
 from . import canary, journal
 from .journal import Journal
@@ -28,7 +28,7 @@ from .journal import Journal
 TIMEOUT_SECONDS = 300
 _CANARY_FIELDS = ("minReadySeconds", "updateStrategy")
 _FIX = "correct the changed variable or manifest, then run again"
-_NOT_RECOVERED = Advice("E2767", "run check.yml, and repair the pod or node that did not recover")
+_NOT_RECOVERED = Failure("E2767", "run check.yml, and repair the pod or node that did not recover")
 
 
 class Outcome(TypedDict, total=False):
@@ -174,10 +174,10 @@ class Transaction:
             if isinstance(cause, canary.NetworkLostError):
                 cause.require_recovery()
 
-        def rolled_back(cause: QuorumError) -> Advice:
-            return Advice("E2763", cause.fix if isinstance(cause, canary.NetworkLostError) else _FIX)
+        def rolled_back(cause: QuorumError) -> Failure:
+            return Failure("E2763", cause.fix if isinstance(cause, canary.NetworkLostError) else _FIX)
 
-        return Change(restore, Advice("E2764", _FIX), verify_restored, _NOT_RECOVERED, rolled_back=rolled_back)
+        return Change(restore, Failure("E2764", _FIX), verify_restored, _NOT_RECOVERED, rolled_back=rolled_back)
 
     def _apply(self, items: Sequence[Workload]) -> list[str]:
         text = apply.stream(items, [])

@@ -9,7 +9,7 @@ from collections.abc import Callable, Sequence
 
 from .._components.static_pods import Containers
 from .._components.verification import Verifier
-from .._core.change import Advice, Change
+from .._core.change import Change, Failure
 from .._core.disk import Disk
 from .._core.errors import QuorumError
 from .._core.long_command import LongCommand
@@ -19,7 +19,7 @@ from .._lifecycle.reconfiguration import Host
 from .transaction import Transaction
 
 _FIX = "correct the cause, then run adopt.yml again"
-_ROLLBACK_FAILED = Advice("E2971", "read this host's journal, then run adopt.yml again to retry the rollback")
+_ROLLBACK_FAILED = Failure("E2971", "read this host's journal, then run adopt.yml again to retry the rollback")
 
 
 class Machine:
@@ -60,5 +60,5 @@ class Machine:
             lambda: roll_back(self),
             _ROLLBACK_FAILED,
             discard=self.transaction.end,
-            rolled_back=lambda _cause: Advice("E2970", _FIX),
+            rolled_back=lambda _cause: Failure("E2970", _FIX),
         )

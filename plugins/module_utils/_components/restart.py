@@ -9,7 +9,7 @@ from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 
 from .._core import paths
-from .._core.change import Advice
+from .._core.change import Failure
 from .._core.disk import Disk
 from .._core.errors import QuorumError
 from .._core.runner import Runner, run_checked
@@ -28,7 +28,7 @@ def restart_kubelet(runner: Runner) -> None:
 
 
 @contextmanager
-def reported_as(advice: Advice) -> Iterator[None]:
+def reported_as(advice: Failure) -> Iterator[None]:
     """Give a failed restart in the block the caller's code and fix. The defaults are those for a changed setting."""
     try:
         yield

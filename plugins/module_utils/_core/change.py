@@ -22,7 +22,7 @@ from typing import NamedTuple
 from .errors import QuorumError
 
 
-class Advice(NamedTuple):
+class Failure(NamedTuple):
     """The code and the fix of an error."""
 
     code: str
@@ -32,8 +32,8 @@ class Advice(NamedTuple):
         return QuorumError(self.code, problem, self.fix)
 
 
-def _advice_of(cause: QuorumError) -> Advice:
-    return Advice(cause.code, cause.fix or "correct the changed variable and run again")
+def _advice_of(cause: QuorumError) -> Failure:
+    return Failure(cause.code, cause.fix or "correct the changed variable and run again")
 
 
 @dataclass(frozen=True)
@@ -47,11 +47,11 @@ class Change:
     """
 
     restore: Callable[[], None]
-    rollback_failed: Advice
+    rollback_failed: Failure
     verify_restored: Callable[[QuorumError], None] = lambda _cause: None
-    not_recovered: Advice | None = None
+    not_recovered: Failure | None = None
     discard: Callable[[], None] = lambda: None
-    rolled_back: Callable[[QuorumError], Advice] = _advice_of
+    rolled_back: Callable[[QuorumError], Failure] = _advice_of
 
     def __enter__(self) -> None:
         pass
@@ -76,7 +76,7 @@ class Change:
 
 
 @contextlib.contextmanager
-def _reported_as(advice: Advice, prefix: str) -> Iterator[None]:
+def _reported_as(advice: Failure, prefix: str) -> Iterator[None]:
     """Give the errors of the block this code and this fix."""
     try:
         yield

@@ -11,7 +11,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from functools import partial
 
-from .._core.change import Advice, Change
+from .._core.change import Change, Failure
 from .._core.disk import Disk
 from .._core.errors import QuorumError
 from .._core.waiter import wait_until
@@ -58,7 +58,7 @@ class Settings:
             self._restart()
         else:
             previous = checkpoint.Checkpoint([files.read(file.path) for file in desired])
-            rollback_failed = Advice(
+            rollback_failed = Failure(
                 "E2579", f"{self._log_fix}, correct the settings or repair the member, and run again"
             )
             with Change(partial(self._roll_back, previous), rollback_failed, discard=self._discard):

@@ -14,12 +14,12 @@ from dataclasses import dataclass
 from functools import partial
 from typing import NamedTuple
 
-from .._core.change import Advice, Change
+from .._core.change import Change, Failure
 from .._core.errors import QuorumError
 from .._core.waiter import wait_until
 from .probes import Probe
 
-ROLLBACK_FAILED = Advice("E2442", "repair this host, then run again to retry the rollback")
+ROLLBACK_FAILED = Failure("E2442", "repair this host, then run again to retry the rollback")
 INTERVAL = 1.0
 BASELINE_ATTEMPTS = 2
 """A probe is retried, because it may hit an endpoint that was just removed, or the kubelet may delete its sandbox."""

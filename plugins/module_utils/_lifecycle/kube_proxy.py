@@ -14,13 +14,13 @@ from .._addons import canary
 from .._api import rollout
 from .._api.kubectl import Kubectl
 from .._api.schema import Strategy, WorkloadSpec
-from .._core.change import Advice, Change
+from .._core.change import Change, Failure
 from .._kubeadm.drift import PROXY_MAP
 from .._kubeadm.journal import Journal
 
 NAMESPACE, NAME = "kube-system", "kube-proxy"
 RESTARTED_AT = "kubectl.kubernetes.io/restartedAt"
-ROLLBACK_FAILED = Advice("E2579", "run cluster.yml again to retry the rollback")
+ROLLBACK_FAILED = Failure("E2579", "run cluster.yml again to retry the rollback")
 FIX = "correct the kube-proxy settings and run again"
 
 
@@ -66,7 +66,7 @@ class KubeProxy:
         }
         self._journal.begin(PROXY_MAP, json.dumps(previous))
         now = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
-        with Change(self.roll_back, ROLLBACK_FAILED, rolled_back=lambda cause: Advice(cause.code, FIX)):
+        with Change(self.roll_back, ROLLBACK_FAILED, rolled_back=lambda cause: Failure(cause.code, FIX)):
             if not rollout.is_on_delete(daemon_set):
                 canary_rollout = canary.Canary(
                     self._kubectl, NAMESPACE, NAME, self._timeout, False, self._clock, self._sleep

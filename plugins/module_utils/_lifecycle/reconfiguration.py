@@ -23,7 +23,7 @@ from .._components import kubelet, manifests, static_pods
 from .._components.restart import KUBELET_FIX, Restart, restart_kubelet
 from .._components.verification import KUBELET_UNIT, Verifier
 from .._core import paths
-from .._core.change import Advice, Change
+from .._core.change import Change, Failure
 from .._core.disk import Disk
 from .._core.errors import QuorumError
 from .._core.long_command import LongCommand, failure
@@ -52,7 +52,7 @@ from .kube_proxy import KubeProxy
 KUBEADM_SECONDS = 300
 ENDPOINT_SECONDS = 60.0  # the virtual IP and its load balancers may have just started
 METRICS_SECONDS = 30
-ROLLBACK_FAILED = Advice(
+ROLLBACK_FAILED = Failure(
     "E2579", "check the logs on this host (crictl ps -a, crictl logs ID, journalctl -u kubelet), and run again"
 )
 

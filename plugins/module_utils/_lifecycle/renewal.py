@@ -14,7 +14,7 @@ from .._api.kubectl import Kubectl
 from .._components import static_pods
 from .._components.restart import Restart, reported_as
 from .._core import paths
-from .._core.change import Advice
+from .._core.change import Failure
 from .._core.disk import Disk
 from .._core.errors import QuorumError
 from .._core.runner import Runner
@@ -22,7 +22,7 @@ from .._host import tls
 from .._kubeadm import cluster_facts, disk_facts, documents, pod_manifest
 from .._pki import authorities, certificates, x509
 
-NOT_RESTARTED = Advice(
+NOT_RESTARTED = Failure(
     "E2543", "check the kubelet and its containers (journalctl -u kubelet, crictl ps -a), and run again"
 )
 RENEW_TIMEOUT_SECONDS = 300

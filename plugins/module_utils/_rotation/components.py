@@ -13,7 +13,7 @@ from .._api import config_reload
 from .._components import kubelet, static_pods
 from .._components.restart import Restart, reported_as, restart_kubelet
 from .._core import paths
-from .._core.change import Advice
+from .._core.change import Failure
 from .._core.disk import Disk
 from .._core.runner import Runner, run_checked
 from .._core.waiter import wait_until
@@ -28,7 +28,7 @@ from . import layout
 from .stages import API_SERVER, CA, ENCRYPTION, ETCD, ETCD_CA, KUBELET
 
 _FIX = "read the component's log (crictl ps -a, then crictl logs ID; journalctl -u kubelet -u etcd), and run again"
-UNHEALTHY = Advice("E2913", _FIX)
+UNHEALTHY = Failure("E2913", _FIX)
 
 
 @dataclass(frozen=True)

@@ -1,7 +1,7 @@
 """The flow that all rollbacks share."""
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils._core.change import Advice, Change
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.change import Change, Failure
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
 
 REJECTED, UNHEALTHY = QuorumError("E0001", "rejected."), QuorumError("E0002", "unhealthy")
@@ -16,7 +16,7 @@ def run(steps, failures, **options):
 
     with Change(
         lambda: step("restore"),
-        Advice("E0003", "repair"),
+        Failure("E0003", "repair"),
         lambda _cause: step("recheck"),
         discard=lambda: step("discard"),
         **options,
@@ -37,13 +37,13 @@ def test_a_verified_change_is_kept():
         ({"apply": REJECTED}, {}, "apply restore recheck discard", "E0001"),
         ({"apply": FULL}, {}, "apply restore recheck discard", "E2440"),
         ({"verify": UNHEALTHY}, {}, "apply verify restore recheck discard", "E0002"),
-        ({"apply": FULL}, {"rolled_back": lambda _: Advice("E0004", "x")}, "apply restore recheck discard", "E0004"),
+        ({"apply": FULL}, {"rolled_back": lambda _: Failure("E0004", "x")}, "apply restore recheck discard", "E0004"),
         ({"verify": UNHEALTHY, "restore": REJECTED}, {}, "apply verify restore", "E0003"),
         ({"verify": UNHEALTHY, "restore": FULL}, {}, "apply verify restore", "E0003"),
         ({"apply": FULL, "recheck": UNHEALTHY}, {}, "apply restore recheck", "E0003"),
         (
             {"apply": FULL, "recheck": UNHEALTHY},
-            {"not_recovered": Advice("E0005", "x")},
+            {"not_recovered": Failure("E0005", "x")},
             "apply restore recheck",
             "E0005",
         ),
