@@ -68,6 +68,8 @@ plan:
     restore_only: {type: bool, description: "Whether restore.yml skips cluster.yml because a setting is invalid."}
     restore_keep_etcd: {type: bool, description: "C(kube_restore_keep_etcd), for play keywords, which cannot read a
       host's settings."}
+    unreachable: {type: list, elements: str, description: "Hosts that were queried, but reported no facts. No task is
+      delegated to them."}
     upgrade_batch: {type: str, description: "C(kube_upgrade_batch), for play keywords."}
     own_variables: {type: list, elements: str, description: "The names that C(kube_own_variables) lists on any host."}
     repair:

@@ -43,5 +43,5 @@ def _entries(cluster: Json, component: str, field: str) -> dict[str, object]:
             return drift.mount(entry.get("hostPath"), entry.get("mountPath"), entry.get("readOnly"))
         return drift.canonical(str(entry)) if field == drift.SANS else next(drift.flag_lines([entry]))
 
-    entries = drift.value_at(cluster, (*drift.COMPONENTS[component], field)) or ()
+    entries: list[Json] = drift.value_at(cluster, (*drift.COMPONENTS[component], field)) or []
     return {drift.normalized(setting(entry)): entry for entry in entries}

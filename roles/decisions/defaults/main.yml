@@ -154,6 +154,7 @@ kube_break_lock: ''
 kube_confirm_reset: ''
 kube_reset_packages: false
 kube_backup_directory: /var/backups/kubernetes
+kube_backup_from_member: ''
 kube_backup_keep: 7
 kube_backup_passphrase: ''
 kube_backup_repository: ''
@@ -279,6 +280,7 @@ quorum_settings:
   kube_check_page: "{{ '' if 'kube_check_page' in __quorum_own_variables else kube_check_page }}"
   kube_support_bundle: "{{ '' if 'kube_support_bundle' in __quorum_own_variables else kube_support_bundle }}"
   kube_break_lock: "{{ '' if 'kube_break_lock' in __quorum_own_variables else kube_break_lock }}"
+  kube_backup_from_member: "{{ '' if 'kube_backup_from_member' in __quorum_own_variables else kube_backup_from_member }}"
   kube_backup_repository: "{{ '' if 'kube_backup_repository' in __quorum_own_variables else kube_backup_repository }}"
   kube_backup_repository_password: "{{ '' if 'kube_backup_repository_password' in __quorum_own_variables else kube_backup_repository_password }}"
   kube_backup_repository_environment: "{{ {} if 'kube_backup_repository_environment' in __quorum_own_variables else kube_backup_repository_environment }}"

@@ -58,6 +58,7 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
     "The DNS canary, and kubeadm patches with quorum in their name.": (
         "module_utils/_dns/dns_canary.py _delete: delete",
         "module_utils/_dns/dns_patch.py write: open, remove",
+        "module_utils/_lifecycle/repair.py Repair._upgrade_addons: remove",
         "module_utils/_kubeadm/kubelet_patch.py write: os.chmod, remove",
         "modules/kubeadm_upgrade.py upgrade: remove",
     ),
