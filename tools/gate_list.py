@@ -43,7 +43,7 @@ LONG = {
         "external etcd is upgraded, loses and replaces members, and is restored from a backup",
         45,
     ),
-    "etcd_removal": ("the documented commands remove external etcd members, also the one with the CA key", 30),
+    "etcd_removal": ("the documented commands remove external etcd members, also the one that signs", 30),
     "expired_external": ("a cluster with external etcd recovers after all its certificates have expired", 30),
     "control_plane_recovery": (
         "a lost control plane is replaced, and a backup restores a cluster that lost all of them",

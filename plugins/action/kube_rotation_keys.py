@@ -16,7 +16,7 @@ from ..module_utils._pki import authority
 from ..module_utils._rotation.host import Request
 from ..module_utils._rotation.layout import Pair
 from ..module_utils._rotation.stages import ETCD_CA, PREPARE
-from ..module_utils._rotation.store import SPARE_ETCD_CA, Generations
+from ..module_utils._rotation.store import Generations
 from ..plugin_utils._actions import new_keys
 from ..plugin_utils._actions.controller_action import ControllerAction, read_inventory, registered
 from ..plugin_utils._actions.shared_keys import SharedKeys
@@ -74,8 +74,12 @@ def _generate(
     entries = {name: authority.normalize(entry) for name, entry in inventory.mapping(authority.VARIABLE).items()}
     supplied = {name: Pair(entry.certificate, entry.key) for name, entry in entries.items()}
     issued = new_keys.issue(applicants, supplied, datetime.fromtimestamp(now, UTC))
-    spare = next(({SPARE_ETCD_CA: old[ETCD_CA]} for old, _new in exports.values() if old[ETCD_CA].private), {})
-    return {host: Generations(spare if SPARE_ETCD_CA in new else {}, new) for host, new in issued.items()}
+    keys = {host: Generations({}, new) for host, new in issued.items()}
+    # Until cluster.yml has run, only one external etcd member of a cluster from version 1.0.0 has the CA key.
+    if holder := next((host for host, stored in exports.items() if stored.old[ETCD_CA].private), ""):
+        for host in exports:
+            keys[host].old[ETCD_CA], keys[host].new[ETCD_CA] = exports[holder].old[ETCD_CA], issued[holder][ETCD_CA]
+    return keys
 
 
 def _sign(applicants: Mapping[str, new_keys.Applicant], shared: SharedKeys) -> dict[str, Generations]:

@@ -10,7 +10,7 @@ version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Takes each host's result of M(quorum.kubernetes.etcd_certificates), and returns the signing host and all requests.
-  - The host with the CA key signs. A CA is created on the first candidate only if no host has a CA certificate yet.
+  - A host with the CA key signs. A CA is created on the first candidate only if no host has a CA certificate yet.
 options:
   _input:
     description: The results of that module with C(state=requested), by host name.
@@ -34,7 +34,9 @@ EXAMPLES = r"""
 
 RETURN = r"""
 _value:
-  description: The signing C(host), the C(requests), the flag C(new_ca), the current C(ca), and any C(problem).
+  description: >-
+    The signing C(host), the C(requests), the flag C(new_ca), the current C(ca), any C(problem), and the C(recipients),
+    which are the candidates that need a copy of the CA key.
   type: dict
 """
 

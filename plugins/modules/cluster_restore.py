@@ -271,7 +271,7 @@ def secrets_of_other_host(paths: Sequence[str], passphrase: str, archive: bytes,
             secrets = sealed.unseal(runner, sealed.read_text(archive, name), passphrase)
             if required <= set(sealed.names(secrets)):
                 return secrets
-    fix = "use a backup that was taken while the first etcd host was reachable and had the CA key"
+    fix = "use a backup that was taken while an etcd host with the CA key was reachable"
     raise QuorumError("E2357", f"the backup does not contain {' and '.join(paths)}", fix)
 
 

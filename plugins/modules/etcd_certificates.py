@@ -12,13 +12,14 @@ description:
   - With V(requested), generates the missing private keys on this host. Returns certificate signing requests (CSRs) for
     certificates that are missing, expire soon, or do not match their key, CA, SANs or usages.
   - With V(signed), signs the CSRs of all hosts with the CA key on this host. Creates the CA if there is none.
-  - Returns certificates, but does not write them. Private keys never leave their host.
+  - With V(shared), added in version 1.1.0, installs a copy of the CA on this host. Existing files stay.
+  - Returns signed certificates, but does not write them. Never returns a private key.
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 options:
   state:
-    description: Whether to request certificates for this host, or to sign the requests of all hosts.
+    description: Whether to request certificates for this host, to sign the requests of all hosts, or to copy the CA.
     type: str
-    choices: [requested, signed]
+    choices: [requested, signed, shared]
     required: true
   directory:
     description: Directory of C(ca.crt), C(ca.key), and a C(.crt) and a C(.key) for each certificate.
@@ -69,7 +70,7 @@ options:
     type: str
     default: etcd-ca
   ca_certificate:
-    description: For V(signed), the PEM certificate of a CA to install instead of generating one. An existing CA stays.
+    description: For V(signed) and V(shared), the PEM certificate of a CA to install. An existing CA stays.
     type: str
     default: ""
   ca_key:
@@ -110,6 +111,16 @@ has_ca_key:
   description: Whether the CA key is on this host.
   returned: when O(state=requested)
   type: bool
+ca_key_hash:
+  description: The SHA-256 hash of the public part of that key. Empty if the key is missing or unreadable.
+  returned: when O(state=requested)
+  type: str
+  version_added: 1.1.0
+is_rotating:
+  description: Whether this host takes part in an unfinished rotation of the etcd CA.
+  returned: when O(state=requested)
+  type: bool
+  version_added: 1.1.0
 requests:
   description: The CSRs, each with the name, SANs and usages of its certificate.
   returned: when O(state=requested)
@@ -128,16 +139,19 @@ changes:
 
 import os
 import pwd
+from functools import partial
 
 from ansible.module_utils.basic import AnsibleModule
 
+from ..module_utils._core.disk import Disk
 from ..module_utils._core.errors import QuorumError
-from ..module_utils._core.module import Result, changed, finish
+from ..module_utils._core.module import Result, changed, finish, require
 from ..module_utils._core.paths import EXTERNAL_ETCD_PKI
 from ..module_utils._core.runner import SubprocessRunner
 from ..module_utils._host import files as host_files
 from ..module_utils._pki import authority
 from ..module_utils._pki.external_etcd import CertificateSpec, Pki, Request, SigningPlan
+from ..module_utils._rotation import stages
 
 KEY_MODE = 0o600
 
@@ -179,11 +193,14 @@ def request_certificates(module: AnsibleModule, pki: Pki) -> Result:
             write_key(pki, spec.name, owner)
         csr = "" if check_mode else pki.request(spec)
         requests.append(Request(name=spec.name, csr=csr, names=entry["names"], usages=entry["usages"]))
+    journal = stages.read_journal(Disk())
     return {
         **changed(changes),
         "changes": changes,
         "ca": pki.read("ca.crt"),
         "has_ca_key": os.path.exists(pki.path("ca.key")),
+        "ca_key_hash": pki.ca_key_hash(),
+        "is_rotating": journal is not None and stages.ETCD_CA in journal.names,
         "requests": requests,
         "certificates": {entry["name"]: pki.read(f"{entry['name']}.crt") for entry in params["certificates"]},
     }
@@ -222,8 +239,21 @@ def sign_requests(module: AnsibleModule, pki: Pki) -> Result:
     return {**changed(changes), "changes": changes, "ca": pki.read("ca.crt"), "certificates": certificates}
 
 
+def copy_ca(module: AnsibleModule, pki: Pki) -> Result:
+    """Write the certificate before the key, because a restore replaces only a key that has a certificate."""
+    files = (("ca.crt", "ca_certificate", 0o644), ("ca.key", "ca_key", KEY_MODE))
+    missing = [(pki.path(name), option, mode) for name, option, mode in files if not pki.read(name)]
+    if not module.check_mode:
+        require(module.params, "ca_certificate", "ca_key")
+        for path, option, mode in missing:
+            host_files.replace(path, module.params[option].encode(), partial(os.chmod, mode=mode))
+    changes = [f"write {path}" for path, _option, _mode in missing]
+    return {**changed(changes), "changes": changes, "ca": pki.read("ca.crt"), "certificates": {}}
+
+
 def run(module: AnsibleModule, pki: Pki) -> Result:
-    return request_certificates(module, pki) if module.params["state"] == "requested" else sign_requests(module, pki)
+    states = {"requested": request_certificates, "signed": sign_requests, "shared": copy_ca}
+    return states[module.params["state"]](module, pki)
 
 
 def main() -> None:
@@ -236,7 +266,7 @@ def main() -> None:
     }
     module = AnsibleModule(
         argument_spec={
-            "state": {"type": "str", "choices": ["requested", "signed"], "required": True},
+            "state": {"type": "str", "choices": ["requested", "signed", "shared"], "required": True},
             "directory": {"type": "path", "default": EXTERNAL_ETCD_PKI},
             "owner": {"type": "str", "default": "root"},
             "certificates": {"type": "list", "elements": "dict", "options": certificate, "default": []},

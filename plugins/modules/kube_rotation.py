@@ -46,6 +46,11 @@ options:
     description: The old keys and certificates that this host lacks, from M(quorum.kubernetes.kube_rotation_keys).
     type: dict
     version_added: 1.1.0
+  is_etcd_host:
+    description: For V(admit), whether this host is a member of external etcd.
+    type: bool
+    default: false
+    version_added: 1.1.0
   journal:
     description: The progress with which the host joins. Used with V(admit).
     type: dict
@@ -122,6 +127,7 @@ class Params(TypedDict):
     issued: dict[str, list[str]]
     old: dict[str, list[str]]
     journal: dict[str, object]
+    is_etcd_host: bool
     resume_after: str
 
 
@@ -147,7 +153,7 @@ def change(params: Params, host: Host) -> Result:
     if step == stages.PREPARE:
         host.prepare(stages.Journal(params["rotation_id"], params["names"]), keys.new, keys.old)
     elif step == "admit":
-        joining.admit(host.disk, records.from_json(stages.Journal, params["journal"]), keys)
+        joining.admit(host.disk, records.from_json(stages.Journal, params["journal"]), keys, params["is_etcd_host"])
     elif step == "enroll":
         joining.enroll(host, keys)
     elif step == stages.ABANDON:
@@ -171,6 +177,7 @@ def main() -> None:
             "rotation_id": {"type": "str"},
             "issued": {"type": "dict", "no_log": True},
             "old": {"type": "dict", "no_log": True},
+            "is_etcd_host": {"type": "bool", "default": False},
             "journal": {"type": "dict"},
             "resume_after": {"type": "str", "choices": [stages.TRUST, stages.SERVE, stages.VERIFY]},
             "timeout": {"type": "int", "default": 300},

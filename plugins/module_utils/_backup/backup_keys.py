@@ -119,7 +119,7 @@ class BackupKeys:
     def _replace(self, disk: Disk, pair: Pair, public: str) -> list[str]:
         current, restored = disk.read(pair.private), self._read(pair.private)
         texts = {pair.public: public}
-        if current not in ("", restored):  # only one etcd host has the key of external etcd's CA
+        if current not in ("", restored):  # control planes must not get the key of external etcd's CA
             copy = f"{pair.private}.before-restore-{hashlib.sha256(current.encode()).hexdigest()[:8]}"
             texts = {copy: current, pair.private: restored, **texts}
         return [f"write {path}" for path, text in texts.items() if reissue.write(disk, path, text)]

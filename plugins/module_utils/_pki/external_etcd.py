@@ -1,15 +1,17 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Certificates for external etcd. Private keys never leave the host that generated them.
+"""Certificates for external etcd. Every member has the CA key; other private keys stay on their host.
 
-Every host generates its own keys and certificate signing requests (CSRs). The one host with the CA key signs them. The
+Every host generates its own keys and certificate signing requests (CSRs). One member with the CA key signs them. The
 SANs and usages of a certificate come from the inventory, not from the CSR. openssl does all the cryptography, and keys
 are never passed on a command line.
 """
 
 from __future__ import annotations
 
+import base64
 import contextlib
+import hashlib
 import os
 import re
 import secrets
@@ -65,6 +67,8 @@ class Report(TypedDict, total=False):
 
     ca: str
     has_ca_key: bool
+    ca_key_hash: str
+    is_rotating: bool
     requests: list[Request]
 
 
@@ -76,6 +80,7 @@ class SigningPlan(TypedDict, total=False):
     new_ca: bool
     ca: str
     problem: str
+    recipients: list[str]
 
 
 def _san(name: str) -> str:
@@ -101,27 +106,49 @@ def extensions(usages: Sequence[str], names: Sequence[str]) -> str:
 def signing_plan(reports: Mapping[str, Report], candidates: Sequence[str]) -> SigningPlan:
     """Choose the signing host among ``candidates``, and collect the CSRs in the hosts' ``reports``.
 
-    The host with the CA key signs. If no host has a CA certificate yet, the first candidate creates the CA. A second CA
-    is never created, because it would split the cluster.
+    A host with the CA key signs, and the ``recipients`` get a copy of that key. If no host has a CA certificate yet,
+    the first candidate creates the CA. A second CA is never created, because it would split the cluster.
     """
-    ca_key_hosts = [host for host in candidates if reports.get(host, {}).get("has_ca_key")]
+    members = {host: reports[host] for host in candidates if host in reports}
+    # A key without a hash is unreadable, and equals no other.
+    keys = {host: report.get("ca_key_hash") or host for host, report in members.items() if report.get("has_ca_key")}
+    signers = [host for host, key in keys.items() if key == _signing_ca(members[host])]
     known_cas = {report["ca"] for report in reports.values() if report.get("ca")}
     requests: list[Request] = [
         {**request, "host": host} for host, report in reports.items() for request in report.get("requests", ())
     ]
     problem = ""
-    if len(ca_key_hosts) > 1:
-        problem = f"{' and '.join(ca_key_hosts)} each have an etcd CA key (ca.key); keep it on one host only"
+    # While a stage of a rotation is rolled out, the members have the keys of two trusted CAs.
+    foreign = [host for host, key in keys.items() if key not in x509.ca_cert_hashes("".join(known_cas))]
+    if foreign and len(set(keys.values())) > 1:
+        problem = (
+            f"{' and '.join(keys)} have different etcd CA keys (ca.key); "
+            f"move it away on {' and '.join(foreign)}, where it does not match ca.crt"
+        )
     elif len(known_cas) > 1 and not _trust_each_other(known_cas):
         problem = "the hosts have different etcd CA certificates (ca.crt); copy the one that etcd uses to all hosts"
-    elif not ca_key_hosts and known_cas and requests:
+    elif not keys and known_cas and requests:
         problem = "no etcd host has the CA key (ca.key), which is needed to sign certificates; restore it from a backup"
         if absent := " or ".join(host for host in candidates if host not in reports):
             problem = f"the etcd CA key (ca.key) may be on {absent}, which is unreachable or excluded from this run"
     reporters = list(reports) if problem else []  # the signer reports the problem, so it must be reachable
-    signer = next(iter([*ca_key_hosts, *reporters, *candidates]), "")
-    new_ca = not ca_key_hosts and not known_cas
-    return {"host": signer, "requests": requests, "new_ca": new_ca, "ca": next(iter(known_cas), ""), "problem": problem}
+    signer = next(iter([*signers, *keys, *reporters, *candidates]), "")
+    # A rotation writes ca.key itself. One that version 1.0.0 started would leave a copy of the old key behind.
+    lacking = [host for host in members if host not in (*keys, signer) and not members[host].get("is_rotating")]
+    can_share = not problem and bool(signers or (requests and not known_cas))
+    return {
+        "host": signer,
+        "requests": requests,
+        "new_ca": not keys and not known_cas,
+        "ca": reports.get(signer, {}).get("ca") or next(iter(known_cas), ""),
+        "problem": problem,
+        "recipients": [host for host in lacking if can_share and _signing_ca(members[host]) in ("", keys.get(signer))],
+    }
+
+
+def _signing_ca(report: Report) -> str:
+    """The hash of the first CA in the host's ca.crt, "" if there is none."""
+    return next(iter(x509.ca_cert_hashes(report.get("ca", ""))), "")
 
 
 def _trust_each_other(bundles: Iterable[str]) -> bool:
@@ -155,6 +182,14 @@ class Pki:
     def new_key(self) -> str:
         """A private key, as PEM."""
         return self.openssl("genpkey", "-algorithm", "EC", "-pkeyopt", "ec_paramgen_curve:P-256")
+
+    def ca_key_hash(self) -> str:
+        """The `x509.ca_cert_hash` of the CA that ca.key belongs to, "" if the key is missing or unreadable."""
+        if not os.path.exists(key := self.path("ca.key")):
+            return ""
+        public = self._runner.run(["openssl", "pkey", "-in", key, "-passin", "pass:", "-pubout"], timeout=60)
+        der = base64.b64decode("".join(public.stdout.splitlines()[1:-1]))
+        return f"sha256:{hashlib.sha256(der).hexdigest()}" if public.ok else ""
 
     def request(self, spec: CertificateSpec) -> str:
         """A CSR signed with the certificate's private key, as PEM."""

@@ -25,7 +25,7 @@ from . import layout, stages
 from .host import Host, Request
 from .layout import ISSUERS, Pair
 from .openssl import OpenSsl
-from .store import NEW, OLD, SPARE_ETCD_CA, Generations, Store
+from .store import NEW, OLD, Generations, Store
 
 _REQUESTED = f"{paths.ROTATION}/requested.json"
 
@@ -41,13 +41,13 @@ def ca_hashes(disk: Disk) -> list[str]:
     return [x509.ca_cert_hash(keys[stages.CA].public) for keys in shared if stages.CA in keys]
 
 
-def admit(disk: Disk, journal: stages.Journal, keys: Generations) -> None:
-    """An external etcd host also gets its CA bundle, because etcd reads it only when it starts."""
+def admit(disk: Disk, journal: stages.Journal, keys: Generations, is_etcd_host: bool = False) -> None:
+    """An external etcd host also gets its CA files, because etcd reads the bundle only when it starts."""
     store = Store(disk)
     os.makedirs(disk.path(paths.ROTATION), 0o700, exist_ok=True)
     store.save(OLD, keys.old)
     store.save(NEW, keys.new)
-    if SPARE_ETCD_CA in keys.new:
+    if is_etcd_host:
         location = Pair(f"{authorities.EXTERNAL_ETCD_BASE}.crt", f"{authorities.EXTERNAL_ETCD_BASE}.key")
         host_files.make_directory(disk.path(paths.EXTERNAL_ETCD_PKI))
         _write_stage(disk, {stages.ETCD_CA: location}, journal, keys)

@@ -22,8 +22,6 @@ from .layout import ISSUERS, Pair
 
 OLD, NEW = f"{paths.ROTATION}/old.json", f"{paths.ROTATION}/new.json"
 LOST_FIX = advise(Route(HostAction.REPLACE.of(), Run("cluster")))
-#: Each external etcd host stores the etcd CA with its key under this name, in case the one host that signs is lost.
-SPARE_ETCD_CA = "spare-etcd-ca"
 
 
 class Generations(NamedTuple):

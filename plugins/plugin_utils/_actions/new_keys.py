@@ -16,7 +16,6 @@ from ...module_utils._encryption import secret_encryption
 from ...module_utils._rotation import layout, stages
 from ...module_utils._rotation.host import Request
 from ...module_utils._rotation.layout import Pair
-from ...module_utils._rotation.store import SPARE_ETCD_CA
 
 # ansible-core depends on cryptography, but ansible-test imports plugins without it.
 with contextlib.suppress(ImportError):
@@ -58,7 +57,6 @@ def issue(hosts: Mapping[str, Applicant], supplied: Mapping[str, Pair], now: dat
         issued[hostname] = {
             **{name: Pair(keys[name].public) for name in keys if name in request.current},
             **{name: keys[name] for name in request.has_private},
-            **({SPARE_ETCD_CA: keys[stages.ETCD_CA]} if host.is_etcd_host else {}),
             **certificates[hostname],
         }
     return issued

@@ -11,7 +11,7 @@ from ...module_utils._core.advice import HostAction, Route, Run, advise
 from ...module_utils._core.errors import QuorumError
 from ...module_utils._rotation.layout import Pair
 from ...module_utils._rotation.stages import CA, ETCD_CA
-from ...module_utils._rotation.store import SPARE_ETCD_CA, Generations
+from ...module_utils._rotation.store import Generations
 
 
 @dataclass(frozen=True)
@@ -23,15 +23,12 @@ class SharedKeys:
     etcd_hosts: Sequence[str]
 
     def distribute(self, hosts: Sequence[str]) -> dict[str, Generations]:
-        """The keys of each of these joining hosts. If the etcd host that signs is lost, one of them takes over."""
-        members = [host for host in self.etcd_hosts if host not in self.exports]
-        has_signer = any(keys.new.get(ETCD_CA, Pair("")).private for keys in self.exports.values())
-        signers = [] if has_signer or not set(members) <= set(hosts) else members[:1]
+        """The keys of each of these joining hosts."""
         complete = self.complete(hosts)
         return {
             host: self._of_control_planes
             if host in self.control_planes
-            else Generations(*(self._share(host, keys, host in signers) for keys in complete))
+            else Generations(*(self._share(host, keys) for keys in complete))
             for host in hosts
         }
 
@@ -41,8 +38,8 @@ class SharedKeys:
         if not (self.etcd_hosts and ETCD_CA in keys.new and {*self.etcd_hosts, *self.control_planes} & set(hosts)):
             return keys
         for old, new in self.exports.values():
-            for name in (name for name in (ETCD_CA, SPARE_ETCD_CA) if name in new and new[name].private):
-                return Generations({**keys.old, ETCD_CA: old[name]}, {**keys.new, ETCD_CA: new[name]})
+            if new[ETCD_CA].private:
+                return Generations({**keys.old, ETCD_CA: old[ETCD_CA]}, {**keys.new, ETCD_CA: new[ETCD_CA]})
         absent = [host for host in self.etcd_hosts if host not in self.exports and host not in hosts]
         restore = Route(Run("restore", {"kube_restore_backup": "FILE"}), when="if the keys are lost")
         fix = advise(HostAction.START.of(*absent), restore) if absent else advise(restore)
@@ -52,7 +49,7 @@ class SharedKeys:
     def _of_control_planes(self) -> Generations:
         return next(keys for host, keys in self.exports.items() if host in self.control_planes)
 
-    def _share(self, host: str, keys: Mapping[str, Pair], signs: bool) -> dict[str, Pair]:
+    def _share(self, host: str, keys: Mapping[str, Pair]) -> dict[str, Pair]:
         if host in self.etcd_hosts:
-            return {ETCD_CA: keys[ETCD_CA] if signs else Pair(keys[ETCD_CA].public), SPARE_ETCD_CA: keys[ETCD_CA]}
+            return {ETCD_CA: keys[ETCD_CA]}
         return {CA: Pair(keys[CA].public)} if CA in keys else {}

@@ -23,7 +23,7 @@
       loop: "{{ __backup_etcd_hosts | reject('in', quorum_plan.unreachable | default([])) }}"
       register: __backup_etcd_files
       any_errors_fatal: false  # it would override ignore_unreachable
-      ignore_unreachable: true  # only the host with the key is needed
+      ignore_unreachable: true  # one host with the key is enough
 
     - name: Schedule | Check that a host has the CA key
       ansible.builtin.assert:

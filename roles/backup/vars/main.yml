@@ -1,5 +1,4 @@
 ---
-# Only one external etcd host has the CA key.
 __backup_etcd_ca: /etc/etcd/pki/ca
 __backup_archived_paths: "{{ ansible_play_hosts | map('extract', hostvars, ['__backup_ca_archive', 'paths']) | flatten }}"
 

@@ -7,7 +7,6 @@
     renew_days: "{{ etcd_renew_days }}"
   register: __etcd_report
 
-# Only one host has the CA key. Keys never leave their host.
 - name: Certificates | Sign the requests of all hosts
   quorum.kubernetes.etcd_certificates:
     state: signed
@@ -20,3 +19,27 @@
   run_once: true
   when: __etcd_signing.requests | length > 0 or __etcd_signing.problem | length > 0
   register: __etcd_signed
+
+- name: Certificates | Read the CA key for members that lack it
+  run_once: true
+  when: __etcd_signing.recipients | length > 0 and not ansible_check_mode
+  block:
+    - name: Certificates | Read the CA key without logging it
+      ansible.builtin.slurp:
+        src: "{{ __etcd_pki }}/ca.key"
+      delegate_to: "{{ __etcd_signing.host }}"
+      no_log: true
+      register: __etcd_ca_key
+  rescue:
+    - name: Certificates | Report the failure
+      ansible.builtin.fail:
+        msg: "{{ ansible_failed_result.msg }} ({{ __etcd_signing.host }})"
+
+- name: Certificates | Copy the CA key
+  quorum.kubernetes.etcd_certificates:
+    state: shared
+    directory: "{{ __etcd_pki }}"
+    ca_certificate: "{{ __etcd_ca }}"
+    ca_key: "{{ __etcd_ca_key.content | default('') | b64decode }}"
+  when: etcd_is_member | bool and inventory_hostname in __etcd_signing.recipients
+  register: __etcd_ca_key  # drops the key from the variables of all hosts, also of skipped ones

@@ -4,7 +4,7 @@
     path: /etc/etcd/pki/ca.key
   register: __restore_ca_key
 
-# As in the etcd role, only one host gets the CA key. That host signs the certificates of all others.
+# The etcd role copies the CA from this host to the other members.
 - name: CA | Restore the external etcd CA if no host has it
   quorum.kubernetes.cluster_restore:
     backup: "{{ __restore_file }}"

@@ -15,6 +15,7 @@
   quorum.kubernetes.kube_rotation:
     step: "{{ __rotate_step }}"
     journal: "{{ quorum_plan.rotation.journal }}"
+    is_etcd_host: "{{ inventory_hostname in quorum_plan.etcd.members | map(attribute='host') }}"
     old: "{{ hostvars[ansible_play_hosts_all[0]].__rotate_keys.old[inventory_hostname] }}"
     issued: "{{ hostvars[ansible_play_hosts_all[0]].__rotate_keys.issued[inventory_hostname] }}"
     timeout: "{{ rotate_timeout }}"

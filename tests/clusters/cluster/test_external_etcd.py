@@ -21,6 +21,8 @@ def test_only_the_etcd_user_can_read_data_and_keys(
         key = system.file(f"/etc/etcd/pki/{name}.key")
         assert (key.user, key.mode) == ("etcd", 0o600)
     ca = system.file("/etc/etcd/pki/ca.key")
-    assert ca.exists is (etcd_host.name == inventory.group("etcd")[0].name)
+    assert (ca.user, ca.mode) == ("root", 0o600)
+    public_key = system.check_output("openssl pkey -in /etc/etcd/pki/ca.key -pubout")
+    assert public_key == system.check_output("openssl x509 -in /etc/etcd/pki/ca.crt -noout -pubkey")
     assert system.check_output("ps -o user= -C etcd").strip() == "etcd"
     assert system.check_output("ss -Hltn sport = :2381").split()[3] == "127.0.0.1:2381"

@@ -1,8 +1,8 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The manual's commands remove two of five external etcd members, including the one with the CA key.
+"""The manual's commands remove two of five external etcd members, including the one that signs.
 
-The tests run in order. The key moves to a host that is not the first of its group.
+The tests run in order.
 """
 
 from __future__ import annotations
@@ -73,13 +73,7 @@ def test_a_host_is_not_reset_while_it_is_a_member(restore_site: RestoreSite) -> 
     outcome, _errors = restore_site.run("reset.yml", "--limit=etcd1", "--extra-vars=kube_confirm_reset=kubernetes")
     assert outcome.rc == 2
     assert "E2337" in restore_site.last_log()
-    assert hosts_with_key(restore_site) == {"etcd1"}
-
-
-def test_the_key_is_copied_from_a_backup(restore_site: RestoreSite, backup: Path) -> None:
-    restore_key(restore_site, backup)
-    assert hosts_with_key(restore_site) == {"etcd1", SIGNER}
-    assert remote.output(restore_site.inventory.hosts[SIGNER], f"stat -c '%U %a' {CA_KEY}").strip() == "root 600"
+    assert hosts_with_key(restore_site) == {host.name for host in restore_site.inventory.etcd_hosts}
 
 
 def test_members_are_removed_and_no_write_is_lost(restore_site: Site, remaining: Site, figure: Figure) -> None:
@@ -102,21 +96,22 @@ def test_the_api_servers_use_only_the_remaining_members(remaining: Site) -> None
         assert set(servers.split(",")) == expected
 
 
-def test_a_new_backup_has_the_moved_key(remaining: RestoreSite, backup: Path) -> None:
-    new_backup = remaining.back_up()
-    assert new_backup != backup
-    remote.output(remaining.inventory.hosts[SIGNER], f"rm {CA_KEY}")
-    restore_key(remaining, new_backup)
+def test_a_lost_key_is_copied_from_a_backup(remaining: RestoreSite) -> None:
+    backup = remaining.back_up()
+    remote.on_all(remaining.inventory.etcd_hosts, f"rm {CA_KEY}")
+    restore_key(remaining, backup)
     assert hosts_with_key(remaining) == {SIGNER}
+    assert remote.output(remaining.inventory.hosts[SIGNER], f"stat -c '%U %a' {CA_KEY}").strip() == "root 600"
 
 
-def test_the_moved_key_signs_certificates(remaining: Site) -> None:
+def test_the_only_key_signs_certificates_and_reaches_all_members(remaining: Site) -> None:
     def certificates() -> set[str]:
         return set(remote.on_all(remaining.inventory.etcd_hosts, "cat /etc/etcd/pki/server.crt").values())
 
     before = certificates()
     remaining.succeed("cluster.yml", "--extra-vars=etcd_renew_days=400")
     assert before.isdisjoint(certificates())
+    assert hosts_with_key(remaining) == {host.name for host in remaining.inventory.etcd_hosts}
 
 
 def test_the_cluster_is_healthy_and_the_next_run_changes_nothing(remaining: Site) -> None:

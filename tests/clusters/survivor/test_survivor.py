@@ -30,8 +30,7 @@ print(base64.b64decode(ask("kv/range", dict(key=key))["kvs"][0]["value"])[:8])
 
 def test_the_advice_of_check_recovers_every_write(restore_site: RestoreSite, lab: Lab, figure: Figure) -> None:
     site, inventory = restore_site, restore_site.inventory
-    # Of the external etcd hosts, only the first has the CA key.
-    survivor, *lost = inventory.etcd_hosts if inventory.group("etcd") else reversed(inventory.etcd_hosts)
+    survivor, *lost = reversed(inventory.etcd_hosts)
     workers = [one for one in inventory.kubernetes_hosts if one not in inventory.control_planes]
     if not inventory.variable("kube_encrypt_secrets", False):
         site.succeed("cluster.yml", ENCRYPTED)

@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import os
 import pwd
+import shutil
 import ssl
 import subprocess
 from pathlib import Path
@@ -16,6 +17,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors imp
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import SubprocessRunner
 from ansible_collections.quorum.kubernetes.plugins.module_utils._pki import external_etcd as etcd_certificates
 from ansible_collections.quorum.kubernetes.plugins.module_utils._pki.external_etcd import CertificateSpec, Pki
+from ansible_collections.quorum.kubernetes.plugins.module_utils._rotation import stages
 from ansible_collections.quorum.kubernetes.plugins.modules.etcd_certificates import run
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeModule, FakeRunner
 
@@ -59,6 +61,12 @@ class Site:
         params = {"state": "signed", "plan": plan, "common_name": "etcd-ca", "days": days}
         params |= {"ca_certificate": ca.get("certificate", ""), "ca_key": ca.get("key", "")}
         return run(FakeModule(params, check_mode), self.pki[plan["host"]])
+
+    def share(self, plan: dict[str, Any]) -> None:
+        source = self.pki[plan["host"]]
+        params = {"state": "shared", "ca_certificate": source.read("ca.crt"), "ca_key": source.read("ca.key")}
+        for host in plan["recipients"]:
+            assert "PRIVATE KEY" not in str(run(FakeModule(params, False), self.pki[host]))
 
     def install(self, signed: dict[str, Any]) -> None:
         for host, certificates in signed["certificates"].items():
@@ -197,6 +205,56 @@ def test_key_permissions_are_corrected(site: Site, tmp_path: Path) -> None:
     assert key.stat().st_mode & 0o777 == 0o644
     assert site.ask("etcd1")["changed"]
     assert key.stat().st_mode & 0o777 == 0o600
+
+
+@pytest.mark.parametrize("is_custom", [False, True])
+def test_the_member_that_created_the_ca_is_replaced(site: Site, tmp_path: Path, is_custom: bool) -> None:
+    keys = set()
+    for signer, recipient in (("etcd1", "etcd2"), ("etcd2", "etcd1")):
+        shutil.rmtree(tmp_path / "etcd1", ignore_errors=True)
+        plan = site.plan()
+        assert (plan["host"], plan["recipients"]) == (signer, [recipient])
+        signed = site.sign(plan, **(intermediate() if is_custom else {}))
+        site.share(plan)
+        site.install(signed)
+        keys |= {(key.read_text(), key.stat().st_mode) for key in tmp_path.glob("*/ca.key")}
+    plan = site.plan()
+    assert (len(keys), plan["problem"], plan["requests"], plan["recipients"]) == (1, "", [], [])
+
+
+@pytest.mark.parametrize("is_corrupt", [False, True])
+def test_a_wrong_ca_key_is_refused_and_never_copied(site: Site, tmp_path: Path, is_corrupt: bool) -> None:
+    site.settle()
+    (tmp_path / "etcd2/ca.key").write_text("corrupt" if is_corrupt else site.pki["etcd2"].new_key())
+    with pytest.raises(QuorumError, match=r"E2321 .* on etcd2,"):
+        site.sign(site.plan())
+    (tmp_path / "etcd1/ca.key").unlink()
+    assert site.plan()["recipients"] == []
+
+
+def test_a_member_without_the_ca_certificate_does_not_sign(site: Site, tmp_path: Path) -> None:
+    ca = site.settle()["ca"]
+    site.share(site.plan())
+    (tmp_path / "etcd1/ca.crt").unlink()
+    assert site.settle()["ca"] == ca
+
+
+def test_members_may_be_one_stage_of_a_rotation_apart(site: Site, tmp_path: Path) -> None:
+    old, new = site.settle()["ca"], intermediate()
+    for host in HOSTS:
+        bundle = new["certificate"] + old if host == "etcd2" else old + new["certificate"]
+        (tmp_path / host / "ca.crt").write_text(bundle)
+    assert site.plan()["recipients"] == []
+    (tmp_path / "etcd2/ca.key").write_text(new["key"])
+    assert site.plan()["problem"] == ""
+
+
+def test_the_ca_key_is_not_copied_during_its_own_rotation(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
+    site.settle()
+    monkeypatch.setattr(stages, "read_journal", lambda _disk: stages.Journal("1", ["ca"]))
+    assert site.plan()["recipients"] == ["etcd2"]
+    monkeypatch.setattr(stages, "read_journal", lambda _disk: stages.Journal("1", ["etcd-ca"]))
+    assert site.plan()["recipients"] == []
 
 
 def test_second_ca_is_never_created(site: Site, tmp_path: Path) -> None:

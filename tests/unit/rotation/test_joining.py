@@ -6,17 +6,20 @@ import shutil
 from dataclasses import replace
 from datetime import datetime, timezone
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
+from ansible_collections.quorum.kubernetes.plugins.action.kube_rotation_keys import _generate
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core import paths
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.disk import Disk
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils._pki import kubeconfigs
 from ansible_collections.quorum.kubernetes.plugins.module_utils._pki.external_etcd import signing_plan
 from ansible_collections.quorum.kubernetes.plugins.module_utils._rotation import joining, layout
+from ansible_collections.quorum.kubernetes.plugins.module_utils._rotation.host import Request
 from ansible_collections.quorum.kubernetes.plugins.module_utils._rotation.layout import Pair
 from ansible_collections.quorum.kubernetes.plugins.module_utils._rotation.stages import Journal
-from ansible_collections.quorum.kubernetes.plugins.module_utils._rotation.store import SPARE_ETCD_CA, Generations, Store
+from ansible_collections.quorum.kubernetes.plugins.module_utils._rotation.store import Generations, Store
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._actions import new_keys
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._actions.shared_keys import SharedKeys
 from ansible_collections.quorum.kubernetes.tests.unit.rotation.hosts import MANIFEST, NAMES, ROLLOUT, advance, pems
@@ -119,7 +122,7 @@ def stored(private, public=()):
 
 
 SERVER = stored(["ca", "service-account-key"], ["etcd-ca"])
-SIGNER, MEMBER = stored(["etcd-ca", SPARE_ETCD_CA]), stored([SPARE_ETCD_CA], ["etcd-ca"])
+MEMBER, KEYLESS = stored(["etcd-ca"]), stored([], ["etcd-ca"])
 
 
 def shared(**members):
@@ -127,19 +130,38 @@ def shared(**members):
 
 
 def test_each_host_gets_only_the_private_keys_of_its_role():
-    keys = shared(e1=SIGNER, e2=MEMBER).distribute(["e3", "cp2", "w1"])
+    keys = shared(e1=MEMBER, e2=MEMBER).distribute(["e3", "cp2", "w1"])
     assert keys == {"e3": MEMBER, "cp2": SERVER, "w1": stored([], ["ca"])}
 
 
-def test_exactly_one_etcd_host_takes_over_from_a_lost_signer():
-    assert shared(e3=MEMBER).distribute(["e1", "e2"]) == {"e1": SIGNER, "e2": MEMBER}
-    assert shared(e3=MEMBER).distribute(["e2"]) == {"e2": MEMBER}  # e1 may only be unreachable
-
-
-def test_a_rotation_without_spare_keys_needs_the_signer():
-    assert shared(e1=stored(["etcd-ca"])).distribute(["e2"]) == {"e2": MEMBER}
+def test_any_etcd_host_with_the_keys_admits_the_others():
+    assert shared(e3=MEMBER).distribute(["e1", "e2"]) == {"e1": MEMBER, "e2": MEMBER}
+    assert shared(e1=KEYLESS, e3=MEMBER).distribute(["e2"]) == {"e2": MEMBER}
     with pytest.raises(QuorumError, match="E2910"):
-        shared(e2=stored([], ["etcd-ca"])).distribute(["e1"])
+        shared(e2=KEYLESS).distribute(["e1"])
+
+
+@pytest.mark.parametrize(
+    ("stage", "is_etcd_host", "key"), [("trust", True, "old key"), ("switch", True, "new key"), ("trust", False, "")]
+)
+def test_only_an_etcd_host_is_admitted_with_the_ca_key_of_its_stage(tmp_path, stage, is_etcd_host, key):
+    disk = Disk(str(tmp_path))
+    joining.admit(disk, Journal("1", ["etcd-ca"], stage), MEMBER, is_etcd_host)
+    assert disk.read(f"{paths.EXTERNAL_ETCD_PKI}/ca.key") == key
+
+
+def test_a_new_rotation_gives_both_keys_to_etcd_hosts_that_had_none():
+    ca = Pair(*pems(issue("old")))
+    held = {"cp1": [], "e1": [], "e2": ["etcd-ca"]}
+    applicants = {
+        name: new_keys.Applicant(Request({"etcd-ca": ca.public}, {}, private, 2e9), name == "cp1", name != "cp1")
+        for name, private in held.items()
+    }
+    exports = {"e1": Generations({"etcd-ca": Pair(ca.public)}, {}), "e2": Generations({"etcd-ca": ca}, {})}
+    keys = _generate(SimpleNamespace(mapping=lambda _name: {}), applicants, exports)
+    assert keys["e1"] == keys["e2"]
+    assert [bool(keys[name].new["etcd-ca"].private) for name in held] == [False, True, True]
+    assert (keys["cp1"].old, keys["e1"].old) == ({}, {"etcd-ca": ca})
 
 
 @pytest.mark.parametrize(("bundles", "is_accepted"), [("o on", True), ("on no", True), ("no n", True), ("o no", False)])

@@ -61,7 +61,7 @@ def test_the_replacements_join_at_the_stage_of_their_peers(site: RotationSite) -
     site.config = current
 
 
-def test_the_host_with_the_etcd_ca_key_is_replaced(site: RotationSite) -> None:
+def test_the_etcd_member_that_signs_is_replaced(site: RotationSite) -> None:
     before = site.keys()
     site.lab.node("replace", "etcd1")
     site.succeed("cluster.yml", "--diff")
