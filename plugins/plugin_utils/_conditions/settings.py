@@ -138,7 +138,7 @@ def unfinished_rotation(cluster: Cluster) -> Iterator[Fault]:
 CONDITIONS = (
     Condition(
         "RotationFinished",
-        "Until a key rotation ends, the old keys may be accepted, and cluster.yml, upgrades and renewals are refused.",
+        "Until a key rotation ends, the old keys may be accepted, and changes, upgrades and renewals have to wait.",
         "run rotate.yml, which continues or says what it waits for",
         unfinished_rotation,
     ),

@@ -133,7 +133,7 @@ def correct_states(inventory: Inventory, facts: Mapping[str, HostFacts]) -> dict
             reasons
             and not host_facts.waited
             and host_facts.state == COMPLETE
-            and host_facts.ca_sha256 == first_cp.ca_sha256
+            and (host_facts.ca_sha256 == first_cp.ca_sha256 or (host_facts.rotation and first_cp.rotation))
         ):
             host_facts = replace(host_facts, state=PARTIAL, reasons=(*host_facts.reasons, *reasons), leftovers=())
         result[host] = host_facts
