@@ -128,11 +128,13 @@ def _start(topology: Topology, name: str, images: Mapping[Debian, str]) -> Clust
 
 def _isolate(cluster: Cluster) -> None:
     """Let the nodes reach nothing outside of the lab but Debian's packages and name servers, and their source."""
+    states = nodes.states(cluster.name)
     containers = {node: nodes.container_name(cluster.name, node.name) for node in cluster.topology.nodes}
-    allowed = isolation.destinations(containers[cluster.topology.nodes[0]])
+    running = [node for node, name in containers.items() if states.get(name) == "running"]
+    allowed = isolation.destinations(containers[running[0]])
     allowed += DESTINATIONS if is_public(cluster.name) else ()
     isolation.restrict(networks.bridge(cluster.name), allowed, dual_stack=cluster.topology.dual_stack)
-    nodes.on_each(cluster.topology.nodes, lambda node: isolation.pin_names(containers[node], allowed))
+    nodes.on_each(running, lambda node: isolation.pin_names(containers[node], allowed))
 
 
 def _create(topology: Topology, name: str, images: Mapping[Debian, str]) -> Cluster:
@@ -156,7 +158,7 @@ def _planned(topology: Topology, name: str) -> Cluster:
     return Cluster(name, topology, networks.ensure(name, dual_stack=topology.dual_stack))
 
 
-def _create_once(cluster: Cluster, images: Mapping[Debian, str]) -> Cluster:
+def _create_once(cluster: Cluster, images: Mapping[Debian, str], only: Node | None = None) -> Cluster:
     states = nodes.states(cluster.name)
     systems = cluster.topology.systems(tuple(images))
 
@@ -174,7 +176,7 @@ def _create_once(cluster: Cluster, images: Mapping[Debian, str]) -> Cluster:
         )
         nodes.ensure(arguments, name, states.get(name))
 
-    nodes.on_each(cluster.topology.nodes, create)
+    nodes.on_each([only] if only else cluster.topology.nodes, create)
     return cluster
 
 
@@ -267,7 +269,7 @@ def _replace(cluster: Cluster, node: Node) -> None:
     """Recreate a node with the same name and address, and empty disks."""
     with locked(f"cluster-{cluster.name}"):
         nodes.discard(cluster.name, [node])
-        _create_once(cluster, _images(_state(cluster.name)["os"]))
+        _create_once(cluster, _images(_state(cluster.name)["os"]), node)
     nodes.wait(nodes.container_name(cluster.name, node.name), cluster.address_of(node.name))
     _isolate(cluster)
 
