@@ -13,6 +13,8 @@ version_added: 1.1.0
 description:
   - Deletes the Node objects that a restore brought back for hosts that are gone. A Node whose kubelet accepts
     connections is kept.
+  - Updates the addresses of nodes that have moved. A new kubelet would otherwise report the old one as the IP of its
+    host network pods.
   - Runs on a control plane and uses its own API server, because the load balancers may not be set up yet.
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 options:
@@ -69,6 +71,7 @@ stale_bridges:
 """
 
 import ipaddress
+import json
 from collections.abc import Callable, Mapping, Sequence
 from functools import partial
 from typing import TypedDict
@@ -77,7 +80,7 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils._api.kubectl import Kubectl
 from ..module_utils._api.nodes import summary
-from ..module_utils._api.schema import Node
+from ..module_utils._api.schema import Node, NodeAddress
 from ..module_utils._core.disk import Disk
 from ..module_utils._core.module import Result, finish
 from ..module_utils._core.runner import SubprocessRunner
@@ -108,6 +111,14 @@ def departed(nodes: Mapping[str, Node], kept: Mapping[str, Sequence[str]], conne
     return [name for name, ip in others.items() if ip in taken or errors.get(name)]
 
 
+def new_addresses(node: Node, ips: Sequence[str]) -> list[NodeAddress]:
+    """The node's status.addresses with these IPs, empty if it has not moved."""
+    if not ips or summary(node)["internal_ip"] in ("", *ips):
+        return []
+    others = [one for one in node["status"]["addresses"] if one["type"] != "InternalIP"]
+    return [*(NodeAddress(type="InternalIP", address=ip) for ip in ips if ip), *others]
+
+
 def pod_cidr(node: Node) -> str:
     return node.get("spec", {}).get("podCIDR", "")
 
@@ -132,13 +143,23 @@ def run(params: Params, kubectl: Kubectl, check_mode: bool, connect: Connect = t
     def read() -> dict[str, Node]:
         return {node["metadata"]["name"]: node for node in kubectl.nodes()}
 
-    deleted = departed(read(), params["nodes"], connect)
-    if deleted and not check_mode:
+    nodes = read()
+    deleted = departed(nodes, params["nodes"], connect)
+    moved = {name: new for name, node in nodes.items() if (new := new_addresses(node, params["nodes"].get(name, ())))}
+    if not check_mode:
         kubectl.delete("node", deleted)
+        for name, addresses in moved.items():
+            patch = json.dumps({"status": {"addresses": addresses}})
+            kubectl.checked(["patch", "node", name, "--subresource=status", "--type=merge", f"--patch={patch}"])
     fix = "check the kubelet's log on that host (journalctl -u kubelet), then run restore.yml again"
     nodes = wait_until(read, partial(unregistered, params["restarted"]), params["timeout"], "E2222", fix)
     stale = [name for name, node in nodes.items() if has_stale_bridge(node, params["bridges"].get(name, ()))]
-    result: Result = {"changed": bool(deleted), "deleted": deleted, "registered": list(nodes), "stale_bridges": stale}
+    result: Result = {
+        "changed": bool(deleted or moved),
+        "deleted": deleted,
+        "registered": list(nodes),
+        "stale_bridges": stale,
+    }
     if deleted:
         result["warnings"] = [f"deleted the restored Node objects of hosts that are gone: {', '.join(deleted)}"]
     return result

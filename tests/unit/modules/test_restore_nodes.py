@@ -44,3 +44,9 @@ def test_a_pod_cidr_is_awaited_only_if_the_cluster_allocates_them() -> None:
     assert (
         len(restore_nodes.unregistered(["cp1", "cp2", "cp3"], {"cp1": node(cidr="10.244.0.0/24"), "cp2": node()})) == 2
     )
+
+
+def test_only_a_node_that_has_moved_gets_new_addresses() -> None:
+    assert restore_nodes.new_addresses(node("10.0.0.1"), ["10.1.0.1"]) == node("10.1.0.1")["status"]["addresses"]
+    assert restore_nodes.new_addresses(node("10.0.0.1"), ["fd00::1", "10.0.0.1"]) == []
+    assert restore_nodes.new_addresses(node("10.0.0.1"), []) == []
