@@ -115,9 +115,9 @@ class Simulation:
         if group("change_control_plane"):
             self._reach("stored the configuration", self.state.write(has_encryption_flag=has_key))
         for name in group("init"):
-            if context.inventory.etcd_hosts and not self.state[name].is_restoring:
+            if context.inventory.etcd_hosts and self._run.playbook != "restore":
                 raise QuorumError("E2335", "etcd already stores a Kubernetes cluster", quorum.ALREADY_IN_USE_FIX)
-            self._require(self.state[name].is_restoring, "it would initialize a new, empty cluster")
+            self._require(self._run.playbook == "restore", "it would initialize a new, empty cluster")
             self.state = self.state.write(version=version, addons=version, has_encryption_flag=has_key)
             self._join(name, None, version)
             self._finish_restore()
@@ -228,7 +228,7 @@ class Simulation:
         backup = (initial(state.layout) if self._run.variables["kube_restore_backup"] == FIRST_BACKUP else state).backup
         members = frozenset(phases["stacked"] + phases["external"])
         self._require(not phases["kept_etcd"] or state.healthy_members == state.members, "the kept etcd is unhealthy")
-        state = state.change(*phases["control_planes"], is_restoring=True)
+        state = state.change(*phases["control_planes"], is_restoring=bool(members))
         self._reach("marked the control planes", state)
         self._reach("stopped the control planes", state.change(*phases["stop"], *phases["external"], is_stopped=True))
         self._require(not (members and self.state.healthy_members), "it would split the cluster")
