@@ -22,7 +22,7 @@ LONG = {
     "check_mode": ("check mode predicts what the real run changes, and changes nothing itself", 20),
     "local_load_balancer": ("three control planes without load balancer hosts survive the loss of one", 20),
     "compact": ("on three machines, the holder of the virtual IP is maintained, patched, killed and replaced", 40),
-    "own_load_balancer": ("a cluster is built and changed behind a load balancer that only has health checks", 25),
+    "own_load_balancer": ("a cluster works behind your own load balancer, and is restored on other IP addresses", 40),
     "reset": ("a cluster is reset, leaves nothing behind, and is built again; a worker joins manually", 15),
     "bad_changes": ("a wrong change costs one host at most and is rolled back; dead workers and --limit work", 75),
     "nodes": ("runtimes, kubelet settings of single nodes and graceful shutdown survive upgrade and restore", 30),
