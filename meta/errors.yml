@@ -1272,6 +1272,17 @@ The cluster's endpoint and collection version:
     explanation: >-
       An older version would remove the settings that it does not know. [Update this controller](support.md#update-from-an-earlier-version).
 
+Lost quorum and corrupt etcd data:
+  E1345:
+    title: No backup can be made from this member
+    explanation: It is only for lost quorum, and needs a member with its data and a control plane node with its keys.
+  E1346:
+    title: Unreachable hosts may still be running
+    explanation: Behind a network partition they may have quorum and newer data. Power them off, and name them in `kube_confirm_lost`.
+  E1347:
+    title: etcd has a CORRUPT alarm and no healthy majority
+    explanation: etcd rejects all writes. If it cannot tell which member is corrupt, the alarm applies to all of them.
+
 Before and after a restore:
   E1350:
     title: A running control plane or etcd member is not in the inventory
@@ -1299,17 +1310,6 @@ Before and after a restore:
   E1362:
     title: The data of external etcd cannot be kept
     explanation: "`kube_restore_keep_etcd` needs a running majority of the members, with the CA that the backup has."
-
-Lost quorum and corrupt etcd data:
-  E1345:
-    title: No backup can be made from this member
-    explanation: It is only for lost quorum, and needs a member with its data and a control plane node with its keys.
-  E1346:
-    title: Unreachable hosts may still be running
-    explanation: Behind a network partition they may have quorum and newer data. Power them off, and name them in `kube_confirm_lost`.
-  E1347:
-    title: etcd has a CORRUPT alarm and no healthy majority
-    explanation: etcd rejects all writes. If it cannot tell which member is corrupt, the alarm applies to all of them.
 
 The API server and kubectl:
   E2011:
@@ -2309,14 +2309,6 @@ Unavailable hosts:
     title: The pods of an unreachable node stay in Terminating
     explanation: Only the kubelet can confirm that a pod has stopped, so maintenance.yml does not wait for these pods.
 
-Restores of a cluster that has changed since the backup:
-  E2987:
-    title: The backup is from a newer Kubernetes minor version
-    explanation: An older API server may be unable to read its objects. Restore it on hosts with at least that minor version.
-  E2988:
-    title: The pod network of a node could not be reset
-    explanation: The restore gave the node another pod CIDR, and its bridge still has the former one. A reboot also removes it.
-
 Corrupt and surviving etcd members:
   E2983:
     title: A CORRUPT alarm may name the wrong member
@@ -2324,3 +2316,11 @@ Corrupt and surviving etcd members:
   E2984:
     title: The data of the surviving member cannot be backed up
     explanation: The member's own data was not modified. Use another member or an earlier backup if the cause cannot be removed.
+
+Restores of a cluster that has changed since the backup:
+  E2987:
+    title: The backup is from a newer Kubernetes minor version
+    explanation: An older API server may be unable to read its objects. Restore it on hosts with at least that minor version.
+  E2988:
+    title: The pod network of a node could not be reset
+    explanation: The restore gave the node another pod CIDR, and its bridge still has the former one. A reboot also removes it.

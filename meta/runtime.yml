@@ -52,7 +52,10 @@ plugin_routing:
     kubeadm_upgrade: *needs_lock
     kubelet_certificate: *needs_lock
     load_balancer_failover: *needs_lock
+    member_backup: *needs_lock
     restore_keys: *needs_lock
     restore_kubelet: *needs_lock
     sealed_files: *needs_lock
+    restore_nodes: *needs_lock
+    restore_pod_network: *needs_lock
     static_pods: *needs_lock

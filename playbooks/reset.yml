@@ -35,7 +35,7 @@
         tasks_from: members
       vars:
         __reset_members: "{{ __etcd_hosts or __control_planes }}"
-        __reset_node_names: "{{ __nodes + __nodes | map('extract', hostvars) | map(attribute='kube_node_name', default='') | list }}"
+        __reset_node_names: "{{ __nodes + __nodes | map('extract', hostvars) | map(attribute='__reset_node_name', default='') | list }}"
         __nodes: "{{ __control_planes + groups['kube_node'] | default([]) }}"
         __reset_is_external: "{{ __etcd_hosts | length > 0 }}"
   roles:

@@ -4,6 +4,7 @@
   hosts: "{{ [] if ansible_check_mode else groups[__phase | default('')] | default([]) }}"
   gather_facts: false
   become: true
+  any_errors_fatal: true
   tasks:
     - name: Reconcile the restored Node objects with the hosts
       ansible.builtin.include_role:

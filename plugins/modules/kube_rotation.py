@@ -145,7 +145,7 @@ def run(params: Params, check_mode: bool, host: Host) -> Result:
 def change(params: Params, host: Host) -> Result:
     step = params["step"]
     if step == "request":
-        request = joining.request(host) if joining.is_joining(host.disk) else host.request(params["names"])
+        request = joining.request(host) if stages.is_joining(host.disk) else host.request(params["names"])
         return {"changed": True, "request": asdict(request)}
     if step == stages.VERIFY:
         return {"changed": True, "proofs": host.verify()}

@@ -134,7 +134,7 @@ from ..module_utils._kubeadm import disk_facts, documents, host_state
 from ..module_utils._kubeadm.command import CommonParams, common_options, ignore_flag, run_module
 from ..module_utils._lifecycle import cleanup, join_order
 from ..module_utils._lifecycle.discovery import with_endpoint_advice
-from ..module_utils._rotation import joining
+from ..module_utils._rotation import stages
 
 TITLE = "kubeadm join"
 
@@ -192,6 +192,8 @@ def join(params: Params, check_mode: bool, runner: Runner, disk: Disk, long_comm
         data_guard.require_no_other_files(disk, params["ignore_preflight_errors"], data_copies)
     if host_status.state == host_state.PARTIAL:
         host_state.refuse_interrupted(host_status, params["clean"])
+        from ..module_utils._rotation import joining  # ordinary joins need not compile it
+
         refuse_foreign_etcd_data(on_disk, [*params["ca_cert_hashes"], *joining.ca_hashes(disk)], check_mode)
         cleanup.refuse_voting_member(disk)
         result["removed"] = cleanup.find_for_rejoin(runner, disk).describe()
@@ -243,8 +245,10 @@ def run(
     def attempt() -> Outcome:
         if runs_etcd:
             data_guard.prepare(disk)
-        if not (params["certificate_key"] and joining.is_joining(disk)):
+        if not (params["certificate_key"] and stages.is_joining(disk)):
             return long_command.run(TITLE, argv, params["timeout"], text, meanwhile)
+        from ..module_utils._rotation import joining
+
         # During a key rotation, a control plane's files have to be corrected before its kubelet starts.
         for phase in (["preflight", *ignore_flag(ignore)], ["control-plane-prepare", "all"]):
             outcome = long_command.run(

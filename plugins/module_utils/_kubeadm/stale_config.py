@@ -11,6 +11,7 @@ from __future__ import annotations
 import copy
 
 from .._core.module import Json
+from .._core.paths import API_SERVER
 from . import drift
 from .drift import Running
 
@@ -30,18 +31,17 @@ def refreshed(stored: Json, desired: Json, running: Running) -> Json:
             if current.keys() != old.keys():
                 section = result
                 for key in drift.COMPONENTS[name]:
-                    section = section.setdefault(key, {})
+                    if not isinstance(section.get(key), dict):
+                        section[key] = {}
+                    section = section[key]
                 section[field] = list(current.values())
     return result
 
 
 def _entries(cluster: Json, component: str, field: str) -> dict[str, object]:
     """The entries of a list in a component's section, by the setting that each one results in."""
-
-    def setting(entry: Json) -> str:
-        if field == drift.VOLUMES:
-            return drift.mount(entry.get("hostPath"), entry.get("mountPath"), entry.get("readOnly"))
-        return drift.canonical(str(entry)) if field == drift.SANS else next(drift.flag_lines([entry]))
-
-    entries: list[Json] = drift.value_at(cluster, (*drift.COMPONENTS[component], field)) or []
-    return {drift.normalized(setting(entry)): entry for entry in entries}
+    if field == drift.SANS:
+        return {name: name for name in drift.certificate_names(cluster) if component == API_SERVER}
+    entries = list(drift.mappings_at(cluster, (*drift.COMPONENTS[component], field)))
+    mounts = (drift.mount(one.get("hostPath"), one.get("mountPath"), one.get("readOnly")) for one in entries)
+    return dict(zip(map(drift.normalized, mounts if field == drift.VOLUMES else drift.flag_lines(entries)), entries))

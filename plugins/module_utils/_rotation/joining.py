@@ -30,14 +30,9 @@ from .store import NEW, OLD, Generations, Store
 _REQUESTED = f"{paths.ROTATION}/requested.json"
 
 
-def is_joining(disk: Disk) -> bool:
-    journal = stages.read_journal(disk)
-    return journal is not None and journal.joining
-
-
 def ca_hashes(disk: Disk) -> list[str]:
     """The hashes of the old and the new cluster CA, if this host joins while that CA is rotated."""
-    shared = Store(disk).shared if is_joining(disk) else ()
+    shared = Store(disk).shared if stages.is_joining(disk) else ()
     return [x509.ca_cert_hash(keys[stages.CA].public) for keys in shared if stages.CA in keys]
 
 

@@ -140,3 +140,8 @@ def read_journal(disk: Disk) -> Journal | None:
     raise QuorumError(
         "E2910", f"{paths.ROTATION_JOURNAL} is corrupt", "copy it from the host that is least advanced in the rotation"
     )
+
+
+def is_joining(disk: Disk) -> bool:
+    journal = read_journal(disk)
+    return journal is not None and journal.joining

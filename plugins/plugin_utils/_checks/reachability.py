@@ -14,6 +14,7 @@ from .findings import Finding
 from .restore import rebuild
 
 _START = HostAction.START.of()
+_REMOVE = Route(Run("remove_node", {"kube_remove_hosts": "HOST"}), when="for a node that is not needed")
 _REPLACE = Route(HostAction.REPLACE.of(), Run("cluster"), when="if it is lost for good")
 
 
@@ -24,6 +25,8 @@ def check_missing_hosts(context: Context) -> Iterator[Finding]:
         is_server = inventory.is_control_plane(host) or host in inventory.etcd_hosts
         if inventory.is_for_restore and (host in inventory.confirmed_lost or (is_server and context.maintains)):
             continue  # see restore.py
+        if context.operation == "backup" and host in inventory.confirmed_lost:
+            continue  # see lost_quorum.py
         if inventory.is_control_plane(host) and not exists:
             if not context.maintains:
                 lost = Route(
@@ -47,8 +50,7 @@ def check_missing_hosts(context: Context) -> Iterator[Finding]:
             or (inventory.is_for_restore and not is_server)
             or (host in inventory.workers and host not in inventory.load_balancers)
         ):
-            remove = [Run("remove_node", {"kube_remove_hosts": "HOST"})] if host in inventory.nodes else []
-            fix = advise(_START, _REPLACE, *remove)
+            fix = advise(_START, _REPLACE, _REMOVE)
             yield Finding("W1011", "", "", f"{context.lost[host]}; the run continues without it", fix, host)
         else:
             fix = advise(_START, _REPLACE, Route(Run(context.playbook, limit=f"!{host}"), when="to skip it"))

@@ -7,7 +7,7 @@
     ports: "{{ __preflight_ports | map('int') | unique }}"
     paths: "{{ preflight_paths }}"
     files: "{{ __preflight_files | default([]) }}"
-    peers: "{{ preflight_purpose == 'restore' }}"
+    peers: "{{ preflight_purpose == 'restore' or __probes_peers | default(false) }}"
     controller_time: "{{ now().timestamp() }}"
   register: __preflight_info
   any_errors_fatal: false  # the plan decides which hosts may be unreachable
@@ -54,5 +54,5 @@
   ansible.builtin.import_tasks: lock.yml
   vars:
     __preflight_lock_hosts: >-
-      {{ __preflight_control_planes | map(attribute='key') | difference(ansible_play_hosts_all) | union(__preflight_lock_required) }}
+      {{ __preflight_control_planes | map(attribute='key') | difference(ansible_play_hosts_all) | union(__preflight_lock_required) | sort }}
     __preflight_lock_required: "{{ __preflight_control_planes | rejectattr('value.state', 'eq', 'unknown') | map(attribute='key') }}"

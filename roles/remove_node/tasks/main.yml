@@ -43,7 +43,7 @@
     exclusive: true
   delegate_to: "{{ item }}"
   # The other hosts to remove may have been reset already.
-  loop: "{{ remove_node_load_balancers | reject('in', __remove_node_hosts | difference([inventory_hostname])) }}"
+  loop: "{{ remove_node_load_balancers | reject('in', __remove_node_hosts | reject('eq', inventory_hostname) | list) }}"
   when: __remove_node_steps.kind == 'control_plane'
 
 - name: Remove the etcd member

@@ -27,8 +27,8 @@ __reset_load_balancer_packages: "{{ (__reset_keepalived_packages if reset_vip el
 
 # Hosts that were unreachable are no longer in ansible_play_hosts. A reset of workers does not concern etcd.
 __reset_members_to_query: >-
-  {{ __reset_members | reject('in', ansible_play_hosts_all | difference(ansible_play_hosts)) | list
-     if __reset_members | intersect(ansible_play_hosts) else [] }}
+  {{ __reset_members | reject('in', ansible_play_hosts_all | reject('in', ansible_play_hosts) | list) | list
+     if __reset_members | intersect(ansible_play_hosts) | length > 0 else [] }}
 __reset_member_status: "{{ __reset_etcd.results | default([]) | map(attribute='members', default=[]) | flatten }}"
 __reset_has_quorum: "{{ __reset_member_status | rejectattr('is_learner') | selectattr('leader') | rejectattr('error') | length > 0 }}"
 # With --limit, a member that responds is not reset.

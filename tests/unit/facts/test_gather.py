@@ -88,6 +88,7 @@ def test_a_control_plane_whose_api_is_down_stays_complete(tmp_path: Path) -> Non
     found = to_json(cluster)
     assert found == {
         "runtime_classes": None,
+        "proxy_image": None,
         "api_ready": False,
         "failed": {},
         "missing": None,
@@ -180,6 +181,7 @@ def test_a_query_that_a_ready_api_server_refuses_has_its_reason(
         "dns",
         "manifests",
         "runtime_classes",
+        "proxy_image",
     }
     assert all("Unauthorized" in reason for reason in failed.values())
 

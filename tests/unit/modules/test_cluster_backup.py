@@ -71,6 +71,7 @@ def restore(created: dict[str, Any], runner: FakeRunner, tmp_path: Path, **overr
         "cluster": "kubernetes",
         "passphrase": PASSPHRASE,
         "ca_cert_hash": "",
+        "kubernetes_version": "",
         "related_ca_hashes": [],
         "directory": str(tmp_path / "opened" / "here"),
         "paths": [],

@@ -17,6 +17,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner imp
 from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd import client as etcd_client
 from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd import data_guard
 from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm import cluster_facts, documents, host_state
+from ansible_collections.quorum.kubernetes.plugins.module_utils._rotation import joining
 from ansible_collections.quorum.kubernetes.plugins.modules import kubeadm_join
 from ansible_collections.quorum.kubernetes.plugins.modules.kubeadm_join import join
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import API_SERVER, Host
@@ -295,8 +296,8 @@ def test_during_a_rotation_the_files_are_aligned_before_the_kubelet_starts(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     command = FakeLongCommand()
-    monkeypatch.setattr(kubeadm_join.joining, "is_joining", lambda _disk: True)
-    monkeypatch.setattr(kubeadm_join.joining, "align", lambda *_arguments: command.started.append(["align"]))
+    monkeypatch.setattr(kubeadm_join.stages, "is_joining", lambda _disk: True)
+    monkeypatch.setattr(joining, "align", lambda *_arguments: command.started.append(["align"]))
     join_host(Host(tmp_path), command=command)
     preflight, prepare, align, remaining = command.started
     assert (preflight[3], prepare[3], align) == ("preflight", "control-plane-prepare", ["align"])

@@ -88,9 +88,9 @@ def test_an_interrupted_enrollment_is_repeated(host, newcomer):
     newcomer.components.failures = 1
     with pytest.raises(QuorumError, match="E2913"):
         enroll(newcomer, host)
-    assert joining.is_joining(newcomer.disk)
+    assert stages.is_joining(newcomer.disk)
     enroll(newcomer, host)
-    assert (posture(newcomer), joining.is_joining(newcomer.disk)) == (posture(host), False)
+    assert (posture(newcomer), stages.is_joining(newcomer.disk)) == (posture(host), False)
 
 
 def test_a_serving_certificate_that_is_still_pending_is_rotated_too(host, newcomer):

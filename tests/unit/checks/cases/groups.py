@@ -52,7 +52,7 @@ WRONG = [
         "W0102",
         lambda w: w.group("kube_control_plane", "cp1", "cp2", "cp3", "cp4"),
         "kube_control_plane",
-        "use 3 or 5",
+        "for 5 control planes",
         fix=(
             grouped("kube_control_plane", "cp1", "cp2", "cp3"),
             grouped("kube_control_plane", "cp1", "cp2", "cp3", "cp4", "cp5"),
