@@ -195,6 +195,8 @@ def open_backup(module: AnsibleModule, directory: str, runner: Runner) -> tuple[
     running_ca = host_files.read(params["etcd_ca"]).content if params["etcd_ca"] else None
     if running_ca:
         backups.require_same_etcd_ca("the running etcd", x509.ca_cert_hash(running_ca), etcd_ca_certificates(archive))
+    if not params["snapshot"]:  # first, because an outdated kube_version also selects an etcdutl that is too old
+        refuse_downgrade(manifest.get("versions", {}).get("kubernetes", ""), params["kubernetes_version"])
     verify_snapshot(module, os.path.join(directory, backups.SNAPSHOT), manifest["snapshot"], runner)
     return manifest, archive
 
@@ -318,8 +320,8 @@ def run(module: AnsibleModule, runner: Runner) -> Result:
         if params["snapshot"]:
             newer, snapshot = open_snapshot(module, directory, archive, runner), NEWER_SNAPSHOT
             manifest["created"], manifest["snapshot"] = newer["created"], newer["snapshot"]
-        if params["kubernetes_version"]:
-            stored = stored_version(os.path.join(directory, snapshot)) if params["snapshot"] else ""
+        if params["snapshot"] and params["kubernetes_version"]:
+            stored = stored_version(os.path.join(directory, snapshot))
             refuse_downgrade(stored or manifest.get("versions", {}).get("kubernetes", ""), params["kubernetes_version"])
         encryption_paths = encryption.in_backup(manifest, archive)
         warnings = encryption_config_warnings(directory, encryption_paths)

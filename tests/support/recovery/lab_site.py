@@ -62,7 +62,9 @@ class LabSite:
     @property
     def api(self) -> KubeApi:
         config = read_kubeconfig(kubeconfig_path(self._machines))
-        return KubeApi(replace(config, server=f"https://{self._running('cp')[0].address}:6443"))
+        # Advice can end with a replaced control plane, which has no API server until the next run.
+        host = max(self._running("cp"), key=lambda host: any(one[host.name].is_set_up for one in self.candidates))
+        return KubeApi(replace(config, server=f"https://{host.address}:6443"))
 
     def _running(self, *roles: str) -> list[Host]:
         return [self._machines.hosts[one.name] for one in self._model.listed(*roles) if one.is_up]

@@ -12,6 +12,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors imp
 from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd import quorum
 from ansible_collections.quorum.kubernetes.plugins.module_utils._lifecycle import removal_plan, upgrade
 from ansible_collections.quorum.kubernetes.plugins.module_utils._rotation import planner, stages
+from ansible_collections.quorum.kubernetes.plugins.modules.cluster_restore import refuse_downgrade
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks import scope
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks.context import Context
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.model import split_list
@@ -226,6 +227,7 @@ class Simulation:
         self._restore_plan = plan = restore_plan.make(context.inventory, context.facts, cluster_plan)
         state, phases = self.state, plan["phases"]
         backup = (initial(state.layout) if self._run.variables["kube_restore_backup"] == FIRST_BACKUP else state).backup
+        refuse_downgrade(backup.data.version, plan["version"])
         members = frozenset(phases["stacked"] + phases["external"])
         self._require(not phases["kept_etcd"] or state.healthy_members == state.members, "the kept etcd is unhealthy")
         state = state.change(*phases["control_planes"], is_restoring=bool(members))

@@ -17,7 +17,7 @@ from tests.support.recovery.search import Search
 LENGTH = 5
 _WEIGHTS = {"upgrade": 2, "rotate": 2, "restore": 2}  # there are many more events about hosts
 #: Roughly the number of tasks that a run starts. A run that has fewer than the drawn number is not killed.
-_TASKS = {"cluster": 35, "upgrade": 70, "rotate": 90, "restore": 60, "remove_node": 30, "backup": 15}
+_TASKS = {"cluster": 35, "upgrade": 120, "rotate": 90, "restore": 60, "remove_node": 30, "backup": 15}
 
 
 class Kill(NamedTuple):

@@ -371,3 +371,8 @@ def test_only_a_newer_minor_version_is_refused_and_before_any_change(backup: Bac
         backup.restore(kubernetes_version="1.36.9")
     assert os.listdir(backup.pki) == []
     assert backup.restore(kubernetes_version="1.37.0")["written"]
+
+
+def test_an_old_kube_version_is_reported_instead_of_its_old_etcdutl(tmp_path: Path, runner: FakeRunner) -> None:
+    with pytest.raises(QuorumError, match="E2987"):
+        Backup(tmp_path, runner, etcd_version="3.8.0").restore(kubernetes_version="1.36.9")

@@ -15,7 +15,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils._core.disk impor
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils._pki import kubeconfigs
 from ansible_collections.quorum.kubernetes.plugins.module_utils._pki.external_etcd import signing_plan
-from ansible_collections.quorum.kubernetes.plugins.module_utils._rotation import joining, layout
+from ansible_collections.quorum.kubernetes.plugins.module_utils._rotation import joining, layout, stages
 from ansible_collections.quorum.kubernetes.plugins.module_utils._rotation.host import Request
 from ansible_collections.quorum.kubernetes.plugins.module_utils._rotation.layout import Pair
 from ansible_collections.quorum.kubernetes.plugins.module_utils._rotation.stages import Journal
