@@ -24,6 +24,8 @@ def check_manual_changes(context: Context) -> Iterator[Finding]:
     for host, facts in context.found(context.inventory.nodes if context.purpose in (BUILD, UPGRADE) else ()):
         if context.purpose == BUILD and facts.state == COMPLETE and not (facts.managed and context.existing()):
             continue
+        if context.repair_only and not context.plan["hosts"][host]["sets_up_node"]:
+            continue
         config = runtimes.containerd_config(context.inventory, host)
         lost = (
             containerd_edits.lost_settings(facts.existing_setup.containerd_edits, config)

@@ -15,7 +15,8 @@ from ...module_utils._etcd.quorum import repair_routes
 from ...module_utils._kubeadm import drift
 from ...module_utils._kubeadm.control_plane_files import ENCRYPTION_FLAG, FileState, fingerprint
 from ...module_utils._kubeadm.host_state import NONE
-from .._plan import cluster, control_plane, encryption, hardening
+from ...module_utils._rotation import stages
+from .._plan import cluster, control_plane, encryption, hardening, state
 from .._plan.model import Encryption
 from . import unfinished
 from .common import Rule
@@ -98,7 +99,8 @@ def check_key(context: Context) -> Iterator[Finding]:
         yield Finding("E1095", PATH, "", problem, fix)
     if first and first.cluster and first.cluster.encryption and first.cluster.encryption != IDENTITY:
         key_names["for the Secrets in etcd"] = first.cluster.encryption
-    if len(set(key_names.values()) - {""}) > 1:
+    is_rotating = any(stages.ENCRYPTION in one.names for one in state.journals(context.inventory, context.facts))
+    if len(set(key_names.values()) - {""}) > 1 and not is_rotating:
         keys = ", ".join(f"{log_lines.sanitized(name)} {place}" for place, name in key_names.items() if name)
         fix = "find the version of this file whose key encrypted the Secrets, and copy it to every control plane"
         yield Finding("E1095", PATH, "", f"has mismatched encryption keys: {keys}", fix)
@@ -151,11 +153,13 @@ def check_unset_variable(context: Context) -> Iterator[Finding]:
 
 
 RULES = (
-    Rule("E1094", check_replaced_configuration),
     Rule("E1094", check_restored_configuration),
     Rule("E1094", check_stored_flag),
     Rule("E1095", check_key_files),
     Rule("E1095", check_key),
+)
+CHANGE_RULES = (
+    Rule("E1094", check_replaced_configuration),
     Rule("E1096", check_all_control_planes),
     Rule("W1097", check_unset_variable),
 )

@@ -5,10 +5,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from itertools import permutations
 
 from ...module_utils._core.addresses import etcd_peer_url
-from ...module_utils._core.advice import HostAction, Route, Run, advise
+from ...module_utils._core.advice import Route, Run, advise
 from ...module_utils._core.paths import ETCD_DATA, ETCD_MANIFEST, MANIFESTS
 from ...module_utils._etcd.data_directory import OLD_DATA_PREFIX
 from ...module_utils._etcd.members import MemberStatus
@@ -67,26 +66,7 @@ def check_single_etcd_cluster(context: Context) -> Iterator[Finding]:
         fix = f"choose the etcd cluster to keep; on the other hosts move {ETCD_MANIFEST} out of {MANIFESTS}, "
         fix += "then run cluster.yml, which renames their etcd data directories and rejoins them"
         code = "W1040" if context.maintains else "E1031"
-        yield Finding(code, "control planes", "", problem, _advice_after_restore(context, groups) or fix)
-
-
-def _advice_after_restore(context: Context, groups: list[list[str]]) -> str:
-    """How to rejoin the members that missed a restore; "" if the split has another cause.
-
-    They still list a member that has left them, while the restored cluster has never heard of them.
-    """
-
-    def lists(group: list[str], other: list[str]) -> bool:
-        return any(_find_member(context, context.facts[group[0]], host) for host in other)
-
-    for restored, old in permutations(groups) if len(groups) == 2 else ():
-        if lists(old, restored) and not lists(restored, old):
-            keep = f"to keep the data that was restored on {', '.join(restored)}"
-            return advise(
-                Route(HostAction.REPLACE.of(*old), Run("cluster"), when=keep),
-                Route(HostAction.REPLACE.of(*restored), Run("cluster"), when="to discard it"),
-            )
-    return ""
+        yield Finding(code, "control planes", "", problem, fix)
 
 
 def _rejoining_hosts(context: Context) -> list[str]:

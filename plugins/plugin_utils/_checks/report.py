@@ -123,7 +123,6 @@ RULES: tuple[Rule[Inventory], ...] = (
 #: The checks of changes to a running cluster. A run that only repairs skips them.
 _CHANGE_RULES: tuple[Rule[Context], ...] = (
     *authorities.HOST_RULES,
-    *containerd_edits.RULES,
     *etcd_space.HOST_RULES,
     *pod_network.RULES,
     *addons.HOST_RULES,
@@ -131,7 +130,7 @@ _CHANGE_RULES: tuple[Rule[Context], ...] = (
     *bootstrap.HOST_RULES,
     *takeover.CHANGE_RULES,
     *control_plane_files.HOST_RULES,
-    *encryption.RULES,
+    *encryption.CHANGE_RULES,
 )
 HOST_RULES: tuple[Rule[Context], ...] = (
     *machines.RULES,
@@ -156,6 +155,8 @@ HOST_RULES: tuple[Rule[Context], ...] = (
     *current_endpoint.RULES,
     *collection_version.RULES,
     *takeover.RULES,
+    *containerd_edits.RULES,
+    *encryption.RULES,
     *unknown_facts.RULES,
     *_CHANGE_RULES,
 )

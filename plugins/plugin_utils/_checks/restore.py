@@ -14,7 +14,7 @@ from ...module_utils._etcd.quorum import majority
 from ...module_utils._facts.model import HostFacts, Peer
 from ...module_utils._kubeadm.drift import flag_value
 from .._inventory.model import parse_address
-from .._plan import cluster, endpoint, state
+from .._plan import changes, cluster, endpoint, state
 from .common import Rule
 from .context import BUILD, RESTORE, Context
 from .findings import Finding
@@ -36,8 +36,10 @@ def restore_run(context: Context, lost: Iterable[str] = (), keep_etcd: bool | No
 
 
 def rebuild(context: Context) -> Route:
-    """How to restore a cluster that has lost all control planes. External etcd with quorum has the newest data."""
-    keep_etcd = bool(context.inventory.etcd_hosts) and not _obstacle_to_keeping_etcd(context)
+    """How to restore a cluster that has lost all control planes. Even stopped external etcd has newer data."""
+    members = context.inventory.etcd_hosts
+    blank = [host for host, one in context.found(members) if one.etcd_data and not one.etcd_data["has_data"]]
+    keep_etcd = len(members) - len(blank) >= majority(len(members))
     return Route(restore_run(context, keep_etcd=keep_etcd), when="to rebuild the control planes")
 
 
@@ -81,9 +83,13 @@ def _witnesses(context: Context) -> dict[str, list[str]]:
     by_address |= {one.address: host for host, facts in context.found(servers) for one in facts.addresses or ()}
     reports = [(host, peer) for host, facts in context.facts.items() for peer in _peers(facts)]
     names = {peer.address: peer.name for _host, peer in reports if peer.name}
+    is_unmanaged = any(
+        changes.has_unmanaged_etcd(inventory, one.cluster_configuration) for one in context.facts.values()
+    )
+    keeps_etcd = is_unmanaged or inventory.flag(KEEP_ETCD)
     found: dict[str, list[str]] = {}
     for witness, peer in reports:
-        if endpoint.is_loopback(peer.address) or (peer.is_etcd and inventory.flag(KEEP_ETCD)):
+        if endpoint.is_loopback(peer.address) or (peer.is_etcd and keeps_etcd):
             continue
         name = peer.name or names.get(peer.address, peer.address)
         key = by_address.get(canonical(peer.address)) or by_name.get(name, name)
@@ -99,7 +105,8 @@ def check_unlisted_servers(context: Context) -> Iterator[Finding]:
         return
     inventory = context.inventory
     listed = {host for group in ("kube_control_plane", "etcd") for host in inventory.groups.get(group, ())}
-    unlisted = {name: seen_by for name, seen_by in _witnesses(context).items() if name not in listed}
+    witnesses = _witnesses(context)
+    unlisted = {name: seen_by for name, seen_by in witnesses.items() if name not in listed}
     if running := sorted(name for name, seen_by in unlisted.items() if seen_by):
         problem = (
             f"lacks running control planes or etcd members ({', '.join(running)}); a restore would split the cluster"
@@ -110,7 +117,8 @@ def check_unlisted_servers(context: Context) -> Iterator[Finding]:
             Route(HostAction.REPLACE.of(*running), when="if they are no longer needed"),
         )
         yield Finding("E1350", "inventory", "", problem, fix)
-    if left_out := sorted({*unlisted, *listed.intersection(inventory.confirmed_lost)} - {*running, *context.facts}):
+    absent = {*unlisted, *listed.intersection(inventory.confirmed_lost)} - context.facts.keys()
+    if left_out := sorted(name for name in absent if not witnesses.get(name)):
         problem = "will not be part of the restored cluster, and may still have the old data"
         fix = advise(Route(HostAction.REPLACE.of(*left_out), when="before they return to the network"))
         yield Finding("W1352", ", ".join(left_out), "", problem, fix)
@@ -189,7 +197,10 @@ def check_returned_members(context: Context) -> Iterator[Finding]:
         return bool(has_data and not is_being_replaced and members.isdisjoint([host, *map(etcd_peer_url, addresses)]))
 
     returned = [host for host, facts in context.found(context.inventory.etcd_hosts) if has_returned(host, facts)]
-    if returned:
+    # Members may have other names and peer URLs than the inventory suggests. Then nothing shows who is not a member.
+    hosts = context.inventory.etcd_hosts
+    known = {*hosts, *(etcd_peer_url(address) for host in hosts for address in context.addresses(host))}
+    if returned and all(known & {member["name"], *member["peer_urls"]} for member in first.etcd_members):
         problem = f"on {', '.join(returned)} does not belong to a member of the etcd cluster that the API servers use"
         yield Finding(
             "E1353", "etcd data", "", problem, advise(Route(HostAction.REPLACE.of(*returned), Run("cluster")))

@@ -211,8 +211,9 @@ def on_hosts(operation: str, context: Context) -> Scope:
 
 
 def _restore_in_place(context: Context) -> Scope:
-    """If the restore cannot skip its final cluster.yml, what would stop that must stop it before any change."""
-    inventory, joining = context.inventory, dict(context.joining())
+    """If the control planes need the final cluster.yml, what would stop that stops the restore before any change."""
+    inventory = context.inventory
+    joining = {host: facts for host, facts in context.joining() if inventory.is_control_plane(host)}
     if not (joining or inventory.confirmed_lost):
         return _RESTORE
     deferred = (Finding(**one) for one in inventory.deferred.get("findings", ()))

@@ -254,13 +254,13 @@ def check_kubelet_versions(context: Context) -> Iterator[Finding]:
 
 RULES = (
     Rule("E1055", check_distribution),
+    Rule("E1050", check_unmanaged_settings),
     Rule("W1074", check_data_directory),
     Rule("W1075", check_graceful_shutdown),
     Rule("E1052", check_shared_load_balancers),
     Rule("E1054", check_containerd_package),
 )
 CHANGE_RULES = (
-    Rule("E1050", check_unmanaged_settings),
     Rule("E1070", check_edited_manifests),
     Rule("W1051", check_api_downtime),
     Rule("E1053", check_existing_cni),

@@ -39,7 +39,7 @@ def restrict(context: Context) -> Context:
     is_restored = context.operation == AFTER_RESTORE
     if _permission(context) != Permission.REPAIR and not (is_restored and target(context.inventory) != context.version):
         return context
-    repair = replace(context, inventory=state.with_running_versions(context.inventory, context.facts), repair_only=True)
+    repair = replace(context, inventory=state.for_repair(context.inventory, context.facts), repair_only=True)
     if is_restored or state.hosts_to_repair(context.inventory, context.facts):
         return repair
     has_stale_objects = "quorum_repair" in repair.plan["hosts"][repair.plan["first_control_plane"]]["groups"]

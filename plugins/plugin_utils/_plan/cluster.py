@@ -304,6 +304,8 @@ class _Planner:
         members = cast("list[Mapping[str, str]]", self.etcd["members"])
         etcd_servers = plan_changes.etcd_servers(inventory, members, stored)
         self.encryption = encryption.plan(inventory, facts, first)
+        has_own_key = {host for host in self.intact if facts[host].encryption}  # they differ during a rotation
+        self.encryption["copy_to"] = [host for host in self.encryption["copy_to"] if host not in has_own_key]
         has_key = bool(self.encryption["source"])
         self.settings = plan_documents.settings(inventory, str(endpoint), self.sans, etcd_servers, has_key)
         self.has_files = bool(control_plane.files(inventory))

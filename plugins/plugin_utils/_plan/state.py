@@ -44,9 +44,10 @@ _RUN, _REPAIR, _REFUSE = Permission
 #: What each playbook may do, in the order of `State`. `make docs` writes this table into docs/safety.md.
 TABLE: Mapping[str, tuple[Permission, ...]] = {
     "cluster": (_RUN, _REPAIR, _REPAIR, _REFUSE),  # restore.yml ends with the repairs
-    **dict.fromkeys(("upgrade", "renew_certs"), (_RUN, _RUN, _REFUSE, _REFUSE)),
-    **dict.fromkeys(("rotate", "remove_node", "patch", "maintenance", "defrag"), (_RUN, _RUN, _RUN, _REFUSE)),
-    **dict.fromkeys(("restore", "backup", "check", "kubeconfig", "reset"), (_RUN, _RUN, _RUN, _RUN)),
+    "upgrade": (_RUN, _RUN, _REFUSE, _REFUSE),
+    "renew_certs": (_RUN, _RUN, _REFUSE, _RUN),  # expired certificates may be why a restore failed
+    **dict.fromkeys(("rotate", "remove_node", "patch", "maintenance"), (_RUN, _RUN, _RUN, _REFUSE)),
+    **dict.fromkeys(("restore", "backup", "defrag", "check", "kubeconfig", "reset"), (_RUN, _RUN, _RUN, _RUN)),
 }
 
 
@@ -128,8 +129,10 @@ def hosts_to_repair(inventory: Inventory, facts: Facts) -> list[str]:
     return [host for host in inventory.hosts if host in facts and needs_repair(host, facts[host])]
 
 
-def with_running_versions(inventory: Inventory, facts: Facts) -> Inventory:
-    """The inventory for a repair: with the versions of Kubernetes and external etcd that the cluster runs."""
+def for_repair(inventory: Inventory, facts: Facts) -> Inventory:
+    """The inventory for a repair: with the cluster's versions of Kubernetes and external etcd, and no new key."""
+    if not any(one.encryption for one in facts.values()):
+        inventory = inventory.with_value("kube_encrypt_secrets", False)
     members = (member for server in facts.values() for member in server.etcd_members if inventory.etcd_hosts)
     running = max(filter(None, (versions.parse(member["version"] or "") for member in members)), default="")
     desired = inventory.text("kube_etcd_version") or default_version(inventory.text("kube_version"))

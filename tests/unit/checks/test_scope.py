@@ -166,7 +166,9 @@ def test_a_restore_fails_if_a_wrong_setting_keeps_a_node_from_joining() -> None:
     made = deployed()
     WRONG_FLAG(made)
     reset("w2")(made)
-    assert (errors(made, "restore"), errors(made, scope.AFTER_RESTORE)) == (["E0816"], ["E0816"])
+    assert (errors(made, "restore"), errors(made, scope.AFTER_RESTORE)) == ([], ["E0816"])
+    reset("cp3")(made)
+    assert errors(made, "restore") == ["E0816"]
 
 
 def test_check_yml_says_that_a_wrong_setting_would_stop_an_upgrade() -> None:

@@ -8,7 +8,7 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils._core.advice import HostAction, Run, routes_of
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.advice import HostAction, routes_of
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._plan import restore
 from ansible_collections.quorum.kubernetes.tests.unit.checks.cases.etcd_data import (
     ALL,
@@ -107,9 +107,9 @@ def test_a_dead_load_balancer_or_worker_stops_neither_part() -> None:
     assert made.plan()["hosts"]["lb1"]["rollout"]["probes"]["load_balancer_peers"] == []
 
 
-def test_members_that_return_are_told_to_rejoin() -> None:
+def test_members_that_return_are_reported_as_a_split() -> None:
     (finding,) = run(changed(healthy, two_halves), "build").errors
-    assert routes_of(finding.fix)[0].steps == (HostAction.REPLACE.of("cp2", "cp3"), Run("cluster"))
+    assert not routes_of(finding.fix), "only the administrator can tell which side has the right data"
 
 
 def test_without_control_planes_the_first_gets_keys_and_data() -> None:

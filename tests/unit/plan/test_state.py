@@ -2,10 +2,14 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """What a run that only repairs does, and leaves alone. tests/unit/recovery covers the ways through the states."""
 
+from dataclasses import replace
+
 import pytest
+from ansible_collections.quorum.kubernetes.plugins.module_utils._encryption import secret_encryption
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks import report
 
 from tests.support.recovery import preflight
-from tests.support.recovery.model import NEW, OLD, STACKED, initial
+from tests.support.recovery.model import EXTERNAL, NEW, OLD, STACKED, initial
 from tools import state_docs
 
 NODES = ("cp1", "cp2", "cp3", "w1")
@@ -52,3 +56,25 @@ def test_manually_changed_image_is_no_upgrade():
 def test_upgrade_does_not_drop_flags_that_a_restore_rolled_back():
     cluster = RESTORED.edit(encrypts=True).change("cp1", "cp2", "cp3", can_decrypt=True)
     assert "E1081" in [one.code for one in run(cluster, "upgrade").outcome.errors]
+
+
+def test_repair_generates_no_encryption_key():
+    assert run(HALFWAY.edit(encrypts=True).wipe("w1")).plan["encryption"]["source"] == ""
+
+
+def test_repair_does_not_spread_a_wrong_encryption_key():
+    encrypted = HALFWAY.change("cp1", "cp2", "cp3", can_decrypt=True).write(is_encrypted=True, has_encryption_flag=True)
+    context = run(encrypted.wipe("w1")).context
+    stale = replace(context.facts["cp1"], encryption=secret_encryption.State("stale", True))
+    context = replace(context, facts={**context.facts, "cp1": stale})
+    assert [one.code for one in report.check_hosts(context).errors] == ["E1095"]
+    assert context.plan["encryption"]["copy_to"] == []
+
+
+def test_certificates_can_be_renewed_during_a_restore():
+    assert not run(initial(STACKED).change("cp1", "cp2", "cp3", is_restoring=True), "renew_certs").outcome.errors
+
+
+def test_advice_keeps_external_etcd_that_is_only_stopped():
+    (error,) = run(initial(EXTERNAL).wipe("cp1", "cp2").change("etcd1", "etcd2", is_stopped=True)).outcome.errors
+    assert "kube_restore_keep_etcd" in error.routes[0].steps[0].variables

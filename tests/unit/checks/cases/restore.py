@@ -72,4 +72,7 @@ WRONG = [
     Case("E2364", unreachable("cp2"), "cluster", "-e kube_confirm_lost=cp2", restoring, fix=repaired),
 ]
 
-RIGHT: dict[str, Callable[[], World]] = {}
+OTHER_NAMES = {"members": [{"name": f"infra{n}", "peer_urls": [f"https://infra{n}:2380"]} for n in (1, 2, 3)]}
+RIGHT: dict[str, Callable[[], World]] = {
+    "etcd members with names of their own": lambda: changed(external, fact("cp1", "cluster", "etcd", OTHER_NAMES))
+}
