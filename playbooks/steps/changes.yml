@@ -1,5 +1,6 @@
 ---
 # Applies changed settings to existing nodes, before new ones join.
+# A host stays in the groups of an earlier plan, so each play also checks its action in the current one.
 
 # The first play tests kubelet settings on a canary worker. Check mode skips it, because later plays show the same change.
 # If API servers are about to verify kubelet certificates, the control planes follow one at a time, then the workers in batches.
@@ -47,6 +48,7 @@
         tasks_from: change
       vars:
         control_plane_documents: "{{ quorum_host.documents }}"
+      when: quorum_host.action == 'change_control_plane'
 
 - name: Stop if a control plane became unreachable before it was reconfigured
   ansible.builtin.import_playbook: require_reachable.yml
@@ -97,3 +99,4 @@
         tasks_from: change
       vars:
         worker_documents: "{{ quorum_host.documents }}"
+      when: quorum_host.action == 'change_worker'

@@ -152,6 +152,8 @@ def run(params: Json, check_mode: bool, kubectl: Kubectl | None, host: Host) -> 
 
 def converge(params: Json, check_mode: bool, kubectl: Kubectl | None, host: Host) -> dict[str, list[str]]:
     """Apply the settings that differ from the desired configuration, and return the changes by part."""
+    if not params["documents"] and params["part"] != FILES:
+        raise QuorumError("E2151", "documents is empty, which would remove all settings", "pass the kubeadm documents")
     desired = drift.desired_configuration(params["documents"])
     patch = host.node_kubelet_settings() if params.get("kubelet_patch") is None else params["kubelet_patch"]
     desired = replace(desired, kubelet_args=params["kubelet_extra_args"], kubelet_patch=patch)

@@ -610,3 +610,8 @@ def test_etcd_is_never_started_on_another_directory(fake: Fake, patched: bool) -
     with pytest.raises(QuorumError, match="E2576"):
         fake.change()
     assert (fake.ran, bool(fake.tried)) == ([], patched)
+
+
+def test_empty_documents_are_refused():
+    with pytest.raises(QuorumError, match="E2151"):
+        module.converge({"documents": [], "part": "host"}, False, None, None)
