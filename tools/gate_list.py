@@ -167,6 +167,13 @@ GATES: tuple[Gate, ...] = (
     Gate(
         "unit", "unit", "the unit tests pass", (PYTHON, *UNIT_TESTS), 20, environment=(("PYTHONDONTWRITEBYTECODE", ""),)
     ),
+    Gate(
+        "dead-ends",
+        "unit",
+        "from every simulated state, the printed advice leads to a healthy cluster",
+        (PYTHON, "-m", "pytest", "tests/dead_ends", "-qrfP", "--numprocesses=3", "--dist=loadgroup"),
+        15,
+    ),
     Gate("artefact", "artefact", "the collection builds, installs and is found", (PYTHON, "-m", "tools.artefact"), 3),
     Gate(
         "lab-mirror",

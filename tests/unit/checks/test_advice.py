@@ -61,7 +61,7 @@ def write(made: World, finding: Finding, name: str, key: str, value: Any) -> Non
 
 def ways(finding: Finding, made: World) -> Iterator[Change]:
     """Yield what the message itself says to write, rename, remove or add, each as a change."""
-    if routes := routes_of(finding.fix):  # tests/unit/recovery follows those that run playbooks
+    if routes := routes_of(finding.fix):  # tests/dead_ends follows those that run playbooks
         for route in (one for one in routes if all(isinstance(step, SetVariable) for step in one.steps)):
             yield both(*(partial(World.set, name=step.name, value=step.value) for step in route.steps))
         return

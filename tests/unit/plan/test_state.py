@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""What a run that only repairs does, and leaves alone. tests/unit/recovery covers the ways through the states."""
+"""What a run that only repairs does, and leaves alone. tests/dead_ends covers the ways through the states."""
 
 from dataclasses import replace
 
