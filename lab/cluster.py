@@ -130,7 +130,7 @@ def _isolate(cluster: Cluster) -> None:
     """Let the nodes reach nothing outside of the lab but Debian's packages and name servers, and their source."""
     states = nodes.states(cluster.name)
     containers = {node: nodes.container_name(cluster.name, node.name) for node in cluster.topology.nodes}
-    running = [node for node, name in containers.items() if states.get(name) == "running"]
+    running = [node for node, name in containers.items() if states.get(name) not in ("exited", "stopped")]
     allowed = isolation.destinations(containers[running[0]])
     allowed += DESTINATIONS if is_public(cluster.name) else ()
     isolation.restrict(networks.bridge(cluster.name), allowed, dual_stack=cluster.topology.dual_stack)

@@ -29,6 +29,9 @@
         tasks_from: lock
       vars:
         preflight_control_planes: "{{ __control_planes }}"
+    - name: Record the node names
+      ansible.builtin.set_fact:
+        __reset_node_name: "{{ kube_node_name | default(inventory_hostname) }}"
     - name: Ask etcd for its members
       ansible.builtin.import_role:
         name: quorum.kubernetes.reset

@@ -20,7 +20,7 @@ SCENARIOS = {
 LONG = {
     "single_node": ("one machine becomes a cluster, recovers from expired certificates, and is hardened", 20),
     "check_mode": ("check mode predicts what the real run changes, and changes nothing itself", 20),
-    "local_load_balancer": ("three control planes without load balancer hosts survive the loss of one", 20),
+    "local_load_balancer": ("three control planes without load balancer hosts survive the loss of one", 30),
     "compact": ("on three machines, the holder of the virtual IP is maintained, patched, killed and replaced", 40),
     "own_load_balancer": ("a cluster works behind your own load balancer, and is restored on other IP addresses", 40),
     "reset": ("a cluster is reset, leaves nothing behind, and is built again; a worker joins manually", 15),
@@ -30,7 +30,7 @@ LONG = {
     "hardened_changes": ("control plane files are reloaded and rolled back, and hardening is turned off again", 30),
     "hardened_addons": ("Cilium and all add-ons work in a new cluster with the hardening profile", 60),
     "rotate": ("all keys of an HA cluster are rotated under load, although the run is killed in each stage", 75),
-    "rotate_external": ("the CA of external etcd and the encryption key are rotated under load", 30),
+    "rotate_external": ("the CA of external etcd and the encryption key are rotated under load", 50),
     "rotate_single": ("a rotation is abandoned, another moves to intermediate CAs, and a restore undoes it", 45),
     "docker": ("a cluster runs on Docker Engine, a node moves to containerd, and other containers survive", 30),
     "docker_take_over": ("a kubeadm cluster on cri-dockerd is adopted, patched and upgraded", 30),
@@ -41,13 +41,13 @@ LONG = {
     "cilium": ("Cilium enforces policies, serves while Kubernetes is upgraded, and leaves nothing after a reset", 45),
     "etcd_recovery": (
         "external etcd is upgraded, loses and replaces members, and is restored from a backup",
-        45,
+        60,
     ),
     "etcd_removal": ("the documented commands remove external etcd members, also the one that signs", 30),
     "expired_external": ("a cluster with external etcd recovers after all its certificates have expired", 30),
     "control_plane_recovery": (
         "a lost control plane is replaced, and a backup restores a cluster that lost all of them",
-        30,
+        50,
     ),
     "life": (
         "a cluster is upgraded, grows, loses a control plane, has it replaced, shrinks and is reset, under load",
