@@ -22,7 +22,7 @@ PACKAGES = (*sorted(path.name[1:] for path in ROOT.glob("plugins/module_utils/_[
 EXCLUDED = (
     *("host/test_apparmor", "network/test_balancer_files", "runtime/test_containerd_edits", "runtime/test_toml"),
     *("runtime/test_registry_access", "runtime/test_registry_mirrors", "host/test_runtime"),
-    *("adoption/test_node", "pki/test_kubelet_certificates"),
+    *("adoption/test_node", "pki/test_kubelet_certificates", "rotation/test_joining", "rotation/test_replacements"),
     *("modules/test_admin_kubeconfig", "modules/test_cluster_manifests", "modules/test_kube_health"),
 )
 #: These decode facts or run Ansible, which only the controller does.
