@@ -32,6 +32,7 @@ Sequence = list[tuple[events.Event, Kill | None]]
 
 #: Sequences that once were dead ends. Their names can be used as seeds.
 NAMED = {
+    "rotation": [("rotation", Kill(2, text="PLAY [Perform the stage switch]")), ("cp3 is replaced", None)],
     "upgrade": [
         ("upgrade", Kill(2, text="PLAY [Upgrade the control planes]")),
         ("cp3 is replaced", None),
@@ -40,7 +41,7 @@ NAMED = {
         ("encryption", None),
         ("w1 is replaced", None),
         ("restore", None),
-    ]
+    ],
 }
 
 
