@@ -22,7 +22,7 @@ LAYOUT, EVENTS = sequences.of(SEED)
 @pytest.fixture
 def site():
     logs, lab = ROOT / "build" / "chaos" / SEED, Lab(LAYOUT, "chaos")
-    shutil.rmtree(logs, ignore_errors=True)
+    shutil.rmtree(logs, ignore_errors=True)  # absent on a seed's first run
     logs.mkdir(parents=True)
     print(f"Seed {SEED} on {LAYOUT}, with logs in {logs}: {'; '.join(event.name for event, _kill in EVENTS)}")
     lab.down()

@@ -72,7 +72,7 @@ def copy(source: Source, target: str) -> None:
     """
     unfinished = shutil.ignore_patterns("*.tmp")
     for _attempt in range(COPY_ATTEMPTS):
-        shutil.rmtree(target, ignore_errors=True)
+        shutil.rmtree(target, ignore_errors=True)  # absent on the first attempt
         shutil.copytree(source.snap, os.path.join(target, "snap"), ignore=unfinished)
         shutil.copytree(source.wal, os.path.join(target, "wal"), ignore=unfinished)
         if filecmp.cmp(source.database, os.path.join(target, "snap", "db"), shallow=False):

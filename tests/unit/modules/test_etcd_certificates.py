@@ -211,7 +211,7 @@ def test_key_permissions_are_corrected(site: Site, tmp_path: Path) -> None:
 def test_the_member_that_created_the_ca_is_replaced(site: Site, tmp_path: Path, is_custom: bool) -> None:
     keys = set()
     for signer, recipient in (("etcd1", "etcd2"), ("etcd2", "etcd1")):
-        shutil.rmtree(tmp_path / "etcd1", ignore_errors=True)
+        shutil.rmtree(tmp_path / "etcd1", ignore_errors=True)  # absent in the first round
         plan = site.plan()
         assert (plan["host"], plan["recipients"]) == (signer, [recipient])
         signed = site.sign(plan, **(intermediate() if is_custom else {}))
