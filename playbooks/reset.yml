@@ -29,15 +29,13 @@
         tasks_from: lock
       vars:
         preflight_control_planes: "{{ __control_planes }}"
-    - name: Record the node names
-      ansible.builtin.set_fact:
-        __reset_node_name: "{{ kube_node_name | default(inventory_hostname) }}"
     - name: Ask etcd for its members
       ansible.builtin.import_role:
         name: quorum.kubernetes.reset
         tasks_from: members
       vars:
         __reset_members: "{{ __etcd_hosts or __control_planes }}"
+        __reset_own_node_name: "{{ kube_node_name | default(inventory_hostname) }}"
         __reset_node_names: "{{ __nodes + __nodes | map('extract', hostvars) | map(attribute='__reset_node_name', default='') | list }}"
         __nodes: "{{ __control_planes + groups['kube_node'] | default([]) }}"
         __reset_is_external: "{{ __etcd_hosts | length > 0 }}"

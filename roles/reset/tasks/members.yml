@@ -1,6 +1,10 @@
 # Asks etcd for its members and Nodes, because the inventory may be outdated and --limit hides hosts.
-# The playbook sets __reset_members (the hosts with etcd), __reset_node_names and __reset_is_external.
+# The playbook sets __reset_members (the hosts with etcd), __reset_own_node_name, __reset_node_names and __reset_is_external.
 ---
+- name: Members | Record this host's node name
+  ansible.builtin.set_fact:
+    __reset_node_name: "{{ __reset_own_node_name }}"
+
 # Inside the loop, the registered variable holds the result of the previous item.
 - name: Members | Query etcd until a member reports a quorum
   quorum.kubernetes.etcd_info:

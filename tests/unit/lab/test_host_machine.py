@@ -25,7 +25,8 @@ def test_only_cgroup_v2_changes_how_a_node_starts(
     monkeypatch.setattr(system, "has_cgroup_v2", lambda: v2)
     monkeypatch.setattr(system, "sysctl", lambda _name: "32768")
     monkeypatch.setattr(resource, "getrlimit", lambda _kind: (1, hard))
-    argv = start_arguments("demo", TOPOLOGIES["single"].nodes[0], [], "net", "image", DEBIAN_12, sudo_password=False)
+    node = TOPOLOGIES["single"].nodes[0]
+    argv = start_arguments("demo", node, ["192.0.2.1"], "net", "image", DEBIAN_12, sudo_password=False)
     assert [word for word in argv if word.startswith("nproc=")] == [f"nproc={limit}:{limit}"]
     assert ("--pids-limit=-1" in argv) == v2
     assert argv[argv.index("image") + 1] == ("/bin/sh" if v2 else "/sbin/init")
