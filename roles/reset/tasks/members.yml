@@ -3,7 +3,7 @@
 ---
 - name: Members | Record this host's node name
   ansible.builtin.set_fact:
-    __reset_node_name: "{{ __reset_own_node_name }}"
+    __reset_node_name: "{{ __reset_own_node_name | default(inventory_hostname) }}"
 
 # Inside the loop, the registered variable holds the result of the previous item.
 - name: Members | Query etcd until a member reports a quorum

@@ -70,7 +70,6 @@ def test_a_reset_takes_quorum_and_hosts_from_etcd(error):
     variables = {
         "__reset_etcd": {"results": [{"unreachable": True}, {"members": members, "nodes": ["first", "w1", "w2"]}]},
         "__reset_members": ["cp1"],
-        "__reset_own_node_name": "first",
         "__reset_node_names": ["first", "w1"],
     }
     assert render("reset", "[__reset_has_quorum, __reset_unlisted]", **variables) == [not error, ["cp2", "w2"]]
