@@ -1,0 +1,55 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+"""Output for large clusters: the progress of a running module, and summaries of long lists."""
+
+from __future__ import annotations
+
+import atexit
+import contextlib
+import os
+from collections.abc import Sequence
+
+DIRECTORY = "/run/quorum"
+#: The environment variable in which the action plugin names the file that it reads during a slow task.
+VARIABLE = "QUORUM_PROGRESS"
+MAX_LENGTH = 200
+
+
+def report(text: str) -> None:
+    """Record what the module is doing, such as "Rewrote 500 of 20000 Secrets". The text must not contain secrets.
+
+    Never raises, and costs one write to a tmpfs, so any loop may call it. Does nothing outside a watched task.
+    """
+    if path := os.environ.get(VARIABLE):
+        atexit.unregister(_remove)
+        atexit.register(_remove, path)
+        _write(path, text if len(text) <= MAX_LENGTH else f"{text[: MAX_LENGTH - 3]}...")
+
+
+def summarize(lines: Sequence[str], name: str, limit: int = 10, directory: str = "") -> list[str]:
+    """Return a short list unchanged. Of a long one, return `limit` lines and one that names the file with all.
+
+    The file is NAME.txt on this machine, by default on a tmpfs. If it cannot be written, the rest is only counted.
+    """
+    if len(lines) <= limit + 1:
+        return list(lines)
+    path, rest = os.path.join(directory or DIRECTORY, f"{name}.txt"), f"and {len(lines) - limit} more"
+    if _write(path, "\n".join(lines)):
+        rest += f" (full list: {path} on {os.uname().nodename})"
+    return [*lines[:limit], rest]
+
+
+def _write(path: str, text: str) -> bool:
+    try:
+        os.makedirs(os.path.dirname(path), mode=0o700, exist_ok=True)
+        with open(os.open(path, os.O_WRONLY | os.O_CREAT | os.O_TRUNC | os.O_NOFOLLOW, 0o600), "wb") as stream:
+            stream.write(f"{text}\n".encode(errors="replace"))
+    except OSError:
+        return False
+    return True
+
+
+def _remove(path: str) -> None:
+    with contextlib.suppress(OSError):
+        os.unlink(path)
