@@ -10,15 +10,19 @@ may still send a request to an API server that is shutting down.
 from __future__ import annotations
 
 import builtins
+import contextlib
 import json
 import re
 import time
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from typing import Callable, cast
+from urllib.parse import urlencode
 
 from .._core.errors import QuorumError
-from .._core.module import Json
+from .._core.module import Json, warn
 from .._core.runner import RC_TIMEOUT, Result, Runner
+from . import admission
+from .connection import FALLBACK_ERRORS, Connection
 from .schema import ConfigMap, Event, Lease, Node, Pod, Service, Workload
 
 ADMIN_KUBECONFIG = "/etc/kubernetes/admin.conf"
@@ -26,6 +30,12 @@ FIELD_MANAGER = "quorum.kubernetes"
 _OUTPUT_FIX = "check that kubectl on this host is the packaged binary, not a wrapper that changes its output"
 #: An empty local patch converts YAML to JSON.
 TO_JSON = ("patch", "--local", "-f", "-", "--type=merge", "-p", "{}", "-o", "json")
+#: The API limits a page by its number of objects, so that number is adapted to their size.
+PAGE_OBJECTS = 500
+PAGE_BYTES = 2 << 20
+#: A larger page is abandoned and requested again with fewer objects.
+MAX_PAGE_BYTES = 8 << 20
+_WRITES = ("annotate", "apply", "create", "delete", "label", "patch", "replace", "rollout", "scale", "taint")
 
 # kubectl's errors when the API server is unreachable or shutting down.
 CONNECTION_ERRORS = (
@@ -59,6 +69,8 @@ CONNECTION_ERRORS = (
 
 def is_connection_error(result: Result) -> bool:
     """Whether kubectl failed to reach a working API server, so that a retry may succeed."""
+    if admission.rejection(result):  # it may quote the API server's own connection error
+        return False
     return result.rc == RC_TIMEOUT or (not result.ok and any(one in result.stderr.lower() for one in CONNECTION_ERRORS))
 
 
@@ -83,8 +95,7 @@ class Kubectl:
         sleep: Callable[[float], None] = time.sleep,
     ) -> None:
         self._runner = runner
-        self._kubeconfig = kubeconfig
-        self._server = server
+        self._connection = Connection(kubeconfig, server, request_timeout)
         self._base_command = ["kubectl", "--kubeconfig", kubeconfig, f"--request-timeout={request_timeout}s"]
         if server:
             self._base_command += ["--server", server]
@@ -106,7 +117,14 @@ class Kubectl:
 
     def run_once(self, arguments: Sequence[str], stdin: str | None = None) -> Result:
         """Run kubectl exactly once, for calls that must not be repeated."""
-        return self._runner.run(self._base_command + list(arguments), stdin=stdin, timeout=self._request_timeout * 6.0)
+        result = self._runner.run(
+            self._base_command + list(arguments), stdin=stdin, timeout=self._request_timeout * 6.0
+        )
+        # Dry runs are probes and comparisons, which would repeat their warnings in every run.
+        if arguments[0] in _WRITES and not any("--dry-run" in one or "dryRun=" in one for one in arguments):
+            for warning in admission.warnings(result):
+                warn(f"W2016 the API server warns about kubectl {arguments[0]}: {warning}")
+        return result
 
     def checked(self, arguments: Sequence[str], stdin: str | None = None) -> Result:
         """Like `run`, but raise QuorumError if kubectl fails."""
@@ -135,6 +153,30 @@ class Kubectl:
             arguments += [f"--field-selector={fields}", *([] if namespace else ["--all-namespaces"])]
         items = _parse_object(self.checked(arguments).stdout).get("items", [])
         return [item for item in items if isinstance(item, dict)]
+
+    def each(self, path: str, selector: str = "", fields: str = "", metadata_only: bool = False) -> Iterator[Json]:
+        """Yield the objects of an API path, such as /api/v1/pods, with only one page in memory.
+
+        They have no managedFields. A list that outlasts a compaction of etcd continues at a newer revision.
+        """
+        return _paged(lambda page: self._page(page, metadata_only), path, selector, fields, metadata_only)
+
+    def _page(self, path: str, metadata_only: bool) -> tuple[Json, int] | None:
+        with contextlib.suppress(*FALLBACK_ERRORS):
+            return self._direct_page(path, metadata_only)
+        text = self.checked(["get", "--raw", path]).stdout
+        return _parse_object(text), len(text)
+
+    def _direct_page(self, path: str, metadata_only: bool = False) -> tuple[Json, int] | None:
+        body = self._connection.page(path, metadata_only, MAX_PAGE_BYTES)
+        if body is None:
+            if path.endswith("limit=1"):
+                raise ValueError("a single object exceeds the size of a page")
+            return None
+        page = json.loads(body)
+        if page["kind"] == "Status" and not page["metadata"].get("continue"):
+            raise ValueError("the list cannot be continued")
+        return page, len(body)
 
     def node(self, name: str) -> Node | None:
         return cast("Node | None", self.get("node", name))
@@ -215,10 +257,37 @@ class Kubectl:
             self.checked(["delete", resource, *names, *options])
 
 
+def _paged(
+    read: Callable[[str], tuple[Json, int] | None], path: str, selector: str, fields: str, metadata_only: bool = False
+) -> Iterator[Json]:
+    """Follow a list's continue tokens. `read` returns a page with its size in bytes, or None if it is too large."""
+    limit, token = PAGE_OBJECTS, ""
+    while True:
+        query = {"labelSelector": selector, "fieldSelector": fields, "continue": token, "limit": limit}
+        response = read(f"{path}?{urlencode({key: value for key, value in query.items() if value})}")
+        if response is None:
+            limit = max(1, limit // 8)
+            continue
+        page, size = response
+        items, token = page.get("items") or [], page.get("metadata", {}).get("continue", "")
+        if items:
+            limit = max(1, min(PAGE_OBJECTS, PAGE_BYTES * len(items) // size))
+        # The API states these only on the list.
+        kind = {key: page[key].removesuffix("List") for key in ("apiVersion", "kind") if key in page}
+        while items:
+            item = items.pop(0)
+            item.get("metadata", {}).pop("managedFields", None)
+            yield {"metadata": item["metadata"]} if metadata_only else {**kind, **item}
+        if not token:
+            return
+
+
 def kubectl_error(arguments: Sequence[str], result: Result) -> QuorumError:
     """The error for a failed kubectl call, with a fix that fits the cause."""
     # A long list of resource types would hide the cause.
     command = " ".join(re.sub(",.*", ",...", word) for word in arguments[:3] if not word.startswith("-"))
+    if rejection := admission.rejection(result):
+        return rejection.error(f"kubectl {command}")
     if is_connection_error(result) and "(Forbidden)" not in result.stderr:
         return QuorumError(
             "E2011",

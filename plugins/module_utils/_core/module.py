@@ -16,6 +16,9 @@ Json = dict[str, Any]
 Result = dict[str, object]
 """The dictionary that a module returns to Ansible."""
 
+MAX_DEFERRED_WARNINGS = 10
+_deferred_warnings: list[str] = []
+
 
 class Reporter(Protocol):
     """The part of AnsibleModule that reports warnings and exits."""
@@ -38,13 +41,22 @@ def require(params: Mapping[str, object], *names: str) -> None:
         raise QuorumError("E2014", f"missing required arguments: {', '.join(missing)}", "add them to the task")
 
 
+def warn(warning: str) -> None:
+    """Have `finish` report a warning, even if the module fails. Duplicates and all but the first few are dropped."""
+    if warning not in _deferred_warnings and len(_deferred_warnings) < MAX_DEFERRED_WARNINGS:
+        _deferred_warnings.append(warning)
+
+
 def finish(module: Reporter, work: Callable[[], Mapping[str, object]]) -> None:
     """Call `work` and exit the module with its result; a QuorumError becomes the failure message and its code."""
+    _deferred_warnings.clear()
     try:
         result = dict(work())
     except QuorumError as error:
+        for warning in _deferred_warnings:
+            module.warn(warning)
         module.fail_json(msg=str(error), code=error.code)
     else:
-        for warning in cast("Sequence[str]", result.pop("warnings", ())):
+        for warning in (*_deferred_warnings, *cast("Sequence[str]", result.pop("warnings", ()))):
             module.warn(warning)
         module.exit_json(**result)

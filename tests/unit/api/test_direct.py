@@ -13,6 +13,7 @@ from http.server import BaseHTTPRequestHandler, HTTPServer
 
 import pytest
 import yaml
+from ansible_collections.quorum.kubernetes.plugins.module_utils._api import connection
 from ansible_collections.quorum.kubernetes.plugins.module_utils._api.direct import DirectKubectl
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
@@ -98,7 +99,7 @@ def test_the_given_server_is_queried_instead_of_the_endpoint(tmp_path, api):
 
 
 def test_a_slow_server_is_awaited_unless_the_endpoint_may_lead_to_another(tmp_path, api, monkeypatch):
-    monkeypatch.setattr(f"{DirectKubectl.__module__}.TIMEOUT_SECONDS", 0.1)
+    monkeypatch.setattr(connection, "TIMEOUT_SECONDS", 0.1)
     assert kubectl(tmp_path, *api).get("configmap", "slow", "shop") == OF_KUBECTL
     assert kubectl(tmp_path, *api, server=api[0]["server"]).get("configmap", "slow", "shop") == MAP
 

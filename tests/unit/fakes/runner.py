@@ -9,6 +9,7 @@ import json
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Optional, Union
+from urllib.parse import parse_qsl
 
 import yaml
 from ansible_collections.quorum.kubernetes.plugins.module_utils._api.kubectl import Kubectl
@@ -35,7 +36,8 @@ class FakeRunner:
     """Responds by the longest rule whose words all occur in argv in order. ``otherwise`` runs other commands.
 
     A rule's responses are used in turn, and the last one repeats: ``fake.on("kubectl get node", a, b)``. Without
-    ``otherwise``, an unmatched command exits with 127.
+    ``otherwise``, an unmatched command exits with 127. A page of ``Kubectl.each`` matches a rule for its path
+    without the query, or else one for the equivalent ``kubectl get RESOURCE``.
     """
 
     def __init__(self, otherwise: Runner | None = None) -> None:
@@ -58,18 +60,35 @@ class FakeRunner:
         """Record the call and answer by the rules."""
         call = Call(list(argv), stdin, dict(env or {}))
         self.calls.append(call)
-        matching = [rule for rule in self._rules if _in_order(rule[0], call.argv)]
+        forms = (call.argv, [word.partition("?")[0] for word in call.argv], as_get(call.argv))
+        matching = [(*rule, form) for form in forms for rule in self._rules if _in_order(rule[0], form)]
         if not matching and self._otherwise is not None:
             return self._otherwise.run(argv, stdin, env, timeout)
         if not matching:
             return Result(127, "", f"{argv[0]}: not faked: {call.line}")
-        answers = max(matching, key=lambda rule: len(rule[0]))[1]
+        _words, answers, form = max(matching, key=lambda rule: len(rule[0]))
         answer = answers.pop(0) if len(answers) > 1 else answers[0]
-        return answer if isinstance(answer, Result) else answer(call.argv, stdin)
+        return answer if isinstance(answer, Result) else answer(form if form is forms[2] else call.argv, stdin)
 
     def lines(self) -> list[str]:
         """All commands so far, one string each."""
         return [call.line for call in self.calls]
+
+
+def as_get(argv: Sequence[str]) -> list[str]:
+    """Translate the request for a page into the equivalent ``kubectl get RESOURCE``. Other commands stay as they are."""
+    if list(argv[-3:-1]) != ["get", "--raw"] or "limit=" not in argv[-1]:
+        return list(argv)
+    path, _, text = argv[-1].partition("?")
+    query, (*_, scope, namespace, resource) = dict(parse_qsl(text)), path.split("/")
+    return [
+        *argv[:-2],
+        *(resource, "-o", "json"),
+        *(["-n", namespace] if scope == "namespaces" else []),
+        *(["-l", query["labelSelector"]] if "labelSelector" in query else []),
+        *([f"--field-selector={query['fieldSelector']}"] if "fieldSelector" in query else []),
+        *([] if scope == "namespaces" else ["--all-namespaces"]),
+    ]
 
 
 def read_yaml(_argv: list[str], stdin: str | None) -> Result:
