@@ -1,0 +1,178 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+"""Whether the API server would admit the replacement of a pod, established with a server-side dry run.
+
+The request imitates the controller's: a running pod has already been mutated, and policies may depend on the user.
+"""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Iterable, Mapping
+from decimal import Decimal
+from typing import cast
+
+from .._core import quantities
+from .._core.errors import QuorumError, one_line
+from .._core.module import Json
+from . import workloads
+from .kubectl import Kubectl, is_connection_error, kubectl_error
+from .schema import Pod
+from .workloads import Owner
+
+WEBHOOK_DOWN = "failed calling webhook"
+#: The service accounts in kube-system that create pods.
+_CONTROLLERS = {
+    "Deployment": "replicaset-controller",
+    "ReplicaSet": "replicaset-controller",
+    "ReplicationController": "replication-controller",
+    "StatefulSet": "statefulset-controller",
+    "DaemonSet": "daemon-set-controller",
+    "Job": "job-controller",
+}
+_REJECTED = re.compile(rf"is forbidden: |denied (the )?request|{WEBHOOK_DOWN}")
+_UNAUTHORIZED = re.compile(r'User "[^"]*" cannot (impersonate|create) resource')
+#: The rejections that do not depend on how an operator builds its pods, or on its identity.
+_REJECTS_ANY_COPY = re.compile(rf"{WEBHOOK_DOWN}|(exceeded|failed) quota|violates PodSecurity")
+_QUOTA = re.compile(r"exceeded quota: \S+, requested: (\S+), used: (\S+), limited: (\S+)")
+_MAX_LISTED = 5
+
+
+def rejections(kubectl: Kubectl, pods: Iterable[Pod]) -> dict[Owner, str]:
+    """Why replacements would be rejected, by workload. Pods that are not ready have nothing to lose."""
+    samples = {workloads.controller(pod): pod for pod in pods if workloads.is_serving(pod)}
+    return {owner: why for pod in samples.values() if (owner := workloads.of(pod)) and (why := rejection(kubectl, pod))}
+
+
+def error(rejected: Mapping[Owner, str]) -> QuorumError:
+    reasons = [f"{owner}: {why}" for owner, why in rejected.items()]
+    more = f"; and {len(reasons) - _MAX_LISTED} more" if len(reasons) > _MAX_LISTED else ""
+    return QuorumError(
+        "E2507",
+        f"replacement pods would be rejected: {'; '.join(reasons[:_MAX_LISTED])}{more}",
+        "repair the webhook or satisfy the policy or quota, then run again; or set kube_allow_workload_downtime=true",
+    )
+
+
+def rejection(kubectl: Kubectl, pod: Pod) -> str:
+    """The API server's reason to reject the pod's replacement, or "" if none is known."""
+    owner, old = workloads.controller(pod), cast("Json", pod)
+    if owner is None:
+        return ""
+    if owner.kind not in _CONTROLLERS or owner.group not in workloads.BUILT_IN_GROUPS:
+        why = _dry_run(kubectl, owner.namespace, _copy(old), "")
+        why = why if _REJECTS_ANY_COPY.search(why) else ""
+    elif found := workloads.read(kubectl, owner):
+        why = _dry_run(kubectl, owner.namespace, _successor(owner, found["spec"], old), owner.kind)
+    else:
+        return ""
+    return "" if _fits_quota(why, old["spec"]) else why
+
+
+def template_rejection(kubectl: Kubectl, workload: Mapping[str, object], replaces: bool = True) -> str:
+    """Like `rejection`, for a Deployment, DaemonSet or Job that need not exist yet.
+
+    With `replaces`, a pod of the same size is deleted first, which frees its share of a quota.
+    """
+    found = cast("Json", workload)
+    metadata, kind = found["metadata"], found["kind"].replace("Deployment", "ReplicaSet")
+    name = metadata.get("name") or metadata["generateName"].rstrip("-")
+    reference = {"apiVersion": "batch/v1" if kind == "Job" else "apps/v1", "kind": kind, "name": name}
+    owners = [{**reference, "uid": metadata.get("uid", "dry-run"), "controller": True}]
+    why = _dry_run(kubectl, metadata["namespace"], _from_template(found["spec"]["template"], name, owners), kind)
+    return "" if replaces and _fits_quota(why, None) else why
+
+
+def _from_template(template: Json, name: str, owners: list[Json]) -> Json:
+    metadata = {key: dict((template.get("metadata") or {}).get(key) or {}) for key in ("labels", "annotations")}
+    return {
+        "metadata": {**metadata, "generateName": f"{name}-", "ownerReferences": owners},
+        "spec": {**template["spec"]},
+    }
+
+
+def _successor(owner: Owner, spec: Json, old: Json) -> Json:
+    pod = _from_template(spec["template"], owner.name, old["metadata"]["ownerReferences"])
+    # Controllers add labels, such as the revision and the index.
+    pod["metadata"]["labels"] = {**old["metadata"].get("labels", {}), **pod["metadata"]["labels"]}
+    if owner.kind == "StatefulSet":
+        # The name is taken, but AlreadyExists is only reported after admission.
+        name = pod["metadata"]["name"] = old["metadata"]["name"]
+        claims = [one["metadata"]["name"] for one in spec.get("volumeClaimTemplates") or ()]
+        volumes = [{"name": one, "persistentVolumeClaim": {"claimName": f"{one}-{name}"}} for one in claims]
+        volumes += [one for one in pod["spec"].get("volumes") or () if one["name"] not in claims]
+        pod["spec"].update(hostname=name, subdomain=spec.get("serviceName", ""), volumes=volumes)
+    return pod
+
+
+def _copy(old: Json) -> Json:
+    added_later = ("nodeName", "ephemeralContainers", "priority", "preemptionPolicy", "overhead")
+    return {
+        "metadata": {key: old["metadata"].get(key) for key in ("name", "labels", "annotations", "ownerReferences")},
+        "spec": {key: value for key, value in old["spec"].items() if key not in added_later},
+    }
+
+
+def _dry_run(kubectl: Kubectl, namespace: str, pod: Json, kind: str) -> str:
+    """A webhook that does not support dry runs gives no verdict, and a terminating namespace needs no pods."""
+    # A webhook may take 30 s to time out, and only then is it named.
+    arguments = [
+        "create",
+        "--raw",
+        f"/api/v1/namespaces/{namespace}/pods?dryRun=All",
+        "-f",
+        "-",
+        "--request-timeout=40s",
+    ]
+    arguments += [f"--as=system:serviceaccount:kube-system:{_CONTROLLERS[kind]}"] if kind else []
+    result = kubectl.run(arguments, json.dumps({"apiVersion": "v1", "kind": "Pod", **pod}))
+    message = one_line(re.sub(r"(?m)^Warning: .*", "", result.stderr))
+    if result.ok or "because it is being terminated" in message:
+        return ""
+    if _UNAUTHORIZED.search(message):
+        return _dry_run(kubectl, namespace, pod, "") if kind else ""
+    if _REJECTED.search(message):
+        return re.sub(
+            r'^(Error from server[^:]*: |Internal error occurred: |(The )?pods "[^"]*" is \w+[: ]+)+', "", message
+        )
+    if is_connection_error(result):
+        raise kubectl_error(arguments, result)
+    return ""
+
+
+def _fits_quota(why: str, old_spec: Json | None) -> bool:
+    """Whether a quota is exceeded only while the old pod exists. Quotas are the last step of admission."""
+    match = _QUOTA.search(why)
+    if not match:
+        return False
+    requested, used, limit = (
+        {name: _amount(text) for name, text in re.findall(r"([^,=]+)=([^,]+)", group)} for group in match.groups()
+    )
+    return all(
+        used[name] + amount - (_usage(old_spec, name) if old_spec else amount) <= limit[name]
+        for name, amount in requested.items()
+    )
+
+
+def _usage(spec: Json, quota_key: str) -> Decimal:
+    """What a pod counts towards a key such as limits.memory."""
+    if quota_key in ("pods", "count/pods"):
+        return Decimal(1)
+    section = "limits" if quota_key.startswith("limits.") else "requests"
+    resource = quota_key.removeprefix(f"{section}.")
+
+    def amount(holder: Json) -> Decimal:
+        return _amount(holder.get("resources", {}).get(section, {}).get(resource))
+
+    sidecars = peak = Decimal(0)
+    for container in spec.get("initContainers") or ():
+        peak = max(peak, sidecars + amount(container))
+        sidecars += amount(container) if container.get("restartPolicy") == "Always" else 0
+    total = amount(spec) or max(peak, sum(map(amount, spec["containers"]), sidecars))
+    return total + _amount(spec.get("overhead", {}).get(resource))
+
+
+def _amount(quantity: object) -> Decimal:
+    return quantities.value(quantity) or Decimal(0)

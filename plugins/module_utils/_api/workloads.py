@@ -1,0 +1,97 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+"""The workload that a pod belongs to, and how many of its pods are ready."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import NamedTuple, cast
+
+from .._core.errors import QuorumError
+from .._core.module import Json
+from .kubectl import Kubectl
+from .pods import is_ready, is_terminating
+from .schema import Pod
+
+_REPLICATED = ("deployments.apps", "replicasets.apps", "statefulsets.apps", "replicationcontrollers")
+BUILT_IN_GROUPS = ("", "apps", "batch")
+
+
+class Owner(NamedTuple):
+    """An object that controls pods. `group` is its API group."""
+
+    group: str
+    kind: str
+    namespace: str
+    name: str
+
+    def __str__(self) -> str:
+        return f"{self.kind} {self.namespace}/{self.name}"
+
+    @property
+    def resource(self) -> str:
+        """Its type for kubectl, which also accepts the singular."""
+        return f"{self.kind.lower()}{'s' * (self.group in BUILT_IN_GROUPS)}.{self.group}".rstrip(".")
+
+
+class Counts(NamedTuple):
+    """`desired` is None if the workload does not state it."""
+
+    ready: int
+    desired: int | None
+
+
+def controller(pod: Pod) -> Owner | None:
+    """The object that would replace the pod, or None for a bare or static pod."""
+    for one in pod["metadata"].get("ownerReferences") or ():
+        if one.get("controller") and one.get("kind") != "Node":
+            group = str(one.get("apiVersion", "")).rpartition("/")[0]
+            return Owner(group, one["kind"], pod["metadata"].get("namespace", ""), one.get("name", ""))
+    return None
+
+
+def of(pod: Pod) -> Owner | None:
+    """Like `controller`, but a Deployment instead of its ReplicaSet, which changes with every rollout."""
+    owner, revision = controller(pod), (pod["metadata"].get("labels") or {}).get("pod-template-hash")
+    if owner and owner.kind == "ReplicaSet" and revision and owner.name.endswith(f"-{revision}"):
+        return owner._replace(kind="Deployment", name=owner.name.removesuffix(f"-{revision}"))
+    return owner
+
+
+def is_serving(pod: Pod) -> bool:
+    return is_ready(pod) and not is_terminating(pod)
+
+
+def runs_to_completion(pod: Pod) -> bool:
+    return (pod.get("spec") or {}).get("restartPolicy", "Always") != "Always"
+
+
+def read(kubectl: Kubectl, owner: Owner) -> Json | None:
+    """The object, or None if it or its CustomResourceDefinition is deleted."""
+    try:
+        found = kubectl.get(owner.resource, owner.name, owner.namespace)
+    except QuorumError as error:
+        if "doesn't have a resource type" in error.problem:
+            return None
+        raise
+    return None if not found or found["metadata"].get("deletionTimestamp") else found
+
+
+def counts(kubectl: Kubectl, owner: Owner, trust_status: bool = True) -> Counts:
+    """A deleted workload desires no pods. Those of an operator are counted, because its status has no common form."""
+    found = read(kubectl, owner)
+    if found is None:
+        return Counts(0, 0)
+    spec, status = found.get("spec") or {}, found.get("status") or {}
+    desired = spec.get("replicas", spec.get("instances", status.get("desiredNumberScheduled")))
+    if trust_status and owner.resource in _REPLICATED:
+        return Counts(status.get("readyReplicas", 0), desired)
+    return Counts(sum(map(is_serving, pods(kubectl, owner))), desired if isinstance(desired, int) else None)
+
+
+def pods(kubectl: Kubectl, owner: Owner) -> Iterator[Pod]:
+    found = read(kubectl, owner) if owner.group == "apps" else None
+    labels = found["spec"]["selector"].get("matchLabels", {}) if found else {}
+    listed = kubectl.each(f"/api/v1/namespaces/{owner.namespace}/pods", ",".join(map("=".join, labels.items())))
+    return (pod for pod in cast("Iterator[Pod]", listed) if of(pod) == owner)
