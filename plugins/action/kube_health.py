@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING
 from ansible.plugins.action import ActionBase
 
 from ..module_utils._core.module import Result
+from ..plugin_utils._actions import slow_tasks
 from ..plugin_utils._actions.controller_action import read_inventory
 from ..plugin_utils._sources.ansible_types import TaskVars
 
@@ -24,7 +25,8 @@ class ActionModule(ActionBase):
 
     def run(self, tmp: str | None = None, task_vars: TaskVars | None = None) -> Result:
         super().run(tmp, task_vars)
-        result: Result = self._execute_module(module_name="quorum.kubernetes.kube_health", task_vars=task_vars)
+        with slow_tasks.show_progress(self, task_vars or {}):
+            result: Result = self._execute_module(module_name="quorum.kubernetes.kube_health", task_vars=task_vars)
         # E2870 already names the cause. The diagnosis would only find the Pending pods that result from it.
         needs_diagnosis = result.get("failed") and result.get("code") not in (None, "", "E2870")
         cause = self._cause(task_vars or {}) if needs_diagnosis else ""

@@ -4,6 +4,7 @@
 """Action plugin of quorum.kubernetes.kube_lock: holds the cluster lock for as long as the run lives.
 
 meta/runtime.yml also routes every module that changes something to this plugin, so that none starts without the lock.
+It shows their progress too.
 """
 
 from __future__ import annotations
@@ -13,7 +14,6 @@ import multiprocessing
 import os
 import time
 from pathlib import Path
-from types import SimpleNamespace
 
 from ansible import constants
 from ansible.errors import AnsibleError
@@ -25,7 +25,7 @@ from ansible.utils.vars import load_extra_vars
 from ..module_utils._core import run_lock
 from ..module_utils._core.errors import QuorumError
 from ..module_utils._core.module import Json, Result
-from ..plugin_utils._actions import run_identity
+from ..plugin_utils._actions import forks, run_identity, slow_tasks
 from ..plugin_utils._actions.lock_keepers import Keepers
 from ..plugin_utils._sources.ansible_types import TaskVars
 
@@ -60,7 +60,8 @@ class ActionModule(normal.ActionModule):
             keepers.confirm()
         except QuorumError as error:
             return {"failed": True, "msg": str(error), "code": error.code}
-        return dict(super().run(tmp, task_vars))
+        with slow_tasks.show_progress(self, task_vars or {}):
+            return dict(super().run(tmp, task_vars))
 
     def _lock(self, keepers: Keepers, task_vars: TaskVars) -> Result:
         keepers.fail_if_lost()
@@ -79,13 +80,13 @@ class ActionModule(normal.ActionModule):
             return {"changed": False} if host in kept else self._call(arguments, task_vars)
 
         def call_from_keeper(state: str) -> Result:
-            # Nothing reads the queue of a worker's messages after the last play, so writing to it could block.
-            Display().set_queue(SimpleNamespace(send_display=lambda *_args, **_kwargs: None))
+            forks.mute()
             return self._call({**arguments, "state": state, "wait": False, "break_lock": ""}, task_vars)
 
         sent = time.time()
         acquire = self._acquire if boolean(arguments.get("required", True)) else self._acquire_if_reachable
-        result = acquire(arguments, task_vars)
+        with slow_tasks.show_progress(self, task_vars):
+            result = acquire(arguments, task_vars)
         if result is None:
             return {"changed": False, "msg": f"{host} is unavailable, and was not locked"}
         if boolean(arguments["keep_alive"]) and not (result.get("failed") or self._task.check_mode):

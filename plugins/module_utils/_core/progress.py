@@ -24,7 +24,8 @@ def report(text: str) -> None:
     if path := os.environ.get(VARIABLE):
         atexit.unregister(_remove)
         atexit.register(_remove, path)
-        _write(path, text if len(text) <= MAX_LENGTH else f"{text[: MAX_LENGTH - 3]}...")
+        line = " ".join(text.split())
+        _write(path, line if len(line) <= MAX_LENGTH else f"{line[: MAX_LENGTH - 3]}...")
 
 
 def summarize(lines: Sequence[str], name: str, limit: int = 10, directory: str = "") -> list[str]:

@@ -8,6 +8,7 @@ from __future__ import annotations
 import time
 from typing import Callable, TypeVar
 
+from . import progress
 from .errors import QuorumError
 
 State = TypeVar("State")
@@ -30,13 +31,18 @@ def wait_until(
     called at least once. On timeout, raises QuorumError with the unmet conditions. `summary` says what did not happen
     in time, such as "the pod did not start", and begins the message.
     """
-    deadline = clock() + timeout
+    deadline, has_waited = clock() + timeout, False
     while True:
         state = observe()
         unmet = missing(state)
         if not unmet:
+            if has_waited:
+                progress.report("")
             return state
         if clock() + interval > deadline:
             prefix = f"{summary} within" if summary else "timed out after"
-            raise QuorumError(code, f"{prefix} {round(timeout, 1):g} s: {'; '.join(unmet)}", fix)
+            details = "; ".join(progress.summarize(unmet, code))
+            raise QuorumError(code, f"{prefix} {round(timeout, 1):g} s: {details}", fix)
+        progress.report(f"Waiting: {'; '.join(unmet)}")
+        has_waited = True
         sleep(interval)

@@ -20,7 +20,6 @@ import contextlib
 import fcntl
 import json
 import os
-import signal
 import time
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -31,6 +30,7 @@ from urllib.parse import quote, unquote
 from ...module_utils._core import run_lock
 from ...module_utils._core.module import Result
 from . import run_identity
+from .forks import fork, run_with_timeout
 
 POLL_SECONDS = 0.1
 
@@ -75,7 +75,7 @@ class Keepers:
         self._record(host, Status(sent, refused=False))
         with self._path(host, "keeper").open("a") as marker:
             if _try_flock(marker):
-                _fork(lambda: self._keep(host, call, marker, sent))
+                fork(lambda: self._keep(host, call, marker, sent))
 
     def stop(self) -> list[str]:
         """Release the lock on all hosts, and return those on which that failed."""
@@ -123,10 +123,10 @@ class Keepers:
         while _is_linked(marker) and run_identity.is_running(self.pid):
             if abs(time.time() - sent) >= pause and not self._loss():  # the clock may be set back
                 sent = time.time()
-                renewed = _run_with_timeout(lambda: self._renew(host, call), self.timing.call)
+                renewed = run_with_timeout(lambda: self._renew(host, call), self.timing.call)
                 pause = self.timing.renew if renewed else self.timing.retry
             time.sleep(POLL_SECONDS)
-        released = _run_with_timeout(lambda: not call("absent").get("failed"), self.timing.call)
+        released = run_with_timeout(lambda: not call("absent").get("failed"), self.timing.call)
         if released:
             self._path(host, "status").unlink()
         return released
@@ -144,31 +144,6 @@ class Keepers:
 
     def _path(self, host: str, suffix: str) -> Path:
         return self.directory / f"{quote(host, safe='')}.{suffix}"
-
-
-def _fork(work: Callable[[], bool]) -> int:
-    """Start `work` in a session of its own, which Ctrl-C does not reach. Its exit status is 0 if it returns True."""
-    if pid := os.fork():
-        return pid
-    succeeded = False
-    try:
-        os.setsid()
-        for number in (signal.SIGINT, signal.SIGTERM):
-            signal.signal(number, signal.SIG_DFL)  # the worker's handlers would signal the worker
-        succeeded = work()
-    finally:
-        os._exit(0 if succeeded else 1)
-
-
-def _run_with_timeout(work: Callable[[], bool], seconds: float) -> bool:
-    """False also if `work` raises or times out. ssh can hang for many minutes on a host that has lost power."""
-
-    def limited() -> bool:
-        signal.signal(signal.SIGALRM, lambda *_: os.killpg(os.getpid(), signal.SIGKILL))
-        signal.setitimer(signal.ITIMER_REAL, seconds)
-        return work()
-
-    return os.waitpid(_fork(limited), 0)[1] == 0
 
 
 def _try_flock(stream: IO[str], kind: int = fcntl.LOCK_EX) -> bool:

@@ -17,6 +17,7 @@ SUDO_TIMEOUT = re.compile("waiting for (privilege escalation|become success)")
 SUDO_FIX = "Fix: on Ubuntu 25.10 and later, set ansible_become_exe: sudo.ws. Otherwise check sudo on the host."
 UNREACHABLE = "E2981 the host is unreachable. Fix: restore its connection or replace it, then run the playbook again."
 CENSORED = "the output is hidden because the task handles a secret (no_log)"
+MAX_NODES = 20  # in the cluster summary
 RECAP = ("ok", "changed", "unreachable", "failed", "skipped", "rescued", "ignored")
 
 
@@ -125,8 +126,13 @@ def cluster_summary(summary: Summary) -> list[str]:
     keys = ("cluster", "version", "endpoint", "kubeconfig")
     lines = [f"  {key:<10}  {value}" for key in keys if (value := summary.get(key))]
     nodes = [node_row(node) for node in summary.get("nodes") or ()]
+    rest = []
+    if len(nodes) > MAX_NODES:
+        nodes.sort(key=lambda row: row[1] == "Ready")
+        ready = sum(row[1] == "Ready" for row in nodes[MAX_NODES:])
+        rest = [f"  and {len(nodes) - MAX_NODES} more ({ready} Ready); kubectl get nodes lists all"]
     if nodes:
-        lines += ["", *columns([("NODE", "STATUS", "ROLES", "VERSION", "INTERNAL-IP"), *nodes])]
+        lines += ["", *columns([("NODE", "STATUS", "ROLES", "VERSION", "INTERNAL-IP"), *nodes[:MAX_NODES]]), *rest]
     next_steps = summary.get("next") or ()
     if next_steps:
         lines += ["", "Next steps", *(f"  {line}" for line in next_steps)]

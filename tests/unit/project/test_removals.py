@@ -178,6 +178,8 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
         "module_utils/_core/long_command.py LongCommand.run: remove_files",
         "module_utils/_core/long_command.py remove_files: remove",
         "module_utils/_core/long_command.py write_private: remove_files",
+        "module_utils/_core/progress.py _remove: os.unlink",
+        "module_utils/_core/progress.py _write: open, os.open",
         "module_utils/_core/run_lock.py LockFile.release: remove_files",
         "module_utils/_core/run_lock.py LockFile._guard: open",
         "module_utils/_core/run_lock.py _replace: os.replace",

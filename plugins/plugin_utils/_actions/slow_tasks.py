@@ -1,0 +1,97 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+"""Shows the progress of a module while it runs.
+
+Ansible delivers a module's output only at its end. So the module writes its progress to a file (_core/progress.py),
+and a thread of the worker reads that file at intervals. A task that ends within one interval costs no round trip.
+
+Connection and become plugins are not thread-safe, so each read happens in a forked process with a time limit. The task
+never waits for it.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import contextvars
+import os
+import tempfile
+import threading
+import time
+from collections.abc import Callable, Iterator
+
+from ansible.plugins.action import ActionBase
+from ansible.utils.display import Display
+
+from ...module_utils._core import progress
+from .._output.status_line import CLEAR
+from .._sources.ansible_types import TaskVars
+from . import forks
+
+INTERVAL_SECONDS, READ_SECONDS = 30.0, 10.0
+#: These start a process for each command. Others may have a socket, which two processes cannot share.
+TRANSPORTS = ("ssh", "local")
+# Erases the timeline's status line. Workers have no terminal, but ansible-playbook imports this file before it forks.
+_PREFIX = CLEAR if os.isatty(2) and os.environ.get("TERM", "dumb") != "dumb" else ""
+
+
+@contextlib.contextmanager
+def show_progress(action: ActionBase, task_vars: TaskVars) -> Iterator[None]:
+    """Print the progress of the modules that `action` runs during the block."""
+    task, started = action._task, time.monotonic()
+    path = f"{progress.DIRECTORY}/progress-{os.urandom(8).hex()}"
+
+    def line() -> str:
+        title = f"{task_vars.get('inventory_hostname')}: {task.name or task.action}"
+        text = "" if task.no_log else _read(action, path)
+        return f"{title} ({time.monotonic() - started:.0f} s): {text or 'still running'}"
+
+    environment = task.environment
+    task.environment = [*(environment if isinstance(environment, list) else [environment]), {progress.VARIABLE: path}]
+    try:
+        with _printing(line):
+            yield
+    finally:
+        task.environment = environment
+
+
+@contextlib.contextmanager
+def _printing(line: Callable[[], str]) -> Iterator[None]:
+    # A worker that exited in the middle of a message would leave the queue of all workers locked.
+    finished, sending = threading.Event(), threading.Lock()
+
+    def repeat() -> None:
+        while not finished.wait(INTERVAL_SECONDS):
+            text = line()
+            with sending:
+                if not finished.is_set():
+                    # Standard output may be JSON, and Ansible does not flush it.
+                    Display().display(f"{_PREFIX}{' ' * 10}{text}", stderr=True, screen_only=True)
+
+    with contextlib.suppress(RuntimeError):  # the limit of threads is reached
+        threading.Thread(target=contextvars.copy_context().run, args=(repeat,), daemon=True).start()
+    try:
+        yield
+    finally:
+        with sending:
+            finished.set()
+
+
+def _read(action: ActionBase, path: str) -> str:
+    """The module's last report, or "" if it has none or the host does not respond."""
+    if action._connection.transport not in TRANSPORTS:
+        return ""
+    try:
+        with tempfile.TemporaryFile(buffering=0) as output:
+
+            def copy() -> bool:
+                forks.mute()
+                result = action._low_level_execute_command(f"cat {path}")
+                # The shell's startup files may print lines before it.
+                return result["rc"] == 0 and bool(output.write(result["stdout_lines"][-1].encode()))
+
+            forks.run_with_timeout(copy, READ_SECONDS)
+            output.seek(0)
+            return "".join(filter(str.isprintable, output.read().decode()))[: progress.MAX_LENGTH]
+    except OSError:
+        return ""
