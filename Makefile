@@ -16,7 +16,7 @@ export PATH := $(CURDIR)/.venv/bin:$(PATH)
 GATES := .venv/bin/python -m tools.gates
 LAB := .venv/bin/python -m lab
 
-.PHONY: help venv lab lab-down test test-clusters test-chaos test-conformance test-long test-newest test-unit test-resume-all test-vm upstream native lint sanity bench bench-upgrade bench-validator bench-scale bench-backup docs site lock release clean
+.PHONY: help venv lab lab-down test test-clusters test-chaos test-conformance test-long test-newest test-unit test-resume-all test-vm upstream native lint sanity bench bench-upgrade bench-validator bench-scale bench-backup bench-large docs site lock release clean
 
 help:  ## List these commands
 	@sed -n 's/^\([a-z-]*\):.*##  *\(.*\)/\1|\2/p' $(MAKEFILE_LIST) | while IFS='|' read -r name text; do \
@@ -91,6 +91,9 @@ bench-backup: venv  ## Measure the memory use of a 300 MiB backup and restore
 
 bench-scale: venv bench-validator bench-backup  ## Run bench-validator and bench-backup, and measure cluster.yml on 50, 200 and 1,000 simulated hosts
 	@.venv/bin/python -m bench.scale
+
+bench-large: venv  ## Measure the playbooks on a real control plane with 500 simulated Nodes and 15,000 pods (OPTIONS=--help)
+	@.venv/bin/python -m bench.large $(OPTIONS)
 
 docs: venv  ## Regenerate the reference pages from the source
 	@.venv/bin/python -m tools.decisions

@@ -31,6 +31,7 @@ FLANNEL_CNI_PLUGIN = "0.9.1"
 FLANNEL_CNI_PLUGIN_TAG = "v1.9.1-flannel3"  # the tag in flannel 0.28's manifest
 CILIUM = "1.20.5"
 HELM = "4.3.0"
+KWOK = "0.8.0"
 AGNHOST_TAG = "2.59"
 CRICTL = "1.37.0"
 DEFAULT_KUBERNETES = versions.DEFAULT
@@ -251,3 +252,8 @@ def helm() -> Component:
     """Return helm, which renders charts."""
     values = {"helm.sh/helm/v4/internal/version.version": f"v{HELM}"}
     return Component("helm", HELM, ("helm.sh/helm/v4/cmd/helm",), values)
+
+
+def kwok() -> Component:
+    """Return kwok, which simulates the kubelets of `make bench-large`."""
+    return Component("kwok", KWOK, ("sigs.k8s.io/kwok/cmd/kwok",))
