@@ -15,6 +15,7 @@ description:
   - Records the objects in the ConfigMap C(kube-system/quorum-addons), and deletes those no longer in O(addons).
   - Never deletes CustomResourceDefinitions, namespaces or volumes, because they hold users' objects and data.
   - Skips an add-on that another tool installed, with a warning.
+  - Neither changes nor deletes what Helm, Argo CD or Flux has taken over, and removes it from the record.
   - Runs on a host with C(kubectl) and a kubeconfig, usually a control plane. Needs no Python library.
 extends_documentation_fragment:
   - quorum.kubernetes.kube_api
@@ -127,9 +128,17 @@ def converge(module: AnsibleModule, kubectl: Kubectl) -> Result:
     markers = {name: addons.unmanaged_marker(kubectl, spec) for name, spec in selected.items() if name not in installed}
     unmanaged = {name: marker for name, marker in markers.items() if marker}
     loaded = {name: _load_objects(module, kubectl, spec) for name, spec in selected.items() if name not in unmanaged}
-    desired = {name: list(map(reference, objects)) for name, (objects, _skipped) in loaded.items()}
-    removed = obsolete(chain(*installed.values()), chain(*desired.values()))
-    manifests = [addons.with_one_default(kubectl, item) for objects, _skipped in loaded.values() for item in objects]
+    shared = [name for _objects, skipped in loaded.values() for name in skipped]
+    claims = addons.claims(kubectl, installed, {name: objects for name, (objects, _skipped) in loaded.items()})
+    managed = {
+        name: claims[name].remainder(objects)
+        for name, (objects, _skipped) in loaded.items()
+        if not claims[name].is_complete
+    }
+    desired = {name: list(map(reference, objects)) for name, objects in managed.items()}
+    in_use = chain(*desired.values(), *(claim.objects for claim in claims.values()))
+    removed = [ref for ref in obsolete(chain(*installed.values()), in_use) if ref.name not in shared]
+    manifests = [addons.with_one_default(kubectl, item) for item in chain(*managed.values())]
     # Record objects before creating them, so that the next run can prune them if this one is killed.
     recorded = installed | {name: list(dict.fromkeys(installed.get(name, []) + new)) for name, new in desired.items()}
     # Obsolete objects of an updated add-on are deleted only after its rollout, because the old pods still use them.
@@ -151,7 +160,8 @@ def converge(module: AnsibleModule, kubectl: Kubectl) -> Result:
             _update_record(kubectl, desired)
         if params["wait"]:
             _wait_ready(module, kubectl, desired)
-    shared = [name for _objects, skipped in loaded.values() for name in skipped]
+    for name, claim in claims.items():
+        claim.report(f"the add-on {name}")
     for name, marker in unmanaged.items():
         module.warn(f"skipped the add-on {name}: {marker} exists and is not managed by this collection")
     if shared:

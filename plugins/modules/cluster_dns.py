@@ -14,7 +14,7 @@ description:
   - A change whose rollout fails or is interrupted is rolled back.
   - The ConfigMap C(kube-system/quorum-dns) records what was applied. A value that is neither recorded nor kubeadm's
     default is a manual change, and is kept. A recorded setting returns to the default when its option is left empty.
-  - A Deployment with the label C(app.kubernetes.io/managed-by) is not changed.
+  - What Helm, Argo CD or Flux manages is not changed, nor is a Deployment with C(app.kubernetes.io/managed-by).
 extends_documentation_fragment:
   - quorum.kubernetes.kube_api
 options:
@@ -79,6 +79,7 @@ from typing import cast
 
 from ansible.module_utils.basic import AnsibleModule
 
+from ..module_utils._addons import new_pods
 from ..module_utils._api import apply, pods, rollout
 from ..module_utils._api.direct import DirectKubectl
 from ..module_utils._api.health import COREDNS
@@ -145,6 +146,9 @@ def converge(params: Params, check_mode: bool, kubectl: Kubectl) -> Result:
         coredns.write(kubectl, current.previous)
         coredns.save_record(kubectl, state.applied, {})
         current = coredns.read(kubectl)
+    if new.keys() - {coredns.REPLICAS}:
+        resources = {**current.settings, **new}[coredns.RESOURCES]
+        new_pods.require_admission(kubectl, [coredns.deployment_with(current.template, resources)])
     if params["canary"] and new.keys() - {coredns.REPLICAS}:
         dns_canary.verify(kubectl, current, new, params["domain"], params["timeout"])
     if new:

@@ -12,8 +12,8 @@ author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Applies each manifest once with server-side apply, and again when its text changes. Runs on a control plane. The
     ConfigMap C(kube-system/quorum-manifests) has the fingerprints of the last list, so always pass all manifests.
-  - Namespaces and CustomResourceDefinitions are applied first, then the manifests in their order.
-  - Skips objects that Argo CD or Flux manages. Deletes nothing, and does not wait for workloads.
+  - Namespaces, CustomResourceDefinitions and ServiceAccounts are applied first, then the manifests in their order.
+  - Skips objects that Helm, Argo CD or Flux manages. Deletes nothing, and does not wait for workloads.
 seealso:
   - module: quorum.kubernetes.kube_apply
 extends_documentation_fragment:
@@ -73,8 +73,8 @@ from typing import TypedDict, cast
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils._addons import user_manifests
-from ..module_utils._addons.user_manifests import DEFINITIONS, SECRET
-from ..module_utils._api import objects
+from ..module_utils._addons.user_manifests import ACCOUNT, DEFINITIONS, SECRET
+from ..module_utils._api import objects, ownership
 from ..module_utils._api.kubectl import Kubectl
 from ..module_utils._api.schema import Object
 from ..module_utils._core.change import exclusive
@@ -97,13 +97,13 @@ class Params(TypedDict):
 
 
 def select(kubectl: Kubectl, manifest: Manifest, steps: list[str], warnings: list[str]) -> list[Object]:
-    """The objects of a manifest that no GitOps controller manages. Appends to `steps` and `warnings`."""
+    """The objects of a manifest that no other tool manages. Appends to `steps` and `warnings`."""
     items = user_manifests.parse(kubectl, manifest["name"], manifest["content"])
     existing = cast("list[Object]", objects.existing(kubectl, [objects.reference(item) for item in items]))
     selected, owners = [], []
     for item in items:
         live = objects.find(item, existing)
-        owner = user_manifests.gitops_owner(live) if live else ""
+        owner = ownership.owner(live) if live else ""
         steps.append(f"{'skip' if owner else 'apply' if live else 'create'} {objects.reference(item)}")
         if owner:
             owners.append(owner)
@@ -111,7 +111,7 @@ def select(kubectl: Kubectl, manifest: Manifest, steps: list[str], warnings: lis
             selected.append(item)
     if owners:
         problem = f"skipped {len(owners)} of {len(items)} objects, which {owners[0]} manages"
-        warnings.append(f"W2867 {manifest['name']}: {problem}. Fix: change them in the Git repository.")
+        warnings.append(f"W2867 {manifest['name']}: {problem}. Fix: make the change with that tool.")
     return selected
 
 
@@ -135,12 +135,13 @@ def converge(params: Params, check_mode: bool, kubectl: Kubectl) -> Result:
     if pending and not check_mode:
         # Forget older versions first, so that reverting a partly applied file applies it again.
         user_manifests.save_record(kubectl, done)
-        for key, items in pending.items():
-            apply(key, [item for item in items if item["kind"] in DEFINITIONS])
+        for kinds in (DEFINITIONS, (ACCOUNT,)):
+            for key, items in pending.items():
+                apply(key, [item for item in items if item["kind"] in kinds])
         for key, items in pending.items():
             # Secrets are applied separately, because their errors must be hidden.
             apply(key, [item for item in items if item["kind"] == SECRET])
-            apply(key, [item for item in items if item["kind"] not in (*DEFINITIONS, SECRET)])
+            apply(key, [item for item in items if item["kind"] not in (*DEFINITIONS, ACCOUNT, SECRET)])
             done.add(key)
             user_manifests.save_record(kubectl, done)
     return {**changed(steps), "steps": steps, "warnings": warnings}

@@ -61,6 +61,13 @@ options:
       uses its own API server.
     type: bool
     default: false
+  skip_owned:
+    description:
+      - Whether to skip objects that Argo CD or Flux manages, or that Helm has written since this module applied them.
+      - If one of them is a workload, all objects are skipped.
+    type: bool
+    default: false
+    version_added: 1.1.0
 """
 
 EXAMPLES = r"""
@@ -101,7 +108,7 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils._addons import charts
 from ..module_utils._addons.transaction import Transaction
-from ..module_utils._api import apply
+from ..module_utils._api import apply, objects, ownership
 from ..module_utils._api.direct import DirectKubectl
 from ..module_utils._api.kubectl import Kubectl
 from ..module_utils._core import paths
@@ -134,8 +141,15 @@ def converge(params: Json, check_mode: bool, kubectl: Kubectl) -> Result:
         text = apply.stream([], [charts.manifest(kubectl, archive, params["patches"], check_mode)]) + text
     if params["new"] and not check_mode:
         return {"changed": True, "diff": {"before": "", "after": text}, "applied": apply.apply(kubectl, text)}
+    if params.get("skip_owned"):
+        items = objects.parse(kubectl, text) if params["url"] or params["manifests"] else params["objects"]
+        items = [item for item in items if item.get("metadata", {}).get("name")]
+        references = list(map(objects.reference, items))
+        claim = ownership.claim(references, objects.existing(kubectl, references), ownership.owner_after_adoption)
+        claim.report(params["name"])
+        text = apply.stream(claim.remainder(items), []) if claim.objects else text
     transaction = Transaction(kubectl, params["name"], params["timeout"], verify_traffic=params["verify_traffic"])
-    return dict(transaction.reconcile(text, check_mode))
+    return dict(transaction.reconcile(text, check_mode)) if text else {"changed": False}
 
 
 def main() -> None:
@@ -144,6 +158,7 @@ def main() -> None:
             "name": {"type": "str", "default": "objects"},
             "timeout": {"type": "int", "default": 300},
             "verify_traffic": {"type": "bool", "default": True},
+            "skip_owned": {"type": "bool", "default": False},
             "objects": {"type": "list", "elements": "dict", "default": []},
             "manifests": {"type": "list", "elements": "str", "default": []},
             "url": {"type": "str", "default": ""},

@@ -63,6 +63,13 @@ options:
       C(helm install). If false, the module fails before any change and lists the keys that differ.
     type: bool
     default: true
+  skip_owned:
+    description:
+      - Whether to skip objects that Argo CD or Flux manages, or that Helm has written since this module applied them.
+      - If one of them is a workload, all objects are skipped.
+    type: bool
+    default: false
+    version_added: 1.1.0
 """
 
 EXAMPLES = r"""
@@ -99,7 +106,7 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils._addons import addons, charts
 from ..module_utils._addons.transaction import Transaction
-from ..module_utils._api import apply, objects
+from ..module_utils._api import apply, objects, ownership
 from ..module_utils._api.direct import DirectKubectl
 from ..module_utils._api.kubectl import Kubectl
 from ..module_utils._core.change import exclusive
@@ -118,15 +125,24 @@ def converge(params: Json, check_mode: bool, runner: Runner, kubectl: Kubectl) -
         cache_dirs = [charts.CACHE_DIR, *([scratch] if check_mode else [])]
         helm = charts.obtain(charts.helm(params["helm_url"], params["helm_checksum"]), cache_dirs)
         chart = charts.obtain(charts.Archive(params["url"], params["checksum"]), cache_dirs)
-        text = charts.render(runner, kubectl, helm, chart, params)
+        with charts.executable(helm) as program:
+            text = charts.render(runner, kubectl, program, chart, params)
     name, namespace, record_name = params["name"], params["namespace"], f"quorum-chart-{params['name']}"
     desired = objects.parse(kubectl, text) if text.strip() else []
     recorded = addons.read(kubectl.config_map(record_name, namespace)).get(name, [])
+    references = list(dict.fromkeys([*map(objects.reference, desired), *recorded])) if params.get("skip_owned") else []
+    claim = ownership.claim(references, objects.existing(kubectl, references), ownership.owner_after_adoption)
+    claim.report(name)
+    if claim.is_complete:
+        return {"changed": False, "removed": []}
+    if claim.objects:
+        desired = claim.remainder(desired)
+        text = apply.stream(desired, [])
     if not (recorded or params["overwrite"]):
         charts.refuse_overwrite(kubectl, name, desired)
     rendered = [objects.reference(item) for item in desired]
     # Secrets are never pruned, because other clusters of a mesh may trust Cilium's CA.
-    obsolete = [ref for ref in objects.obsolete(recorded, rendered) if ref.kind != "Secret"]
+    obsolete = [ref for ref in objects.obsolete(recorded, [*rendered, *claim.objects]) if ref.kind != "Secret"]
     # The old pods need the obsolete objects until the rollout ends, so keep them in the ConfigMap and delete them last.
     text = apply.stream([addons.record_of({name: rendered + obsolete}, record_name, namespace)], [text])
     transaction = Transaction(kubectl, f"chart-{name}", params["timeout"], verify_traffic=params["verify_traffic"])
@@ -151,6 +167,7 @@ def main() -> None:
             "helm_checksum": {"type": "str", "default": ""},
             "timeout": {"type": "int", "default": 300},
             "verify_traffic": {"type": "bool", "default": True},
+            "skip_owned": {"type": "bool", "default": False},
             "overwrite": {"type": "bool", "default": True},
             "proxy": {"type": "dict", "default": {}, "no_log": True},  # a proxy URL may contain a password
             "kubeconfig": {"type": "path", "default": "/etc/kubernetes/admin.conf"},

@@ -16,7 +16,7 @@ short_description: Change the configuration of a running cluster, one host at a 
 version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
-  - Changes arguments and mounts of static pods, SANs of the API server's certificate, and the kubelet's configuration
+  - Changes arguments, mounts and environment of static pods, the API server's SANs, and the kubelet's configuration
     and flags, with kubeadm's phases where they exist. Correct settings are left alone, so an interrupted run can
     be repeated.
   - Waits until each changed component is healthy; the kubelet must renew the node's Lease. If a component crashes or
@@ -111,22 +111,26 @@ unverified:
   sample: {"kube-apiserver": "verified"}
 """
 
+import contextlib
 from collections.abc import Container, Mapping, Sequence
 from dataclasses import replace
+from typing import cast
 
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils._api import oidc_discovery
 from ..module_utils._api.kubectl import Kubectl
+from ..module_utils._components import mirror_pods
 from ..module_utils._core import paths
 from ..module_utils._core.disk import Disk
 from ..module_utils._core.errors import QuorumError
 from ..module_utils._core.long_command import LongCommand
-from ..module_utils._core.module import Json, Result, finish
+from ..module_utils._core.module import Json, Result, finish, warn
 from ..module_utils._core.runner import SubprocessRunner
 from ..module_utils._kubeadm import config_facts, drift, manual_changes
 from ..module_utils._kubeadm.control_plane_files import RELOAD, RESTART, File
 from ..module_utils._kubeadm.drift import Configuration
+from ..module_utils._lifecycle import kube_proxy
 from ..module_utils._lifecycle.reconfiguration import Host
 from ..module_utils._pki import kubeconfigs
 
@@ -164,6 +168,8 @@ def converge(params: Json, check_mode: bool, kubectl: Kubectl | None, host: Host
     config_maps = drift.stored_changes(stored, desired)
     if params["part"] == CLUSTER:
         changes = config_maps
+        if kubectl and drift.PROXY_MAP in changes and not kube_proxy.may_change(kubectl, changes[drift.PROXY_MAP]):
+            del changes[drift.PROXY_MAP]
     elif params["part"] == FILES:
         changes, files = {}, host.file_changes(params["files"], drift.Running())
     elif params["part"] == KUBECONFIGS:
@@ -223,14 +229,25 @@ def apply_changes(
     changes: Mapping[str, Sequence[File]], stored: Configuration, desired: Configuration, host: Host
 ) -> None:
     """Change these parts one after another, each with its files."""
+    # A disabled kube-proxy that still exists must follow the endpoint, but kubeadm would not print its ConfigMap.
+    with_proxy = replace(desired, cluster={key: value for key, value in desired.cluster.items() if key != "proxy"})
     for part, files in changes.items():
         try:
-            host.change(part, desired, files)
+            host.change(part, with_proxy if part == drift.PROXY_MAP else desired, files)
         except QuorumError:
             # Roll the ConfigMap back, so that new nodes do not get a setting that broke this kubelet.
             if part == drift.KUBELET and drift.KUBELET_MAP in changes:
                 host.change(drift.KUBELET_MAP, stored)
             raise
+
+
+def report_mirror_pods(kubectl: Kubectl, disk: Disk, changed: Container[str]) -> None:
+    """Only a warning: the components run without their mirror pods, and the change may be a repair."""
+    with contextlib.suppress(QuorumError):
+        pods = mirror_pods.manifests(kubectl, disk, (name for name in drift.COMPONENTS if name in changed))
+        for name, reason in mirror_pods.rejections(kubectl, disk, pods).items():
+            problem = f"{name} runs, but kubectl cannot show it, because its new mirror pod is rejected by {reason}"
+            warn(f"W2509 {problem}. Fix: allow that pod, which upgrade.yml also needs.")
 
 
 class Module(AnsibleModule):  # type: ignore[misc]  # Ansible ships no types
@@ -279,7 +296,10 @@ def main() -> None:
                 if file["path"] == paths.AUTHENTICATION_CONFIG:
                     for problem in oidc_discovery.problems(file["content"]):
                         module.warn(problem)
-            return run(module.params, module.check_mode, Kubectl(runner) if is_control_plane else None, host)
+            result = run(module.params, module.check_mode, Kubectl(runner) if is_control_plane else None, host)
+        if not module.check_mode:
+            report_mirror_pods(Kubectl(runner, retry_seconds=0), disk, cast("Json", result["changes"]))
+        return result
 
     finish(module, run_exclusively)
 

@@ -18,6 +18,7 @@ description:
     backups, including those of earlier upgrades, but only while the etcd member is healthy.
   - kubeadm applies the patches in C(/etc/kubernetes/patches). The resources of CoreDNS are preserved. The module fails
     if the new manifest would start etcd on a different data directory.
+  - Skips CoreDNS and kube-proxy if another tool manages them, and kube-proxy if it was removed.
 extends_documentation_fragment:
   - quorum.kubernetes.kubeadm
 options:
@@ -35,6 +36,13 @@ options:
         then stopped before etcd, so that it closes its clients' keep-alive connections gracefully.
     type: bool
     default: false
+  disabled_addons:
+    description: Add-ons to skip even if the stored ClusterConfiguration does not disable them.
+    type: list
+    elements: str
+    choices: [dns, proxy]
+    default: []
+    version_added: 1.1.0
   timeout:
     description: Seconds after which kubeadm is stopped.
     type: int
@@ -85,6 +93,7 @@ from ..module_utils._etcd import data_guard, kubeadm_copies
 from ..module_utils._host import writeback
 from ..module_utils._kubeadm import (
     cluster_facts,
+    cluster_objects,
     config_facts,
     disk_facts,
     documents,
@@ -112,6 +121,7 @@ class Params(CommonParams):
     version: str
     timeouts: dict[str, str]
     drained: bool
+    disabled_addons: list[str]
 
 
 def read_versions(runner: Runner, disk: Disk) -> kubeadm_upgrade.Versions:
@@ -204,7 +214,12 @@ def run(
 
     The `versions` are read again before the retry, because part of the work may be done.
     """
-    config = [kubeadm_upgrade.configuration(params["version"], params["ignore_preflight_errors"], params["timeouts"])]
+    skipped: dict[str, str] = {}
+    if versions.control_plane:
+        workloads = cluster_objects.addon_workloads(Kubectl(runner))
+        skipped = kubeadm_upgrade.skipped_addons(workloads, params["disabled_addons"])
+    ignored = params["ignore_preflight_errors"]
+    config = [kubeadm_upgrade.configuration(params["version"], ignored, params["timeouts"], skipped)]
     if upgrade_plan.ETCD in versions.manifests:
         data_guard.protect(disk)
         if params["drained"] and len(versions.control_planes) > 1:  # kubeadm needs an API server
@@ -242,6 +257,7 @@ def main() -> None:
         "version": {"type": "str", "required": True},
         "timeouts": {"type": "dict", "default": {}},
         "drained": {"type": "bool", "default": False},
+        "disabled_addons": {"type": "list", "elements": "str", "choices": ["dns", "proxy"], "default": []},
     }
     module = AnsibleModule(argument_spec={**options, **common_options(timeout=1800)}, supports_check_mode=True)
     run_module(module, upgrade)

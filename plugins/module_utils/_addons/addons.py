@@ -9,9 +9,9 @@ import json
 from collections.abc import Iterable, Mapping, Sequence
 from typing import TypedDict
 
-from .._api import health, nodes
+from .._api import health, nodes, ownership
 from .._api.kubectl import Kubectl
-from .._api.objects import NEVER_DELETED, Reference, is_unmanaged, reference
+from .._api.objects import NEVER_DELETED, Reference, existing, is_unmanaged, reference
 from .._api.schema import ConfigMap
 from .._core.module import Json
 
@@ -63,13 +63,28 @@ def skip_unmanaged(kubectl: Kubectl, objects: Sequence[Json]) -> tuple[list[Json
 
     If another tool manages any of them, only the remaining CRDs are applied, without their admission policies.
     """
-    unmanaged = {reference(item).identity for item in kubectl.get_all(objects, managed=True) if is_unmanaged(item)}
+    live = kubectl.get_all(objects, managed=True)
+    unmanaged = {reference(item).identity for item in live if ownership.has_other_writer(item)}
     if not unmanaged:
         return list(objects), []
     remaining = [
         item for item in objects if reference(item).identity not in unmanaged and item["kind"] in NEVER_DELETED
     ]
     return remaining, sorted(identity[-1] for identity in unmanaged)
+
+
+def claims(
+    kubectl: Kubectl, installed: Mapping[str, Sequence[Reference]], desired: Mapping[str, Sequence[Json]]
+) -> dict[str, ownership.Claim]:
+    """What other tools own of each add-on that is installed or desired."""
+    references = {
+        name: [*installed.get(name, ()), *map(reference, desired.get(name, ()))] for name in {**installed, **desired}
+    }
+    live = existing(kubectl, sorted({one for group in references.values() for one in group}))
+    return {
+        name: ownership.claim(group, live, ownership.owner if name in desired else ownership.owner_before_deletion)
+        for name, group in references.items()
+    }
 
 
 def with_one_default(kubectl: Kubectl, item: Json) -> Json:

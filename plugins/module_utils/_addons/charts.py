@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import json
 import os
 import platform
@@ -12,7 +13,7 @@ import re
 import shutil
 import tarfile
 import tempfile
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from .._api import objects
@@ -26,6 +27,9 @@ from .._host.download import fetch_verified
 
 CACHE_DIR = "/var/cache/quorum.kubernetes"
 """The download cache, which lets later runs compute a diff without downloading again."""
+
+#: Hardened hosts mount /var and /tmp with noexec. This is where the collection installs its other binaries.
+EXECUTABLE_DIR = "/usr/local/bin"
 
 # SHA-256 digests of upstream releases by URL suffix, recorded in December 2026.
 KNOWN_DIGESTS: dict[str, str] = {
@@ -120,6 +124,24 @@ def _extract(archive: str, program: str, directory: str) -> str:
             shutil.copyfileobj(source, target)
             os.fchmod(target.fileno(), 0o755)
     return path
+
+
+@contextlib.contextmanager
+def executable(program: str) -> Iterator[str]:
+    """The path of a downloaded binary, or of a temporary copy if its file system is mounted with noexec."""
+    if os.access(program, os.X_OK):
+        yield program
+        return
+    problem = f"{program} is not executable, as on a file system with noexec, and neither is a copy in {EXECUTABLE_DIR}"
+    error = QuorumError("E2754", problem, f"mount {EXECUTABLE_DIR} writable and without noexec")
+    if not os.access(EXECUTABLE_DIR, os.W_OK):
+        raise error
+    with tempfile.TemporaryDirectory(prefix=".quorum-", dir=EXECUTABLE_DIR) as directory:
+        copy = shutil.copy(program, directory)
+        os.chmod(copy, 0o700)
+        if not os.access(copy, os.X_OK):
+            raise error
+        yield copy
 
 
 def manifest(kubectl: Kubectl, archive: Archive, patches: Sequence[object], check_mode: bool) -> str:

@@ -15,14 +15,15 @@ from dataclasses import dataclass, field
 from functools import partial
 from typing import TypedDict, cast
 
-from .._api import apply, objects, rollout
+from .._api import admission, apply, objects, rollout
 from .._api.kubectl import Kubectl
 from .._api.nodes import selects
 from .._api.objects import Reference
 from .._api.schema import Workload, WorkloadSpec, of_kind
 from .._core.change import Change, Failure
 from .._core.errors import QuorumError
-from . import canary, journal
+from .._core.module import Json
+from . import canary, journal, new_pods
 from .journal import Journal
 
 TIMEOUT_SECONDS = 300
@@ -45,6 +46,13 @@ def _with_canary_settings(desired: Workload, dry_run: Workload) -> Workload:
     overrides: WorkloadSpec = canary.PAUSED_ROLLOUT.copy() if dry_run["kind"] == rollout.DAEMON_SET else {}
     overrides["minReadySeconds"] = max(canary.MIN_READY_SECONDS, dry_run["spec"].get("minReadySeconds", 0))
     return {**desired, "spec": {**desired["spec"], **overrides}}
+
+
+def _is_final_rejection(desired: Sequence[Json], reason: str) -> bool:
+    """Whether a pod stays rejected once the other objects exist, such as its ServiceAccount or its Namespace labels."""
+    found = admission.rejection_in(reason)
+    remedies = {admission.POD_SECURITY: {"Namespace"}, admission.QUOTA: {"ResourceQuota", "LimitRange"}}
+    return found is not None and not any(item["kind"] in remedies.get(found.kind, ()) for item in desired)
 
 
 @dataclass(frozen=True)
@@ -88,6 +96,8 @@ class Transaction:
         dry_runs = apply.dry_run(self.kubectl, [item for item in workloads if objects.find(item, running)])
         for dry_run in dry_runs:
             self._record_workload(record, dry_run, objects.find(dry_run, running) or dry_run)
+        rolled = [one for one in dry_runs if objects.reference(one) in record.workloads]
+        new_pods.require_admission(self.kubectl, rolled, partial(_is_final_rejection, desired))
         is_journal_saved = interrupted is not None
         if self.timeout and record.workloads:
             # An object with generateName cannot be applied, which kubectl reports.
@@ -142,6 +152,7 @@ class Transaction:
         other_objects = [item for item in desired if all(item is not changed for changed, _result in changes.values())]
         applied = self._apply(other_objects)
         for stage in [daemon_sets[:1] + deployments, *([one] for one in daemon_sets[1:])]:
+            new_pods.require_admission(self.kubectl, [changes[one][1] for one in stage])
             start = partial(self._apply, [_with_canary_settings(*changes[one]) for one in stage])
             daemon_set = next((one for one in stage if one.kind == rollout.DAEMON_SET), None)
             if daemon_set and not rollout.is_on_delete(changes[daemon_set][1]):
@@ -175,7 +186,8 @@ class Transaction:
                 cause.require_recovery()
 
         def rolled_back(cause: QuorumError) -> Failure:
-            return Failure("E2763", cause.fix if isinstance(cause, canary.NetworkLostError) else _FIX)
+            has_own_fix = isinstance(cause, canary.NetworkLostError) or cause.code in (new_pods.REJECTED, "E2015")
+            return Failure("E2763", cause.fix if has_own_fix else _FIX)
 
         return Change(restore, Failure("E2764", _FIX), verify_restored, _NOT_RECOVERED, rolled_back=rolled_back)
 

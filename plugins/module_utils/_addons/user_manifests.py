@@ -10,7 +10,7 @@ import re
 from collections.abc import Iterable, Sequence
 from typing import cast
 
-from .._api import apply, objects
+from .._api import admission, apply, objects
 from .._api.kubectl import Kubectl
 from .._api.schema import Object
 from .._core.errors import QuorumError, one_line
@@ -22,12 +22,9 @@ RECORD = objects.Reference("v1", "ConfigMap", "kube-system", "quorum-manifests")
 FIELD_MANAGER = "quorum.kubernetes.manifests"
 #: Kinds that other objects depend on.
 DEFINITIONS = ("CustomResourceDefinition", "Namespace")
+#: Kubernetes deletes a token Secret whose ServiceAccount does not exist.
+ACCOUNT = "ServiceAccount"
 SECRET = "Secret"  # noqa: S105 - a kind
-#: The field managers, labels and annotations that GitOps controllers leave on their objects.
-_GITOPS_MARKS = {
-    "Argo CD": {"argocd-controller", "argocd.argoproj.io/tracking-id", "argocd.argoproj.io/instance"},
-    "Flux": {"kustomize-controller", "kustomize.toolkit.fluxcd.io/name", "helm.toolkit.fluxcd.io/name"},
-}
 _CONFLICT = re.compile(r"Apply failed with \d+ conflicts?: (.*?)(?:Please review|\Z)", re.DOTALL)
 _WITHOUT_VALUES = re.compile(r'namespaces "[\w-]+" not found|illegal base64 data|expected string|field is immutable')
 
@@ -58,18 +55,13 @@ def parse(kubectl: Kubectl, name: str, text: str) -> list[Object]:
     return items
 
 
-def gitops_owner(live: Object) -> str:
-    """The GitOps controller that manages an object, "" if there is none."""
-    metadata = live["metadata"]
-    marks = {*metadata.get("labels", {}), *metadata.get("annotations", {})}
-    marks.update(one.get("manager", "") for one in metadata.get("managedFields", []))
-    return next((tool for tool, own in _GITOPS_MARKS.items() if marks & own), "")
-
-
 def _reason(result: Result, items: Sequence[Object]) -> str:
     secrets = ", ".join(item["metadata"]["name"] for item in items if item["kind"] == SECRET)
     if not secrets:
         return one_line(" ".join(line for line in result.stderr.splitlines() if not line.startswith("Warning:")))
+    if rejection := admission.rejection(result):  # its detail may quote secret values
+        outcome = "is unavailable" if rejection.unavailable else "rejected it"
+        return f"Secret {secrets}: {rejection.kind} {rejection.name} {outcome}"
     known = _WITHOUT_VALUES.search(result.stderr)
     return f"Secret {secrets}: {known[0] if known else 'the error is hidden, because it may quote secret values'}"
 
@@ -94,4 +86,6 @@ def apply_objects(kubectl: Kubectl, name: str, items: Sequence[Object], overwrit
         raise QuorumError("E2866", f"{name} would overwrite changes in the cluster: {one_line(conflict[1])}", fix)
     if not result.ok:
         problem = f"{name} could not be applied: {_reason(result, items)}"
-        raise QuorumError("E2865", problem, "correct the file, then run again")
+        rejection = admission.rejection(result)
+        fix = f"correct the file, or {rejection.fix}" if rejection else "correct the file, then run again"
+        raise QuorumError("E2865", problem, fix)

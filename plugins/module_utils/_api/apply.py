@@ -11,6 +11,7 @@ from collections.abc import Callable, Mapping, Sequence
 
 from .._core.errors import QuorumError
 from .._core.runner import Result
+from . import admission
 from .kubectl import FIELD_MANAGER, Kubectl, is_not_found
 from .objects import parse_output
 from .schema import Workload, of_kind
@@ -49,6 +50,10 @@ def difference(kubectl: Kubectl, manifest: str) -> str:
         return result.stdout
     if result.ok:
         return ""
+    if rejection := admission.rejection(result):
+        if not rejection.unavailable:
+            raise rejection.error("the dry run of the change")
+        return f"~ no diff is available, because of {rejection}\n"  # the apply may repair that webhook
     if is_not_found(result) or is_not_served_yet(result):
         return "+ new objects (no diff is available, because their namespace or CRD does not exist yet)\n"
     raise QuorumError(
@@ -63,6 +68,8 @@ def dry_run(kubectl: Kubectl, items: Sequence[Workload]) -> list[Workload]:
     if not items:
         return []
     result = kubectl.run(["apply", "--dry-run=server", "-o", "json", *SERVER_SIDE], stdin=stream(items, []))
+    if rejection := admission.rejection(result):
+        raise rejection.error("the dry run of the change")
     if not result.ok:
         message = f"the API server rejected the dry run, so nothing was applied: {result.reason()}"
         raise QuorumError("E2765", message, "correct the manifest and run again")
@@ -79,13 +86,18 @@ def apply(
     """Apply the objects; return kubectl's output, one line ``kind/name action`` for each object.
 
     `retry_seconds` is how many seconds to retry while a CustomResourceDefinition or a webhook is not served yet.
+    A webhook that is not in the manifest gets at most SERVED_TIMEOUT.
     """
-    deadline = clock() + retry_seconds
+    start = clock()
     while True:
         result = kubectl.run(["apply", *SERVER_SIDE], stdin=manifest)
         if result.ok:
             return result.stdout.splitlines()
-        if not is_not_served_yet(result) or clock() + PAUSE_SECONDS > deadline:
+        rejection = admission.rejection(result)
+        limit = min(retry_seconds, SERVED_TIMEOUT) if rejection and rejection.name not in manifest else retry_seconds
+        if not is_not_served_yet(result) or clock() + PAUSE_SECONDS > start + limit:
+            if rejection:
+                raise rejection.error("kubectl apply")
             raise QuorumError("E2202", f"kubectl apply failed: {result.reason()}", "correct the manifest and run again")
         sleep(PAUSE_SECONDS)
 

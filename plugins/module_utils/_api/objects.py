@@ -107,8 +107,3 @@ def _run_on_served_kinds(kubectl: Kubectl, command: Sequence[str], references: S
             raise kubectl_error(arguments, result)
         remaining = served
     return Result(0)
-
-
-def has_other_manager(labels: Iterable[str] | None) -> bool:
-    """Whether an add-on's labels show that it is not kubeadm's. Helm sets the first label, and kubespray the second."""
-    return not {"app.kubernetes.io/managed-by", "addonmanager.kubernetes.io/mode"}.isdisjoint(labels or ())

@@ -9,6 +9,7 @@ must not appear in facts. The record is a separate ConfigMap, because kubeadm dr
 
 from __future__ import annotations
 
+import copy
 import hashlib
 import json
 from collections.abc import Mapping
@@ -18,7 +19,7 @@ from typing import NamedTuple, TypedDict, cast
 from .._api import apply
 from .._api.health import COREDNS
 from .._api.kubectl import Kubectl
-from .._api.objects import has_other_manager
+from .._api.ownership import kubeadm_addon_owner, owner
 from .._api.schema import Pod, PodDisruptionBudget, Resources, Workload
 from .._core import quantities
 from .._drain import dns_budget, eviction
@@ -54,6 +55,7 @@ class State:
     has_budget: bool = False
     has_other_budget: bool = False
     reset_by_upgrade: bool = False
+    corefile_owner: str = ""  # the tool that manages only the ConfigMap
 
 
 class Snapshot(NamedTuple):
@@ -105,6 +107,8 @@ def changes(state: State, desired: Settings, budget: bool, overwrite: bool) -> C
     """Compare the three states. A setting that is no longer desired returns to its default, unless it was edited."""
     result = Changes([], [], {}, budget and bool(state.running) and not state.has_other_budget)
     for name, running in state.running.items():
+        if name == COREFILE and state.corefile_owner:
+            continue
         is_edited = running not in (DEFAULT, state.applied.get(name))
         target = fingerprint(name, desired[name]) if name in desired else DEFAULT
         if is_edited and name not in desired:
@@ -133,14 +137,11 @@ def resources_of(deployment: Workload) -> str:
 
 def read(kubectl: Kubectl) -> Snapshot:
     deployment = kubectl.workload("deployments.apps", COREDNS, NAMESPACE)
-    config, record = ((kubectl.config_map(name, NAMESPACE) or {}).get("data") or {} for name in (COREDNS, RECORD))
+    maps = [kubectl.config_map(name, NAMESPACE) or {} for name in (COREDNS, RECORD)]
+    config, record = (one.get("data") or {} for one in maps)
     budgets: list[PodDisruptionBudget] = cast("list[PodDisruptionBudget]", kubectl.list(dns_budget.RESOURCE, NAMESPACE))
     has_budget = dns_budget.others(budgets) != budgets
-    if (
-        deployment is None
-        or has_other_manager(deployment["metadata"].get("labels"))
-        or not (COREFILE in config and resources_of(deployment))
-    ):
+    if deployment is None or kubeadm_addon_owner(deployment) or not (COREFILE in config and resources_of(deployment)):
         return Snapshot(State(has_budget=has_budget), {}, {}, {})
     template, previous = deployment["spec"]["template"], json.loads(record.get("previous", "{}"))
     replicas = str(deployment["spec"]["replicas"])
@@ -154,6 +155,7 @@ def read(kubectl: Kubectl) -> Snapshot:
         has_budget=has_budget,
         has_other_budget=bool(eviction.budgets_of(pod, dns_budget.others(budgets))),
         reset_by_upgrade=corefile.is_reset_by_upgrade(config[COREFILE]),
+        corefile_owner=owner(maps[0]),
     )
     return Snapshot(state, settings, previous, template)
 
@@ -176,6 +178,15 @@ def deployment_patch(settings: Settings) -> dict[str, object]:
         resources = {**json.loads(settings[RESOURCES]), "$patch": "replace"}
         template["spec"] = {"containers": [{"name": COREDNS, "resources": resources}]}
     return {"spec": {"template": template, **({REPLICAS: int(settings[REPLICAS])} if REPLICAS in settings else {})}}
+
+
+def deployment_with(template: Pod, resources: str) -> Workload:
+    """The Deployment with this value of the resources setting, reduced to what decides the admission of its pods."""
+    template = copy.deepcopy(template)
+    for container in template["spec"]["containers"]:
+        if container["name"] == COREDNS:
+            container["resources"] = json.loads(resources)
+    return {"kind": "Deployment", "metadata": {"name": COREDNS, "namespace": NAMESPACE}, "spec": {"template": template}}
 
 
 def write(kubectl: Kubectl, settings: Settings) -> None:

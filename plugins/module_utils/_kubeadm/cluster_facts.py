@@ -11,6 +11,7 @@ import time
 from collections.abc import Callable, Sequence
 
 from .._api.kubectl import Kubectl
+from .._api.ownership import kubeadm_addon_owner
 from .._core import paths
 from .._core.addresses import server_url
 from .._core.disk import Disk
@@ -86,9 +87,11 @@ def configured_version(kubectl: Kubectl) -> str:
 
 
 def proxy_image(kubectl: Kubectl) -> str:
-    """The image of the DaemonSet kube-proxy, "" if there is none."""
-    daemon_set = kubectl.workload("daemonset", "kube-proxy", "kube-system")
-    return daemon_set["spec"]["template"]["spec"]["containers"][0].get("image", "") if daemon_set else ""
+    """The image of the DaemonSet kube-proxy, "" if there is none or another tool manages it."""
+    daemon_set = kubectl.get("daemonset", "kube-proxy", "kube-system", managed=True)
+    if not daemon_set or kubeadm_addon_owner(daemon_set):
+        return ""
+    return str(daemon_set["spec"]["template"]["spec"]["containers"][0].get("image", ""))
 
 
 def local_kubectl(

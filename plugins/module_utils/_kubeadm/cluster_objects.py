@@ -10,7 +10,8 @@ from collections.abc import Collection, Iterable, Mapping
 from typing import NamedTuple
 
 from .._api.kubectl import Kubectl
-from .._api.objects import has_other_manager
+from .._api.ownership import kubeadm_addon_owner
+from .._core.module import Json
 from .drift import CONFIG_MAP_KEYS, KUBEADM_MAP, KUBELET_MAP
 
 #: The phases of kubeadm init that create the objects.
@@ -96,18 +97,24 @@ def missing_objects(kubectl: Kubectl) -> list[str]:
 
     If another tool such as Helm manages an add-on's workload, that add-on is skipped: its objects have other names.
     """
-    items = kubectl.get_all([one.reference for one in OBJECTS])
+    items = kubectl.get_all([one.reference for one in OBJECTS], managed=True)
     by_key = {(item["kind"], item["metadata"].get("namespace", ""), item["metadata"]["name"]): item for item in items}
     present = {one: by_key.get((one.kind, one.namespace, one.name)) for one in OBJECTS}
     external_phases = {
-        one.phase
-        for one, item in present.items()
-        if one.is_workload and item and has_other_manager(item["metadata"].get("labels"))
+        one.phase for one, item in present.items() if one.is_workload and item and kubeadm_addon_owner(item)
     }
     for one in (KUBEADM_CONFIG_MAP, KUBELET_CONFIG_MAP):
         if not ((present[one] or {}).get("data") or {}).get(CONFIG_MAP_KEYS[one.name]):
             present[one] = None
     return [str(one) for one, item in present.items() if item is None and one.phase not in external_phases]
+
+
+def addon_workloads(kubectl: Kubectl) -> dict[str, Json]:
+    """The existing workloads of CoreDNS and kube-proxy by phase, with their managedFields."""
+    workloads = (one for one in OBJECTS if one.is_workload)
+    return {
+        one.phase: live for one in workloads if (live := kubectl.get(one.kind.lower(), one.name, SYSTEM, managed=True))
+    }
 
 
 def disabled_addon_phases(configuration: Mapping[str, object]) -> list[str]:

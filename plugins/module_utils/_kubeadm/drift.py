@@ -18,6 +18,7 @@ theirs that is neither desired nor a kubeadm default is removed.
 from __future__ import annotations
 
 import copy
+import hashlib
 import json
 import posixpath
 import re
@@ -27,6 +28,7 @@ from functools import cache
 from typing import Any, NamedTuple
 
 from .._api.schema import Pod
+from .._core import quantities
 from .._core.addresses import canonical
 from .._core.module import Json
 from .._core.paths import API_SERVER, CA_CERTIFICATE
@@ -51,6 +53,13 @@ ARGUMENTS = "extraArgs"
 EXTERNAL_ETCD, ENDPOINTS = ("etcd", "external"), "endpoints"
 VOLUMES = "extraVolumes"
 SANS = "certSANs"
+ENVIRONMENT = "extraEnvs"
+ENV_PREFIX = "env "
+PROXY_DISABLED = ("proxy", "disabled")
+# ClusterConfiguration fields that change no host. Later joins, renewals and upgrades read them.
+_STORED_ONLY = (("dns", "disabled"), PROXY_DISABLED, ("certificateValidityPeriod",), ("encryptionAlgorithm",))
+#: Fields that keep their stored value while the inventory omits them, because an adopted cluster may depend on it.
+KEPT_IF_OMITTED = (*_STORED_ONLY, *((*path, ENVIRONMENT) for path in COMPONENTS.values()))
 
 # kubeadm's ConfigMaps in kube-system, and the key of the configuration in each.
 KUBEADM_MAP, KUBELET_MAP, PROXY_MAP = "kubeadm-config", "kubelet-config", "kube-proxy"
@@ -73,6 +82,12 @@ _UNORDERED_FLAGS = ("feature-gates", "admission-plugins", "runtime-config", "cip
 
 # Settings that kubeadm always overwrites.
 _KUBELET_FORCED = {"rotateCertificates": True}
+# Pointer fields of the kubelet and kube-proxy, for which 0 or "" does not select the default.
+_ZERO_IS_SET = """
+conntrack.maxPerCore conntrack.min eventRecordQPS healthzPort imageGCHighThresholdPercent imageGCLowThresholdPercent
+iptables.masqueradeBit iptablesDropBit iptablesMasqueradeBit kubeAPIQPS nftables.masqueradeBit nodeStatusMaxImages
+oomScoreAdj podPidsLimit registryPullQPS resolvConf
+"""
 # Settings that kubeadm chooses on each host.
 HOST_SPECIFIC = ("resolvConf", "containerRuntimeEndpoint", "bindAddress")
 
@@ -153,10 +168,13 @@ def node_kubelet(desired: Configuration) -> Json:
 def host_changes(running: Running, stored: Configuration, desired: Configuration) -> dict[str, list[str]]:
     """The settings to add (`+ x`) and to remove (`- x`), for each part of a host that must change."""
     changes: dict[str, list[str]] = {}
+    cluster = _with_kept_fields(stored.cluster, desired.cluster)
     for name in COMPONENTS:
         if name in running.components:
             previous, target = (component_settings(one.cluster, name) for one in (stored, desired))
             previous = list(dict.fromkeys([*previous, *running.applied.get(name, ())]))
+            kept = set(component_settings(cluster, name)).difference(target)
+            previous = [one for one in previous if one not in kept]
             if name == ETCD:
                 previous, target = _etcd_settings(previous, target, running.components[name])
             changes[name] = _differences(running.components[name], previous, target)
@@ -200,12 +218,12 @@ def stored_changes(stored: Configuration, desired: Configuration) -> dict[str, l
     """The settings to add and to remove in each ConfigMap; empty if the stored configuration is unknown."""
     if not (stored.cluster and stored.kubelet):
         return {}
-    previous, target = _cluster_lines(stored.cluster), _cluster_lines(desired.cluster)
+    previous, target = map(_cluster_lines, (stored.cluster, _with_kept_fields(stored.cluster, desired.cluster)))
     changes = {
         KUBEADM_MAP: _differences(previous, previous, target),
         KUBELET_MAP: _field_differences(stored.kubelet, desired.kubelet),
     }
-    if stored.proxy:
+    if _manages_proxy(stored, desired):
         changes[PROXY_MAP] = _field_differences(stored.proxy, desired.proxy)
     servers = {KUBEADM_MAP: kubeconfigs.url(stored.cluster), **stored.servers}
     for name, lines in kubeconfigs.differences(servers, desired.cluster).items():
@@ -215,9 +233,9 @@ def stored_changes(stored: Configuration, desired: Configuration) -> dict[str, l
 
 def to_store(stored: Configuration, desired: Configuration) -> Configuration:
     """The stored configuration with the desired values of all changeable settings."""
-    cluster = copy.deepcopy(stored.cluster)
+    cluster, target = copy.deepcopy(stored.cluster), _with_kept_fields(stored.cluster, desired.cluster)
     for path, setting in _changeable_fields():
-        value = value_at(desired.cluster, (*path, setting))
+        value = value_at(target, (*path, setting))
         if value:
             section = cluster
             for key in path:
@@ -227,7 +245,21 @@ def to_store(stored: Configuration, desired: Configuration) -> Configuration:
             (value_at(cluster, path) or {}).pop(setting, None)
     if kubeconfigs.url(desired.cluster):
         cluster[kubeconfigs.ENDPOINT] = desired.cluster[kubeconfigs.ENDPOINT]
-    return replace(desired, cluster=cluster, proxy=desired.proxy if stored.proxy else {})
+    return replace(desired, cluster=cluster, proxy=desired.proxy if _manages_proxy(stored, desired) else stored.proxy)
+
+
+def _manages_proxy(stored: Configuration, desired: Configuration) -> bool:
+    return bool(stored.proxy) and not value_at(desired.cluster, PROXY_DISABLED)
+
+
+def _with_kept_fields(stored: Json, desired: Json) -> Json:
+    """The desired ClusterConfiguration, with the stored value of each omitted field in KEPT_IF_OMITTED."""
+    for path in KEPT_IF_OMITTED:
+        if value_at(desired, path) in (None, "") and (value := value_at(stored, path)):
+            for key in reversed(path):
+                value = {key: value}
+            desired = merge(desired, value)
+    return desired
 
 
 def component_settings(cluster: Mapping[str, object], name: str) -> list[str]:
@@ -240,7 +272,20 @@ def component_settings(cluster: Mapping[str, object], name: str) -> list[str]:
     servers = [str(url) for url in _list_at(cluster, (*EXTERNAL_ETCD, ENDPOINTS))] if name == API_SERVER else []
     flags = list(flag_lines(mappings_at(cluster, (*path, ARGUMENTS))))
     etcd_flag = [f"--etcd-servers={','.join(servers)}"] if servers and not flag_value(flags, "etcd-servers") else []
-    return [*flags, *volumes, *etcd_flag]
+    # Of several variables with one name, kubeadm keeps the last.
+    variables = {one.get("name"): env_setting(one) for one in mappings_at(cluster, (*path, ENVIRONMENT))}
+    return [*flags, *volumes, *etcd_flag, *variables.values()]
+
+
+def env_setting(variable: Mapping[str, object]) -> str:
+    """Format an environment variable as a setting. It shows only a digest, because a proxy URL may have a password."""
+    fields = {
+        path: float(quantities.value(value) or 0) if path.endswith(".divisor") else value
+        for path, value in leaves(variable)
+        if value and not path.endswith(".apiVersion")  # the kubelet adds it
+    }
+    text = json.dumps({path: value for path, value in fields.items() if value}, sort_keys=True)
+    return f"{ENV_PREFIX}{variable.get('name')}=<{hashlib.sha256(text.encode()).hexdigest()[:8]}>"
 
 
 def certificate_names(cluster: Mapping[str, object]) -> list[str]:
@@ -249,7 +294,7 @@ def certificate_names(cluster: Mapping[str, object]) -> list[str]:
 
 
 def pod_settings(pod: Pod) -> list[str]:
-    """The flags and mounts of a static pod's first container, one string each."""
+    """The flags, mounts and environment of a static pod's first container, one string each."""
     spec = pod.get("spec") or {}
     container = (spec.get("containers") or [{}])[0]
     paths = {one.get("name"): (one.get("hostPath") or {}).get("path") for one in spec.get("volumes") or []}
@@ -263,7 +308,7 @@ def pod_settings(pod: Pod) -> list[str]:
             flags[-1] += f"={word}"
         else:
             flags.append(word)
-    return [*flags, *mounts]
+    return [*flags, *mounts, *map(env_setting, container.get("env") or [])]
 
 
 def flag_name(setting: str) -> str:
@@ -318,10 +363,12 @@ def _changeable_fields() -> Iterator[tuple[tuple[str, ...], str]]:
         yield path, VOLUMES
     yield COMPONENTS[API_SERVER], SANS
     yield EXTERNAL_ETCD, ENDPOINTS
+    yield from ((path[:-1], path[-1]) for path in KEPT_IF_OMITTED)
 
 
 def _cluster_lines(cluster: Mapping[str, object]) -> list[str]:
     lines = [f"{name} {one}" for name in COMPONENTS for one in component_settings(cluster, name)]
+    lines += [f"{'.'.join(path)}={value}" for path in _STORED_ONLY if (value := value_at(cluster, path))]
     return [*lines, *(f"{CERTIFICATE} {name}" for name in certificate_names(cluster))]
 
 
@@ -361,8 +408,15 @@ def _field_differences(current: Mapping[str, object], desired: Mapping[str, obje
         for path, value in actual.items()
         if not (path in target or path in HOST_SPECIFIC or is_unset(value))
     ]
-    changed = {path: value for path, value in target.items() if not equivalent(defaults.value_of(actual, path), value)}
+    changed = {path: value for path, value in target.items() if not _has_value(actual, path, value)}
     return [*removed, *(f"+ {path}: {json.dumps(value)}" for path, value in changed.items())]
+
+
+def _has_value(actual: Mapping[str, object], path: str, value: object) -> bool:
+    # An entry of a map, such as a feature gate that is false, differs from no entry.
+    if value is not None and (path in _ZERO_IS_SET.split() or path.startswith("featureGates.")):
+        return actual.get(path) == value
+    return equivalent(defaults.value_of(actual, path), value)
 
 
 def is_unset(value: object) -> bool:

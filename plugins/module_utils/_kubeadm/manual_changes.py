@@ -116,7 +116,9 @@ def find(running: Running, stored: Configuration, desired: Configuration | None 
         manual[name] = [
             one
             for one in dict.fromkeys(settings)
-            if drift.normalized(one) not in expected and drift.flag_name(one) not in host_specific
+            if drift.normalized(one) not in expected
+            and drift.flag_name(one) not in host_specific
+            and not one.startswith(drift.ENV_PREFIX)  # kubeadm adds the proxy variables of its own environment
         ]
     return {name: settings for name, settings in manual.items() if settings}
 

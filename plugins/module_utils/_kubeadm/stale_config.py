@@ -23,7 +23,7 @@ def refreshed(stored: Json, desired: Json, running: Running) -> Json:
         return result
     for name in running.components.keys() & drift.COMPONENTS.keys():
         in_effect = set(map(drift.normalized, [*running.components[name], *running.sans]))
-        for field in (drift.ARGUMENTS, drift.VOLUMES, drift.SANS):
+        for field in (drift.ARGUMENTS, drift.VOLUMES, drift.ENVIRONMENT, drift.SANS):
             old, new = (_entries(one, name, field) for one in (stored, desired))
             current = {
                 key: one for key, one in {**old, **new}.items() if key in in_effect or (key in old and key in new)
@@ -43,5 +43,7 @@ def _entries(cluster: Json, component: str, field: str) -> dict[str, object]:
     if field == drift.SANS:
         return {name: name for name in drift.certificate_names(cluster) if component == API_SERVER}
     entries = list(drift.mappings_at(cluster, (*drift.COMPONENTS[component], field)))
+    if field == drift.ENVIRONMENT:
+        return {drift.env_setting(one): one for one in entries}
     mounts = (drift.mount(one.get("hostPath"), one.get("mountPath"), one.get("readOnly")) for one in entries)
     return dict(zip(map(drift.normalized, mounts if field == drift.VOLUMES else drift.flag_lines(entries)), entries))

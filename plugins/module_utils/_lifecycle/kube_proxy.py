@@ -7,16 +7,18 @@ from __future__ import annotations
 
 import json
 import time
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from typing import TypedDict
 
-from .._addons import canary
-from .._api import rollout
+from .._addons import canary, new_pods
+from .._api import ownership, rollout
 from .._api.kubectl import Kubectl
 from .._api.schema import Strategy, WorkloadSpec
 from .._core.change import Change, Failure
+from .._core.errors import QuorumError
 from .._kubeadm.drift import PROXY_MAP
 from .._kubeadm.journal import Journal
+from .._pki import kubeconfigs
 
 NAMESPACE, NAME = "kube-system", "kube-proxy"
 RESTARTED_AT = "kubectl.kubernetes.io/restartedAt"
@@ -31,6 +33,19 @@ class Previous(TypedDict, total=False):
     restarted_at: str | None
     min_ready: int | None
     strategy: Strategy | None
+
+
+def may_change(kubectl: Kubectl, changes: Sequence[str]) -> bool:
+    """False, with a warning, if another tool manages kube-proxy. Raises QuorumError if it would lose the API server."""
+    for kind in ("DaemonSet", "ConfigMap"):
+        if tool := ownership.owner(kubectl.get(kind.lower(), NAME, NAMESPACE, managed=True) or {}):
+            if kubeconfigs.changes_server(changes):
+                problem = f"kube-proxy must switch to the new API endpoint, but {tool} manages its {kind}"
+                fix = f"change the server in the ConfigMap {NAMESPACE}/{NAME}, restart kube-proxy, and run again"
+                raise QuorumError("E2770", problem, fix)
+            ownership.report("the settings of kube-proxy", tool, f"its {kind}")
+            return False
+    return True
 
 
 class KubeProxy:
@@ -57,6 +72,8 @@ class KubeProxy:
         if daemon_set is None:  # there are no pods to restart
             self._set_data(data)
             return
+        if daemon_set.get("status", {}).get("numberAvailable"):  # otherwise there is nothing to lose
+            new_pods.require_admission(self._kubectl, [daemon_set])
         spec = daemon_set["spec"]
         previous: Previous = {
             "data": (config_map or {}).get("data") or {},

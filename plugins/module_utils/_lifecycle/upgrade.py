@@ -9,10 +9,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 
 from .._api.kubectl import Kubectl
+from .._api.ownership import kubeadm_addon_owner
+from .._core.module import Json
 from .._core.paths import API_SERVER, COMPONENTS
 from .._kubeadm import cluster_facts, cluster_objects, config_facts, pod_manifest
 from .._kubeadm.documents import API_VERSION, Document
@@ -21,6 +23,8 @@ from .upgrade_plan import has_outdated_addons, tag
 
 APPLY = "apply"
 NODE = "node"
+# kubeadm checks whether it could migrate the CoreDNS that it finds, even if it will not upgrade it.
+_DNS_CHECKS = ("CoreDNSUnsupportedPlugins", "CoreDNSMigration")
 
 # These errors occur if an API server shuts down during a request, or etcd renames a file that kubeadm is copying.
 TRANSIENT_ERRORS = (
@@ -99,9 +103,27 @@ def command(versions: Versions, version: str, config_path: str) -> list[str]:
     return ["kubeadm", "upgrade", NODE, f"--config={config_path}"]
 
 
-def configuration(version: str, ignore: Sequence[str], timeouts: Mapping[str, str]) -> Document:
-    """The UpgradeConfiguration for both subcommands. The images have already been pulled."""
+def skipped_addons(workloads: Mapping[str, Json], disabled: Collection[str]) -> dict[str, str]:
+    """The add-on phases that kubeadm must not run, each with the reason.
+
+    `workloads` are the live ones by phase, and `disabled` are sections of ClusterConfiguration.
+    A CNI plugin may have replaced a missing kube-proxy. A missing CoreDNS is recreated unless it is disabled.
+    """
+    skipped = {phase: f"{tool} manages it" for phase, live in workloads.items() if (tool := kubeadm_addon_owner(live))}
+    if cluster_objects.KUBE_PROXY not in workloads:
+        skipped[cluster_objects.KUBE_PROXY] = "it is not installed"
+    return skipped | {phase: "it is disabled" for phase, key in cluster_objects.ADDONS.items() if key in disabled}
+
+
+def configuration(
+    version: str, ignore: Sequence[str], timeouts: Mapping[str, str], skipped: Collection[str] = ()
+) -> Document:
+    """The UpgradeConfiguration for both subcommands, without the `skipped` phases. The images are already pulled."""
+    if cluster_objects.COREDNS in skipped and "all" not in map(str.lower, ignore):  # kubeadm rejects names next to all
+        ignore = list(dict.fromkeys([*ignore, *_DNS_CHECKS]))
     common = {"ignorePreflightErrors": list(ignore), "imagePullPolicy": "IfNotPresent"}
+    if skipped:
+        common["skipPhases"] = sorted(phase.replace(" ", "/") for phase in skipped)
     document: Document = {
         "apiVersion": API_VERSION,
         "kind": "UpgradeConfiguration",

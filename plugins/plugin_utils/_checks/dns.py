@@ -165,6 +165,9 @@ def check_manual_changes(context: Context) -> Iterator[Finding]:
     if desired and not state.running and not (first and first.cluster and first.cluster.missing):
         problem = "is managed by another tool, so the kube_dns_* settings are not applied"
         yield Finding("W1145", "CoreDNS", "", problem, "configure it with that tool, and remove the variables")
+    if state.corefile_owner and coredns.COREFILE in desired:
+        problem = f"is managed by {state.corefile_owner}, so the inventory's settings for it are not applied"
+        yield Finding("W1145", "CoreDNS Corefile", "", problem, "configure it with that tool, and remove the variables")
     if context.purpose == UPGRADE and state.reset_by_upgrade and coredns.COREFILE not in desired:
         problem = "has a manually set upstream server, which kubeadm upgrade resets to /etc/resolv.conf"
         fix = f"set {UPSTREAMS}, and run cluster.yml with -e {OVERWRITE}=true"

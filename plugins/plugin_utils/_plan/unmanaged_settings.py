@@ -42,7 +42,7 @@ def settings(
     """
     by_variable: dict[str, list[str]] = {}
     for part, setting in _unmanaged_settings(running, stored, documents, kubelet_args):
-        variable = CLUSTER_VARIABLE if setting.startswith("mount ") else VARIABLES[part]
+        variable = CLUSTER_VARIABLE if setting.startswith(("mount ", drift.ENV_PREFIX)) else VARIABLES[part]
         by_variable.setdefault(variable, []).append(setting)
     return {variable: list(dict.fromkeys(lines)) for variable, lines in by_variable.items()}
 
@@ -65,8 +65,11 @@ def _unmanaged_settings(
 
     for name in drift.COMPONENTS:
         desired_settings = set(map(drift.normalized, drift.component_settings(desired.cluster, name)))
+        keeps_environment = drift.value_at(desired.cluster, (*drift.COMPONENTS[name], drift.ENVIRONMENT)) is None
         unpatched = [one for one in running.components.get(name, ()) if one not in running.patched.get(name, ())]
         for setting in (*drift.component_settings(stored.cluster, name), *filter(is_added_flag, unpatched)):
+            if setting.startswith(drift.ENV_PREFIX) and keeps_environment:
+                continue
             if desired_settings.isdisjoint((drift.normalized(setting), drift.normalized(_with_defaults(setting)))):
                 yield name, setting
 

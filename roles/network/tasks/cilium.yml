@@ -6,6 +6,7 @@
   quorum.kubernetes.kube_chart:
     name: cilium
     namespace: kube-system
+    skip_owned: true
     verify_traffic: "{{ network_verify_traffic }}"
     url: "{{ network_cilium_chart_url | replace('{version}', network_cilium_version) }}"
     checksum: "{{ network_cilium_chart_checksum }}"

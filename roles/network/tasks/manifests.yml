@@ -2,6 +2,7 @@
 - name: Manifests | Apply the custom CNI manifests
   quorum.kubernetes.kube_apply:
     name: network
+    skip_owned: true
     verify_traffic: "{{ network_verify_traffic }}"
     manifests: "{{ query('ansible.builtin.file', *__network_manifests) }}"
   vars:

@@ -16,6 +16,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils._addons.transact
 from ansible_collections.quorum.kubernetes.plugins.module_utils._api import apply
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.change import exclusive
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.tests.unit.fakes.owners import DENIED
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.workloads import (
     Cluster,
     Json,
@@ -192,3 +193,16 @@ def test_a_daemon_set_is_not_taken_off_several_nodes_at_once(placement: Json, re
     else:
         reconcile(cluster, [changed])
     assert (content(cluster) == content(Cluster(daemon_set("v1")))) is refused
+
+
+@pytest.mark.parametrize(
+    ("rejection", "code"), [(DENIED, "E2507"), ('pods "a" is forbidden: serviceaccount "new" not found', "E2763")]
+)
+def test_no_pod_is_deleted_if_the_new_one_would_be_rejected(rejection: str, code: str) -> None:
+    api = Cluster(daemon_set("v1"), config_map(a="old"))
+    api.rejection, pods = rejection, [pod["metadata"]["name"] for pod in api.pods]
+    change = Transaction(api.kubectl, "net", verify_traffic=False, clock=api.clock, sleep=api.sleep)
+    with pytest.raises(QuorumError, match=f"{code} .*DaemonSet net/agent would be rejected"):
+        change.reconcile(apply.stream([daemon_set("v2"), config_map(a="new")], []), False)
+    assert [pod["metadata"]["name"] for pod in api.pods] == pods
+    assert api.objects["configmap", "settings"]["data"] == {"a": "old"}

@@ -11,6 +11,7 @@ import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils._api import apply
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
+from ansible_collections.quorum.kubernetes.tests.unit.fakes.owners import DENIED
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeClock, FakeRunner, kubectl_of
 
 
@@ -41,3 +42,19 @@ def test_a_kind_that_is_served_a_moment_later_is_tried_again() -> None:
     assert apply.apply(kubectl_of(runner), "x", clock, clock.sleep) == ["ippool/a applied"]
     with pytest.raises(QuorumError, match=r"E2202"):
         apply.apply(kubectl_of(FakeRunner().on("apply", early)), "x", clock, clock.sleep)
+
+
+@pytest.mark.parametrize("request_to", [apply.apply, apply.difference])
+def test_a_rejection_is_reported_at_once(request_to) -> None:
+    runner = FakeRunner().on("kubectl", Result(2, "", DENIED))
+    with pytest.raises(QuorumError, match=r"E2015 .*policy\.example\.com"):
+        request_to(kubectl_of(runner), "")
+    assert len(runner.calls) == 1
+
+
+@pytest.mark.parametrize(("manifest", "seconds"), [("name: a.example.com", 600), ("", 30)])
+def test_only_the_manifests_own_webhook_gets_time_to_start(manifest: str, seconds: int) -> None:
+    runner, clock = FakeRunner().on("apply", Result(1, "", 'failed calling webhook "a.example.com": EOF')), FakeClock()
+    with pytest.raises(QuorumError, match="E2015"):
+        apply.apply(kubectl_of(runner), manifest, clock, clock.sleep, 600)
+    assert sum(clock.slept) == seconds

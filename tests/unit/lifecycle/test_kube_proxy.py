@@ -15,7 +15,11 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils._core.disk impor
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
 from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm.journal import Journal
+from ansible_collections.quorum.kubernetes.plugins.module_utils._lifecycle import kube_proxy
 from ansible_collections.quorum.kubernetes.plugins.module_utils._lifecycle.kube_proxy import KubeProxy
+from ansible_collections.quorum.kubernetes.plugins.module_utils._pki import kubeconfigs
+from ansible_collections.quorum.kubernetes.tests.unit.fakes import workloads
+from ansible_collections.quorum.kubernetes.tests.unit.fakes.owners import DENIED, owned
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeClock, FakeRunner, kubectl_of
 
 
@@ -40,3 +44,20 @@ def test_a_failed_rollback_is_left_to_the_next_run(tmp_path: Path, monkeypatch: 
     with pytest.raises(QuorumError, match="E2579"):
         change(tmp_path, Result(0, json.dumps({"spec": {"template": {"metadata": {}}}})))
     assert Journal(Disk(str(tmp_path))).unverified() == ["kube-proxy"]
+
+
+def test_nothing_changes_if_new_pods_would_be_rejected(tmp_path: Path) -> None:
+    live = Result(0, json.dumps({**workloads.daemon_set("v1"), "status": {"numberAvailable": 1}}))
+    runner, clock = FakeRunner().on("get", live).on("create", Result(1, "", DENIED)), FakeClock()
+    with pytest.raises(QuorumError, match="E2507"):
+        KubeProxy(kubectl_of(runner), Journal(Disk(str(tmp_path))), 9, clock.sleep, clock).change({"a": "b"})
+    assert not [call for call in runner.calls if "patch" in call.argv]
+
+
+@pytest.mark.parametrize("kind", ["daemonset", "configmap"])
+def test_an_owned_kube_proxy_keeps_its_settings_and_stops_an_endpoint_move(kind: str) -> None:
+    kubectl = kubectl_of(FakeRunner().on("get", Result(0, "{}")).on(f"get {kind}", Result(0, json.dumps(owned({})))))
+    assert not kube_proxy.may_change(kubectl, ['+ mode: "ipvs"'])
+    move = kubeconfigs.differences({"kube-proxy": "https://old:6443"}, {"controlPlaneEndpoint": "new:6443"})
+    with pytest.raises(QuorumError, match="E2770"):
+        kube_proxy.may_change(kubectl, move["kube-proxy"])

@@ -25,7 +25,9 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm.cluster
 from ansible_collections.quorum.kubernetes.plugins.modules import kubeadm_repair
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import API_SERVER, KUBELET_CONF, Host
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.objects import items
+from ansible_collections.quorum.kubernetes.tests.unit.fakes.owners import owned
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner, read_yaml
+from ansible_collections.quorum.kubernetes.tests.unit.fakes.workloads import daemon_set
 
 COREDNS, DNS_ACCOUNT = "Deployment kube-system/coredns", "ServiceAccount kube-system/coredns"
 KUBEADM, KUBELET = "ConfigMap kube-system/kubeadm-config", "ConfigMap kube-system/kubelet-config"
@@ -186,14 +188,17 @@ def test_what_is_not_restored_fails_the_run(
         cluster.repair()
 
 
-def test_addons_are_upgraded_before_the_version_is_stored(tmp_path, monkeypatch):
+@pytest.mark.parametrize("dns_phases", [["addon coredns"], []], ids=["kubeadm", "owned"])
+def test_addons_are_upgraded_before_the_version_is_stored(tmp_path, monkeypatch, dns_phases):
     monkeypatch.setattr(config_facts, "running", lambda *_: drift.Running())
     cluster = Cluster(tmp_path)
     assert cluster.repair(check=True, refresh="1.37.1")["restored"] == [KUBEADM]
     assert not cluster.configs
-    cluster.runner.on("get deployment coredns", Result(1, "", 'Error from server (NotFound): "coredns" not found'))
+    live = daemon_set("v1")
+    cluster.runner.on("get daemonset kube-proxy", Result(0, json.dumps(live)))
+    cluster.runner.on("get deployment coredns", Result(0, json.dumps(live if dns_phases else owned(live))))
     cluster.repair(refresh="1.37.1")
-    assert list(cluster.configs) == ["addon kube-proxy", "addon coredns", "upload-config kubeadm"]
+    assert list(cluster.configs) == ["addon kube-proxy", *dns_phases, "upload-config kubeadm"]
     assert {documents.find(one, "ClusterConfiguration")["kubernetesVersion"] for one in cluster.configs.values()} == {
         "v1.37.1"
     }

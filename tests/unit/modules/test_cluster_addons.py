@@ -20,6 +20,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors imp
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
 from ansible_collections.quorum.kubernetes.plugins.modules import cluster_addons
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.objects import items, node
+from ansible_collections.quorum.kubernetes.tests.unit.fakes.owners import MARKS, listing, owned
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner, kubectl_of, read_yaml
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.workloads import Cluster, config_map, daemon_set
 
@@ -74,6 +75,7 @@ def cluster(
         .on("get configmap quorum-addons", record)
         .on("get apiservices", NOT_FOUND)
         .on("get secret", NOT_FOUND)
+        .on("get -f")
         .on("patch --local", read_yaml)
         .on("get storageclasses", items())
         .on("diff", Result(1, "+kind: X\n") if differs else Result(0))
@@ -185,7 +187,7 @@ def test_unmanaged_crds_are_skipped(
     monkeypatch.setattr(charts, "CACHE_DIR", str(tmp_path / "store"))
     definitions = [resource("CustomResourceDefinition", name) for name in ("gateways", "routes")]
     existing = {**definitions[0], "metadata": {**definitions[0]["metadata"], "managedFields": [{"manager": manager}]}}
-    runner = cluster().on("get -f -", items(existing))
+    runner = cluster().on("get -f -", listing(existing))
     addon = with_manifest(runner, tmp_path, *definitions, resource("ValidatingAdmissionPolicy", "rule"))
     assert converge(runner, tmp_path, gateway={**addon, "shared": True})["shared"] == shared
     assert [item["metadata"]["name"] for item in sent_objects(runner, "apply")[1:]] == applied
@@ -265,3 +267,37 @@ def test_broken_update_is_rolled_back_with_its_old_objects(tmp_path: Path, monke
     assert {name for _kind, name in running.objects} == {addons.RECORD, "old", "agent"}
     assert running.objects["configmap", addons.RECORD]["data"] == record["data"]
     assert running.images() == dict.fromkeys(running.nodes, "v1")
+
+
+@pytest.mark.parametrize("tool", MARKS)
+@pytest.mark.parametrize("selected", [{}, {"metrics": METRICS}])
+def test_an_addon_that_was_taken_over_is_only_forgotten(tmp_path: Path, tool: str, selected: dict[str, Any]) -> None:
+    runner = cluster(recorded(metrics=METRICS)).on("get -f -", listing(owned(resource("Deployment", "metrics"), tool)))
+    assert converge(runner, tmp_path, **selected)["removed"] == deleted(runner) == []
+    assert [one["metadata"]["name"] for one in sent_objects(runner, "apply")] == [addons.RECORD]
+    assert "delete configmap quorum-addons" in runner.lines()[-1]
+
+
+def test_one_owned_object_does_not_hand_over_the_addon(tmp_path: Path) -> None:
+    runner = cluster().on("get -f -", listing(owned(ROLE)))
+    converge(runner, tmp_path, metrics=METRICS)
+    assert sent_objects(runner, "apply")[1:] == [resource("Deployment", "metrics")]
+
+
+def test_a_recreated_addon_is_not_deleted(tmp_path: Path) -> None:
+    live = resource("Deployment", "metrics")
+    live["metadata"]["managedFields"] = [{"manager": "kubectl"}]
+    assert converge(cluster(recorded(metrics=METRICS)).on("get -f -", listing(live)), tmp_path)["removed"] == []
+
+
+@pytest.mark.parametrize(("field", "shared"), [("f:spec", ["gateways", "rule"]), ("f:status", [])])
+def test_newer_shared_objects_stay(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, field: str, shared: list[str]
+) -> None:
+    monkeypatch.setattr(charts, "CACHE_DIR", str(tmp_path / "store"))
+    ours = [resource("CustomResourceDefinition", "gateways"), resource("ValidatingAdmissionPolicy", "rule")]
+    managers = [{"manager": "quorum.kubernetes"}, {"manager": "other", "fieldsV1": {field: {}}}]
+    live = [{**one, "metadata": {**one["metadata"], "managedFields": managers}} for one in ours]
+    runner = cluster(recorded(gateway={"objects": ours})).on("get -f -", listing(*live))
+    result = converge(runner, tmp_path, gateway={**with_manifest(runner, tmp_path, *ours), "shared": True})
+    assert (result["shared"], result["removed"]) == (shared, [])

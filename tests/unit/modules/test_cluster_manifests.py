@@ -8,6 +8,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors imp
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
 from ansible_collections.quorum.kubernetes.plugins.modules.cluster_manifests import converge
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._sources import manifest_files
+from ansible_collections.quorum.kubernetes.tests.unit.fakes.owners import DENIED, MARKS, listing, owned
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner, kubectl_of, read_yaml
 
 TEXT = "{apiVersion: v1, kind: Secret, metadata: {name: cloud}, stringData: {pin: 424242}}"
@@ -53,3 +54,24 @@ def test_invalid_files_are_reported(text):
 )
 def test_valid_files_are_accepted(text):
     assert manifest_files.problem(text) == ""
+
+
+def test_service_accounts_precede_the_secrets_of_all_files():
+    runner = cluster("").on("apply --server-side -f -")
+    account = {"name": "b", "content": "{apiVersion: v1, kind: ServiceAccount, metadata: {name: ci}}"}
+    converge({**PARAMS, "manifests": [*PARAMS["manifests"], account]}, False, kubectl_of(runner))
+    sent = "".join(call.stdin for call in runner.calls if "apply" in call.argv)
+    assert sent.index("ServiceAccount") < sent.index("Secret")
+
+
+@pytest.mark.parametrize("tool", MARKS)
+def test_owned_objects_are_skipped(tool):
+    live = owned({"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "cloud"}}, tool)
+    runner = cluster("").on("get -f -", listing(live))
+    assert converge({**PARAMS, "overwrite": True}, False, kubectl_of(runner))["steps"] == ["skip v1 Secret /cloud"]
+
+
+def test_the_webhook_that_rejects_a_secret_is_named_but_not_quoted():
+    with pytest.raises(QuorumError, match=r"policy\.example\.com") as raised:
+        converge(PARAMS, False, kubectl_of(cluster(f"{DENIED} 424242")))
+    assert "424242" not in str(raised.value)

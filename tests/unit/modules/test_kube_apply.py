@@ -16,7 +16,9 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils._core import pat
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
 from ansible_collections.quorum.kubernetes.plugins.modules import kube_apply
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import Host
+from ansible_collections.quorum.kubernetes.tests.unit.fakes.owners import owned
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner, kubectl_of
+from ansible_collections.quorum.kubernetes.tests.unit.fakes.workloads import Cluster, config_map, daemon_set
 
 OBJECT: dict[str, Any] = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "a"}}
 
@@ -100,3 +102,12 @@ def test_a_manifest_is_downloaded_and_patched(tmp_path: Path, monkeypatch: pytes
     assert converge(runner, tmp_path, check, objects=[], patches=[{"kind": "ConfigMap"}], **given)["changed"]
     assert runner.calls[-1].stdin == "---\nkind: Namespace\n# [{'kind': 'ConfigMap'}]\n"
     assert (tmp_path / "store").exists() is not check
+
+
+@pytest.mark.parametrize("skip_owned", [True, False])
+def test_owned_objects_are_skipped_on_request(skip_owned: bool) -> None:
+    api = Cluster(owned(daemon_set("v2")))
+    params = {"objects": [config_map(), daemon_set("v1")], "manifests": [], "url": "", "new": False, "name": "network"}
+    params |= {"timeout": 0, "verify_traffic": False, "skip_owned": skip_owned}
+    assert kube_apply.converge(params, False, api.kubectl)["changed"] is not skip_owned
+    assert (("configmap", "settings") in api.objects) is not skip_owned

@@ -18,6 +18,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors imp
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result, SubprocessRunner
 from ansible_collections.quorum.kubernetes.plugins.module_utils._host import download
 from ansible_collections.quorum.kubernetes.plugins.modules import kube_chart
+from ansible_collections.quorum.kubernetes.tests.unit.fakes.owners import owned
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.workloads import Cluster, Json, config_map, daemon_set
 
@@ -125,3 +126,22 @@ def test_settings_that_helm_installed_are_overwritten_only_on_request(params: di
     assert converge(no_overwrite, api, config_map(mtu="9000", added="key"), check=True)["changed"]
     assert converge(params, api)["changed"]
     assert converge(no_overwrite, api, config_map(mtu="1300"))["changed"]
+
+
+def test_a_chart_that_was_taken_over_is_neither_applied_nor_pruned(params: dict[str, Any]) -> None:
+    api = Cluster()
+    converge(params, api, config_map("old"), daemon_set("v1"))
+    api.apply(owned(daemon_set("v2")))
+    before = json.dumps(list(api.objects.values()))
+    assert not converge({**params, "skip_owned": True, "timeout": 0}, api, daemon_set("v1"))["changed"]
+    assert json.dumps(list(api.objects.values())) == before
+
+
+def test_helm_runs_if_the_cache_forbids_execution(
+    params: dict[str, Any], tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    converge(params, Cluster())
+    next(Path(charts.CACHE_DIR).glob("*-helm")).chmod(0o644)  # access() and execve() fail as with noexec
+    monkeypatch.setattr(charts, "EXECUTABLE_DIR", str(tmp_path), raising=False)
+    assert converge(params, Cluster())["changed"]
+    assert not list(tmp_path.glob(".quorum-*"))

@@ -20,7 +20,9 @@ from ansible_collections.quorum.kubernetes.plugins.modules.kubeadm_upgrade impor
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.etcd import FakeEtcd
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.long_command import FakeLongCommand
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.objects import container, items, node
+from ansible_collections.quorum.kubernetes.tests.unit.fakes.owners import MARKS, owned
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner, read_yaml
+from ansible_collections.quorum.kubernetes.tests.unit.fakes.workloads import daemon_set
 
 Json = dict[str, Any]
 
@@ -71,6 +73,7 @@ class FakeHost:
         self.root = root
         self.control_plane = control_plane
         self.configured = configured
+        self.disabled: list[str] = []
         self.etcd = FakeEtcd("cp1")
         self.kubelet = "1.36.3"
         self.other_kubelet = "1.36.3"
@@ -127,6 +130,7 @@ class FakeHost:
             "ignore_preflight_errors": ["SystemVerification"],
             "timeouts": {"kubernetesAPICall": "2m0s"},
             "drained": drained,
+            "disabled_addons": self.disabled,
             "timeout": 60,
         }
         return upgrade(params, check_mode, self.runner, Disk(str(self.root)), command, lambda _credentials: self.etcd)
@@ -157,7 +161,9 @@ def test_check_mode_and_idempotence(tmp_path: Path) -> None:
     ]
     assert command.ran == ["kubeadm upgrade apply --yes --config=/run/quorum/run-1.json"]
     assert any("crictl" in line for line in host.runner.lines()), "the old API server has to make way"
-    expected = kubeadm_upgrade.configuration("1.37.1", ["SystemVerification"], {"kubernetesAPICall": "2m0s"})
+    expected = kubeadm_upgrade.configuration(
+        "1.37.1", ["SystemVerification"], {"kubernetesAPICall": "2m0s"}, ["addon kube-proxy"]
+    )
     assert json.loads(command.configs[0]) == expected
     host.kubelet = "1.37.1"
     for check_mode in (True, False):
@@ -312,3 +318,30 @@ def test_no_file_of_the_old_version_is_left_for_a_rollback(tmp_path: Path) -> No
     journal.begin("kube-apiserver", "old")
     host.run(FakeCommand(host))
     assert journal.unverified() == []
+
+
+@pytest.mark.parametrize(
+    ("tool", "disabled", "skipped"),
+    [
+        ("", [], None),
+        ("", ["proxy"], ["addon/kube-proxy"]),
+        ("", ["dns"], ["addon/coredns"]),
+        *((tool, [], ["addon/coredns", "addon/kube-proxy"]) for tool in MARKS),
+    ],
+)
+def test_owned_and_disabled_addons_are_skipped(tmp_path: Path, tool: str, disabled: list[str], skipped: Any) -> None:
+    host = FakeHost(tmp_path)
+    host.disabled, live = disabled, daemon_set("kube-proxy:v1.36.3")
+    for kind in ("daemonset", "deployment"):
+        host.runner.on(f"get {kind} -o", Result(0, json.dumps(owned(live, tool) if tool else live)))
+    command = FakeCommand(host)
+    host.run(command)
+    for section in map(json.loads(command.configs[0]).get, ("apply", "node")):
+        assert section.get("skipPhases") == skipped
+        assert ("CoreDNSMigration" in section["ignorePreflightErrors"]) == ("addon/coredns" in (skipped or ()))
+
+
+def test_a_removed_kube_proxy_does_not_return(tmp_path: Path) -> None:
+    command = FakeCommand(FakeHost(tmp_path))
+    command.host.run(command)
+    assert json.loads(command.configs[0])["apply"].get("skipPhases") == ["addon/kube-proxy"]
