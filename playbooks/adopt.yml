@@ -56,14 +56,16 @@
 
 # One worker goes first, then each control plane, then the other workers in batches. A node that fails is rolled back.
 - name: Switch the nodes to packages
-  hosts: "{{ __one_by_one + groups['quorum_adopt_in_batches'] | default([]) }}"
+  hosts: "{{ __batches | flatten }}"
   gather_facts: false
   become: true
   any_errors_fatal: true
-  serial: "{{ [1] * __one_by_one | length + [__batch] }}"
+  serial: "{{ __batches | map('length') }}"
   vars:
     __one_by_one: "{{ groups['quorum_adopt_one_by_one'] | default([]) }}"
-    __batch: &batch "{{ hostvars[(groups['quorum_planned'] | default(['localhost']))[0]].quorum_plan.upgrade_batch | default(1) }}"
+    __plan: &plan "{{ hostvars[(groups['quorum_planned'] | default(['localhost']))[0]].quorum_plan | default({}) }}"
+    __hosts: "{{ __one_by_one + groups['quorum_adopt_in_batches'] | default([]) }}"
+    __batches: "{{ __hosts | quorum.kubernetes.worker_batches(__plan, __one_by_one | length) }}"
   tasks:
     - name: Switch the node
       ansible.builtin.import_role:
@@ -141,11 +143,14 @@
 
 # In batches, because a worker has no API on localhost for a few seconds.
 - name: Replace nginx-proxy
-  hosts: "{{ groups['quorum_adopt_proxy'] | default([]) }}"
+  hosts: "{{ __batches | flatten }}"
   gather_facts: false
   become: true
   any_errors_fatal: true
-  serial: *batch
+  serial: "{{ __batches | map('length') }}"
+  vars:
+    __plan: *plan
+    __batches: "{{ groups['quorum_adopt_proxy'] | default([]) | quorum.kubernetes.worker_batches(__plan) }}"
   tasks:
     - name: Hand its port over to haproxy
       ansible.builtin.import_role:

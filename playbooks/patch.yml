@@ -38,10 +38,13 @@
 
 # Workers are patched in batches, so that the pods of drained workers fit on the others.
 - name: Patch the workers
-  hosts: "{{ groups['quorum_patch_in_batches'] | default([]) }}"
+  hosts: "{{ __batches | flatten }}"
   gather_facts: false
   become: true
-  serial: "{{ hostvars[(groups['quorum_planned'] | default(['localhost']))[0]].quorum_plan.upgrade_batch | default(1) }}"
+  serial: "{{ __batches | map('length') }}"
+  vars:
+    __plan: "{{ hostvars[(groups['quorum_planned'] | default(['localhost']))[0]].quorum_plan | default({}) }}"
+    __batches: "{{ groups['quorum_patch_in_batches'] | default([]) | quorum.kubernetes.worker_batches(__plan) }}"
   roles:
     - role: quorum.kubernetes.patch
 

@@ -88,10 +88,14 @@
 
 # Workers are upgraded in batches, so that the pods of drained workers fit on the others.
 - name: Upgrade the workers
-  hosts: "{{ groups['kube_node'] | default([]) | select('in', groups['quorum_upgrade_worker'] | default([])) }}"
+  hosts: "{{ __batches | flatten }}"
   gather_facts: false
   become: true
-  serial: "{{ hostvars[(groups['quorum_planned'] | default(['localhost']))[0]].quorum_plan.upgrade_batch | default(1) }}"
+  serial: "{{ __batches | map('length') }}"
+  vars:
+    __plan: "{{ hostvars[(groups['quorum_planned'] | default(['localhost']))[0]].quorum_plan | default({}) }}"
+    __workers: "{{ groups['kube_node'] | default([]) | select('in', groups['quorum_upgrade_worker'] | default([])) }}"
+    __batches: "{{ __workers | quorum.kubernetes.worker_batches(__plan) }}"
   roles:
     - role: quorum.kubernetes.upgrade
 

@@ -5,15 +5,18 @@
 # The first play tests kubelet settings on a canary worker. Check mode skips it, because later plays show the same change.
 # If API servers are about to verify kubelet certificates, the control planes follow one at a time, then the workers in batches.
 - name: Try new kubelet settings
-  hosts: >-
-    {{ hostvars[__changing[0]].quorum_plan.kubelet_canary | select('in', __changing) if __changing and not ansible_check_mode else [] }}
+  hosts: "{{ __batches | flatten }}"
   gather_facts: false
   become: true
   any_errors_fatal: true
-  serial: "{{ [1] * (1 + groups['quorum_change_control_plane'] | default([]) | length) + [__batch] }}"
+  serial: "{{ __batches | map('length') }}"
   vars:
     __changing: "{{ groups['quorum_change_worker'] | default([]) + groups['quorum_change_control_plane'] | default([]) }}"
-    __batch: &batch "{{ hostvars[(groups['quorum_planned'] | default(['localhost']))[0]].quorum_plan.upgrade_batch | default(1) }}"
+    __plan: &plan "{{ hostvars[(groups['quorum_planned'] | default(['localhost']))[0]].quorum_plan | default({}) }}"
+    __hosts: >-
+      {{ hostvars[__changing[0]].quorum_plan.kubelet_canary | select('in', __changing) if __changing and not ansible_check_mode else [] }}
+    __one_by_one: "{{ 1 + groups['quorum_change_control_plane'] | default([]) | length }}"
+    __batches: "{{ __hosts | quorum.kubernetes.worker_batches(__plan, __one_by_one) }}"
   tasks:
     - name: Change the kubelet
       ansible.builtin.include_role:
@@ -87,11 +90,14 @@
 
 # Workers are changed in batches, so that a setting that breaks a kubelet stops the run before it reaches all workers.
 - name: Reconfigure existing workers
-  hosts: "{{ groups['quorum_change_worker'] | default([]) }}"
+  hosts: "{{ __batches | flatten }}"
   gather_facts: false
   become: true
   any_errors_fatal: true
-  serial: *batch
+  serial: "{{ __batches | map('length') }}"
+  vars:
+    __plan: *plan
+    __batches: "{{ groups['quorum_change_worker'] | default([]) | quorum.kubernetes.worker_batches(__plan) }}"
   tasks:
     - name: Change the kubelet
       ansible.builtin.include_role:

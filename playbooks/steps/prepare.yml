@@ -41,17 +41,18 @@
 # Changes are applied to one host at a time in this order: unhealthy hosts, a canary worker, then load balancers and control
 # planes. The other workers follow in batches. If a host fails, its change is rolled back and the run stops.
 - name: Roll out changed host settings
-  hosts: "{{ __one_by_one + __workers[1:] }}"
+  hosts: "{{ __batches | flatten }}"
   gather_facts: false
   become: true
   any_errors_fatal: true
-  serial: "{{ [1] * __one_by_one | length + [__batch] }}"
+  serial: "{{ __batches | map('length') }}"
   vars:
     <<: *load_balancer
     __workers: "{{ groups['quorum_rollout_worker'] | default([]) }}"
     __one_by_one: >-
       {{ groups['quorum_rollout_broken'] | default([]) + __workers[:1] + groups['quorum_rollout_server'] | default([]) }}
-    __batch: "{{ hostvars[(groups['quorum_planned'] | default(['localhost']))[0]].quorum_plan.upgrade_batch | default(1) }}"
+    __plan: "{{ hostvars[(groups['quorum_planned'] | default(['localhost']))[0]].quorum_plan | default({}) }}"
+    __batches: "{{ (__one_by_one + __workers[1:]) | quorum.kubernetes.worker_batches(__plan, __one_by_one | length) }}"
   tasks:
     - name: Apply the settings and verify the host
       ansible.builtin.include_role:

@@ -12,7 +12,9 @@
     __is_due: "{{ __next.stage == __stage | default(none) and (__stage == 'pause' or not ansible_check_mode) }}"
     __cluster_stages: [switch, pause, serve, distrust, verify]
     __rollout_stages: [trust, switch, serve, distrust]
-    __batch: "{{ hostvars[(groups['quorum_planned'] | default(['localhost']))[0]].quorum_plan.upgrade_batch | default(1) }}"
+    __plan: "{{ hostvars[(groups['quorum_planned'] | default(['localhost']))[0]].quorum_plan | default({}) }}"
+    __is_rollout: "{{ __is_due and __stage in __rollout_stages }}"
+    __batches: "{{ __next.hosts | quorum.kubernetes.worker_batches(__plan, __next.one_by_one) }}"
   tasks:
     - name: Update the cluster's objects and pods
       ansible.builtin.include_role:
@@ -21,11 +23,11 @@
 
 # Stages that restart components go one etcd host and control plane at a time, then through the workers in batches.
 - name: Perform the stage {{ __stage | default('') }}
-  hosts: "{{ __next.hosts if __is_due else [] }}"
+  hosts: "{{ __batches | flatten if __is_rollout else __next.hosts if __is_due else [] }}"
   gather_facts: false
   become: true
   any_errors_fatal: true
-  serial: "{{ [1] * __next.one_by_one + [__batch] if __is_due and __stage in __rollout_stages else '100%' }}"
+  serial: "{{ __batches | map('length') if __is_rollout else '100%' }}"
   vars: *next
   tasks:
     - name: Perform the stage on this host

@@ -24,6 +24,11 @@ options:
     description: Whether to evict pods that have no controller to recreate them.
     type: bool
     default: false
+  allow_downtime:
+    description: Whether to only warn about rejected replacement pods and about workloads that do not recover.
+    type: bool
+    default: false
+    version_added: 1.1.0
 """
 
     ROLLOUT = r"""

@@ -14,6 +14,8 @@ description:
     eviction is retried until O(timeout). The error then names the pods, the budget and its allowed disruptions.
   - DaemonSet pods and static pods are not evicted. The drain succeeds when all other pods have terminated.
   - Before the first eviction, a drain waits up to 60 s for an active controller manager, and warns if there is none.
+  - A drain fails if admission would reject the replacement of a ready pod, or if the workloads of an earlier drain have
+    not recovered. After the evictions, it waits for volumes to detach. None of this applies to a NotReady node.
   - If a drain fails, the node is uncordoned, unless it was cordoned for another purpose.
   - The annotation C(quorum.kubernetes/cordoned) lets later runs distinguish this module's cordon from a manual one.
     A drain is aborted if another drain takes over or the node is uncordoned.
@@ -30,9 +32,11 @@ options:
       - V(cordoned) marks the node as unschedulable.
       - V(drained) cordons it and evicts its pods.
       - V(schedulable) uncordons it.
+      - V(recovered) waits until the workloads of this node, and of all others that were drained and uncordoned, have as
+        many ready pods as before. Added in version 1.1.0.
       - V(absent) deletes its Node object. The control plane then deletes the node's pods.
     type: str
-    choices: [cordoned, drained, schedulable, absent]
+    choices: [cordoned, drained, schedulable, recovered, absent]
     required: true
   purpose:
     description:
@@ -47,8 +51,13 @@ options:
     type: bool
     default: false
     aliases: [own_cordon_only]
+  wait_for_workloads:
+    description: With O(state=drained), also wait until its workloads are ready on other nodes, if they can move.
+    type: bool
+    default: false
+    version_added: 1.1.0
   timeout:
-    description: Timeout for the drain, in seconds.
+    description: Seconds without progress after which the drain fails. Workloads get at least 120 to recover.
     type: int
     default: 300
 attributes:
@@ -103,17 +112,19 @@ from ..module_utils._drain.drainer import Drainer
 from ..module_utils._drain.eviction import Policy
 
 
-def run(drainer: Drainer, state: str, own_only: bool) -> Result:
+def run(drainer: Drainer, state: str, own_only: bool, wait_for_workloads: bool = False) -> Result:
     pods: list[str] = []
     blockers: list[str] = []
     if state == "schedulable":
         drainer.uncordon(own_only)
     elif state == "cordoned":
         drainer.cordon()
+    elif state == "recovered":
+        drainer.wait_for_workloads()
     elif state == "absent":
         drainer.delete_node()
     else:
-        pods = drainer.drain()
+        pods = drainer.drain(wait_for_workloads)
         if drainer.check_mode:
             blockers = [str(blocker) for blocker in drainer.preview()[2]]
     result = {"steps": drainer.steps, "pods": pods, "blockers": blockers, "warnings": drainer.warnings}
@@ -124,11 +135,17 @@ def main() -> None:
     module = AnsibleModule(
         argument_spec={
             "node": {"type": "str", "required": True},
-            "state": {"type": "str", "choices": ["cordoned", "drained", "schedulable", "absent"], "required": True},
+            "state": {
+                "type": "str",
+                "choices": ["cordoned", "drained", "schedulable", "recovered", "absent"],
+                "required": True,
+            },
             "purpose": {"type": "str", "choices": ["run", "maintenance"], "default": "run"},
             "own_only": {"type": "bool", "default": False, "aliases": ["own_cordon_only"]},
             "empty_dir": {"type": "bool", "default": True},
             "unmanaged": {"type": "bool", "default": False},
+            "wait_for_workloads": {"type": "bool", "default": False},
+            "allow_downtime": {"type": "bool", "default": False},
             "timeout": {"type": "int", "default": 300},
             "kubeconfig": {"type": "path", "default": "/etc/kubernetes/admin.conf"},
         },
@@ -138,12 +155,12 @@ def main() -> None:
     drainer = Drainer(
         kubectl=Kubectl(SubprocessRunner(), params["kubeconfig"]),
         node=params["node"],
-        policy=Policy(params["empty_dir"], params["unmanaged"]),
+        policy=Policy(params["empty_dir"], params["unmanaged"], params["allow_downtime"]),
         timeout=params["timeout"],
         check_mode=module.check_mode,
         purpose=params["purpose"],
     )
-    finish(module, lambda: run(drainer, params["state"], params["own_only"]))
+    finish(module, lambda: run(drainer, params["state"], params["own_only"], params["wait_for_workloads"]))
 
 
 if __name__ == "__main__":

@@ -13,6 +13,7 @@ description:
   - Runs on a control plane and changes nothing. Hosts that an interrupted run left out of service come first, then
     load balancers, etcd hosts, control planes and workers. Hosts with nothing to do are left out.
   - Fails if a node is NotReady, another control plane is in maintenance, or the drain settings forbid an eviction.
+  - Names the workloads that will have downtime. Fails if admission would reject a sample of the replacement pods.
 extends_documentation_fragment:
   - quorum.kubernetes.kube_api
   - quorum.kubernetes.kube_api.eviction
@@ -25,6 +26,11 @@ options:
     type: list
     elements: dict
     required: true
+  batch:
+    description: How many workers are patched at once, as a number or a percentage. Affects the predicted downtime.
+    type: str
+    default: '1'
+    version_added: 1.1.0
 attributes:
   check_mode:
     support: full
@@ -65,18 +71,25 @@ from ansible.module_utils.basic import AnsibleModule
 from ..module_utils._api.kubectl import Kubectl
 from ..module_utils._core.module import Result, finish
 from ..module_utils._core.runner import SubprocessRunner
+from ..module_utils._drain import batches
 from ..module_utils._drain.drain_preview import preview_drains
 from ..module_utils._drain.eviction import Policy
 from ..module_utils._lifecycle import patch_plan
 
 
-def plan(hosts: Sequence[patch_plan.Host], policy: Policy, kubectl: Kubectl) -> Result:
-    steps = patch_plan.steps(hosts, kubectl.nodes())
-    _pods, blocked = preview_drains(kubectl, {step.host.name: step.host.node for step in steps if step.drain}, policy)
+def plan(hosts: Sequence[patch_plan.Host], policy: Policy, kubectl: Kubectl, batch: str = "1") -> Result:
+    nodes = kubectl.nodes()
+    steps = patch_plan.steps(hosts, nodes)
+    stopping = [step for step in steps if step.drain or (step.host.node and step.host.reboots)]
+    together = [[step.host.node] for step in stopping if not step.in_batch]
+    together += batches.split([step.host.node for step in stopping if step.in_batch], batches.zones_of(nodes), batch)
+    drained = {step.host.name: step.host.node for step in steps if step.drain}
+    preview = preview_drains(kubectl, drained, policy, nodes, together)
     return {
         "changed": False,
         "steps": [{**step._asdict(), "host": step.host.name, "in_batch": step.in_batch} for step in steps],
-        "lines": patch_plan.lines(hosts, steps, blocked),
+        "lines": [*patch_plan.lines(hosts, steps, preview.blocked), *preview.lines],
+        "warnings": preview.warnings,
     }
 
 
@@ -84,8 +97,10 @@ def main() -> None:
     module = AnsibleModule(
         argument_spec={
             "hosts": {"type": "list", "elements": "dict", "required": True},
+            "batch": {"type": "str", "default": "1"},
             "empty_dir": {"type": "bool", "default": True},
             "unmanaged": {"type": "bool", "default": False},
+            "allow_downtime": {"type": "bool", "default": False},
             "kubeconfig": {"type": "path", "default": "/etc/kubernetes/admin.conf"},
         },
         supports_check_mode=True,
@@ -93,7 +108,8 @@ def main() -> None:
     params = module.params
     hosts = [patch_plan.Host(**host) for host in params["hosts"]]
     kubectl = Kubectl(SubprocessRunner(), params["kubeconfig"])
-    finish(module, lambda: plan(hosts, Policy(params["empty_dir"], params["unmanaged"]), kubectl))
+    policy = Policy(params["empty_dir"], params["unmanaged"], params["allow_downtime"])
+    finish(module, lambda: plan(hosts, policy, kubectl, params["batch"]))
 
 
 if __name__ == "__main__":

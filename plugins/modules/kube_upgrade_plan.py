@@ -13,6 +13,7 @@ description:
   - Runs on a control plane. Reports the order in which the hosts are upgraded, the remaining changes on each, the pods
     that a drain would evict, and what would block the drain. Changes nothing.
   - After an interrupted upgrade, the plan contains only the remaining work.
+  - Names the workloads that will have downtime. Fails if admission would reject a sample of the replacement pods.
 extends_documentation_fragment:
   - quorum.kubernetes.kube_api
   - quorum.kubernetes.kube_api.eviction
@@ -31,7 +32,7 @@ options:
     type: dict
     required: true
   batch:
-    description: How many workers are upgraded at once, as a number or a percentage. Only affects the time estimate.
+    description: How many workers are upgraded at once, as a number or a percentage. Only affects the predictions.
     type: str
     default: '1'
 attributes:
@@ -71,13 +72,15 @@ from typing import TypedDict
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils._api.kubectl import Kubectl
-from ..module_utils._api.schema import Pod, Workload, of_kind
+from ..module_utils._api.schema import Workload, of_kind
 from ..module_utils._core.errors import QuorumError
 from ..module_utils._core.module import Result, finish
 from ..module_utils._core.runner import SubprocessRunner
+from ..module_utils._drain import batches
 from ..module_utils._drain.drain_preview import preview_drains
 from ..module_utils._drain.eviction import Policy
 from ..module_utils._kubeadm import cluster_facts
+from ..module_utils._kubeadm.host_state import WORKER
 from ..module_utils._lifecycle import upgrade_plan
 from ..module_utils._lifecycle.upgrade import proxy_version
 
@@ -91,6 +94,7 @@ class Params(TypedDict):
     batch: str
     empty_dir: bool
     unmanaged: bool
+    allow_downtime: bool
 
 
 def configured_version(kubectl: Kubectl) -> str:
@@ -105,24 +109,31 @@ def configured_version(kubectl: Kubectl) -> str:
 def plan(params: Params, kubectl: Kubectl) -> Result:
     """The plan as the module's result. Raises QuorumError E2551 if the policy forbids a drain."""
     target = upgrade_plan.Target.of(params["version"], params["images"])
-    objects = kubectl.list("pods,deployments.apps,daemonsets.apps", NAMESPACE)
-    components = upgrade_plan.running_tags(of_kind(objects, Pod))
+    objects = kubectl.list("deployments.apps,daemonsets.apps", NAMESPACE)
+    nodes = kubectl.nodes()
+    components = upgrade_plan.running_tags(kubectl.pods(NAMESPACE, "component"))
     planned = upgrade_plan.steps(
-        params["hosts"], kubectl.nodes(), components, configured_version(kubectl), target, proxy_version(kubectl)
+        params["hosts"], nodes, components, configured_version(kubectl), target, proxy_version(kubectl)
     )
-    policy = Policy(params["empty_dir"], params["unmanaged"])
-    pods, blocked = preview_drains(kubectl, {step.host: step.node for step in planned if step.drain}, policy)
+    policy = Policy(params["empty_dir"], params["unmanaged"], params["allow_downtime"])
+    drained = {step.host: step.node for step in planned if step.drain}
+    workers = [step.node for step in planned if step.drain and step.kind == WORKER]
+    together = [[node] for node in drained.values() if node not in workers]
+    together += batches.split(workers, batches.zones_of(nodes), params["batch"])
+    preview = preview_drains(kubectl, drained, policy, nodes, together)
     workloads = of_kind(objects, Workload, "Deployment", "DaemonSet")
     return {
         "changed": False,
         "hosts": {step.host: {**asdict(step), "changes": list(step.changes)} for step in planned},
         "lines": upgrade_plan.lines(
             planned,
-            pods,
-            blocked,
+            preview.pods,
+            preview.blocked,
             upgrade_plan.addon_changes(workloads, target),
             params["batch"],
-        ),
+        )
+        + preview.lines,
+        "warnings": preview.warnings,
     }
 
 
@@ -135,6 +146,7 @@ def main() -> None:
             "batch": {"type": "str", "default": "1"},
             "empty_dir": {"type": "bool", "default": True},
             "unmanaged": {"type": "bool", "default": False},
+            "allow_downtime": {"type": "bool", "default": False},
             "kubeconfig": {"type": "path", "default": "/etc/kubernetes/admin.conf"},
         },
         supports_check_mode=True,

@@ -10,19 +10,20 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Iterable, Mapping
+import time
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from decimal import Decimal
 from typing import cast
 
-from .._core import quantities
+from .._core import progress, quantities
 from .._core.errors import QuorumError, one_line
 from .._core.module import Json
-from . import workloads
+from . import admission, workloads
 from .kubectl import Kubectl, is_connection_error, kubectl_error
 from .schema import Pod
 from .workloads import Owner
 
-WEBHOOK_DOWN = "failed calling webhook"
+SETTLE_SECONDS, POLL_SECONDS = 60.0, 5.0
 #: The service accounts in kube-system that create pods.
 _CONTROLLERS = {
     "Deployment": "replicaset-controller",
@@ -32,12 +33,8 @@ _CONTROLLERS = {
     "DaemonSet": "daemon-set-controller",
     "Job": "job-controller",
 }
-_REJECTED = re.compile(rf"is forbidden: |denied (the )?request|{WEBHOOK_DOWN}")
 _UNAUTHORIZED = re.compile(r'User "[^"]*" cannot (impersonate|create) resource')
-#: The rejections that do not depend on how an operator builds its pods, or on its identity.
-_REJECTS_ANY_COPY = re.compile(rf"{WEBHOOK_DOWN}|(exceeded|failed) quota|violates PodSecurity")
 _QUOTA = re.compile(r"exceeded quota: \S+, requested: (\S+), used: (\S+), limited: (\S+)")
-_MAX_LISTED = 5
 
 
 def rejections(kubectl: Kubectl, pods: Iterable[Pod]) -> dict[Owner, str]:
@@ -46,12 +43,32 @@ def rejections(kubectl: Kubectl, pods: Iterable[Pod]) -> dict[Owner, str]:
     return {owner: why for pod in samples.values() if (owner := workloads.of(pod)) and (why := rejection(kubectl, pod))}
 
 
+def lasting_rejections(
+    kubectl: Kubectl,
+    pods: Sequence[Pod],
+    timeout: float = SETTLE_SECONDS,
+    clock: Callable[[], float] = time.monotonic,
+    sleep: Callable[[float], None] = time.sleep,
+) -> dict[Owner, str]:
+    """Like `rejections`, but waits for a webhook whose pod is moving, and for an API server that has just started."""
+    deadline = clock() + timeout
+    while (rejected := rejections(kubectl, pods)) and all(map(_is_transient, rejected.values())) and clock() < deadline:
+        progress.report(f"Waiting for admission: {next(iter(rejected.values()))}")
+        sleep(POLL_SECONDS)
+        pods = [pod for pod in pods if workloads.of(pod) in rejected]
+    return rejected
+
+
+def _is_transient(why: str) -> bool:
+    cause = admission.rejection_in(why)
+    return bool(cause and cause.unavailable) or "not yet ready" in why or "status unknown for quota" in why
+
+
 def error(rejected: Mapping[Owner, str]) -> QuorumError:
-    reasons = [f"{owner}: {why}" for owner, why in rejected.items()]
-    more = f"; and {len(reasons) - _MAX_LISTED} more" if len(reasons) > _MAX_LISTED else ""
+    reasons = progress.summarize([f"{owner}: {why}" for owner, why in rejected.items()], "rejected-pods", 5)
     return QuorumError(
         "E2507",
-        f"replacement pods would be rejected: {'; '.join(reasons[:_MAX_LISTED])}{more}",
+        f"replacement pods would be rejected: {'; '.join(reasons)}",
         "repair the webhook or satisfy the policy or quota, then run again; or set kube_allow_workload_downtime=true",
     )
 
@@ -63,12 +80,14 @@ def rejection(kubectl: Kubectl, pod: Pod) -> str:
         return ""
     if owner.kind not in _CONTROLLERS or owner.group not in workloads.BUILT_IN_GROUPS:
         why = _dry_run(kubectl, owner.namespace, _copy(old), "")
-        why = why if _REJECTS_ANY_COPY.search(why) else ""
+        # Other verdicts may depend on the operator's identity, or on the mutations that the copy already has.
+        cause = admission.rejection_in(why)
+        why = why if cause and (cause.unavailable or cause.kind in (admission.QUOTA, admission.POD_SECURITY)) else ""
     elif found := workloads.read(kubectl, owner):
         why = _dry_run(kubectl, owner.namespace, _successor(owner, found["spec"], old), owner.kind)
     else:
         return ""
-    return "" if _fits_quota(why, old["spec"]) else why
+    return "" if fits_quota(why, old["spec"]) else why
 
 
 def template_rejection(kubectl: Kubectl, workload: Mapping[str, object], replaces: bool = True) -> str:
@@ -82,7 +101,7 @@ def template_rejection(kubectl: Kubectl, workload: Mapping[str, object], replace
     reference = {"apiVersion": "batch/v1" if kind == "Job" else "apps/v1", "kind": kind, "name": name}
     owners = [{**reference, "uid": metadata.get("uid", "dry-run"), "controller": True}]
     why = _dry_run(kubectl, metadata["namespace"], _from_template(found["spec"]["template"], name, owners), kind)
-    return "" if replaces and _fits_quota(why, None) else why
+    return "" if replaces and fits_quota(why, None) else why
 
 
 def _from_template(template: Json, name: str, owners: list[Json]) -> Json:
@@ -133,7 +152,7 @@ def _dry_run(kubectl: Kubectl, namespace: str, pod: Json, kind: str) -> str:
         return ""
     if _UNAUTHORIZED.search(message):
         return _dry_run(kubectl, namespace, pod, "") if kind else ""
-    if _REJECTED.search(message):
+    if admission.rejection(result) or " is forbidden: " in message:  # such as a missing ServiceAccount
         return re.sub(
             r'^(Error from server[^:]*: |Internal error occurred: |(The )?pods "[^"]*" is \w+[: ]+)+', "", message
         )
@@ -142,7 +161,7 @@ def _dry_run(kubectl: Kubectl, namespace: str, pod: Json, kind: str) -> str:
     return ""
 
 
-def _fits_quota(why: str, old_spec: Json | None) -> bool:
+def fits_quota(why: str, old_spec: Json | None) -> bool:
     """Whether a quota is exceeded only while the old pod exists. Quotas are the last step of admission."""
     match = _QUOTA.search(why)
     if not match:

@@ -68,19 +68,19 @@ def runs_to_completion(pod: Pod) -> bool:
 
 
 def read(kubectl: Kubectl, owner: Owner) -> Json | None:
-    """The object, or None if it or its CustomResourceDefinition is deleted."""
-    try:
-        found = kubectl.get(owner.resource, owner.name, owner.namespace)
-    except QuorumError as error:
-        if "doesn't have a resource type" in error.problem:
-            return None
-        raise
+    """The object, or None if it is deleted."""
+    found = kubectl.get(owner.resource, owner.name, owner.namespace)
     return None if not found or found["metadata"].get("deletionTimestamp") else found
 
 
 def counts(kubectl: Kubectl, owner: Owner, trust_status: bool = True) -> Counts:
     """A deleted workload desires no pods. Those of an operator are counted, because its status has no common form."""
-    found = read(kubectl, owner)
+    try:
+        found = read(kubectl, owner)
+    except QuorumError:
+        if owner.group in BUILT_IN_GROUPS:
+            raise
+        found = {}  # its conversion webhook may be down, or its definition deleted
     if found is None:
         return Counts(0, 0)
     spec, status = found.get("spec") or {}, found.get("status") or {}

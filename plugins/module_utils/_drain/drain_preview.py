@@ -1,36 +1,126 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Previews all drains of a rollout, so that a forbidden eviction stops it before the first change."""
+"""Previews all drains of a rollout in one pass over the cluster's pods, of which it keeps little more than names."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from concurrent.futures import ThreadPoolExecutor
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from typing import NamedTuple, cast
 
+from .._api import replacements, workloads
 from .._api.kubectl import Kubectl
+from .._api.nodes import is_ready
+from .._api.pods import node_name
+from .._api.schema import Node, Pod, PodDisruptionBudget
+from .._core import progress
 from .._core.errors import QuorumError
-from .drainer import Drainer
-from .eviction import Blocker, Policy
+from . import dns_budget, eviction
+from .downtime import Forecast
+from .eviction import RUN, Blocker, Cordon, Policy, full_name
 
-PARALLEL_PREVIEWS = 4
+#: A dry run costs a kubectl process, so the plan tries one pod in each of a few namespaces. The drains try all.
+SAMPLED_NAMESPACES = 20
+MAX_LINES = 20
+
+
+class Preview(NamedTuple):
+    """The pods to evict and the evictions that budgets block now, by host, and more lines for the plan."""
+
+    pods: dict[str, list[str]]
+    blocked: dict[str, list[Blocker]]
+    lines: list[str]
+    warnings: list[str]
+
+
+class _Budgets:
+    """The budgets by namespace and one label that they require, so that a pod is compared with few of them."""
+
+    def __init__(self, budgets: Iterable[PodDisruptionBudget]) -> None:
+        self._index: dict[tuple[str, object], list[PodDisruptionBudget]] = defaultdict(list)
+        for budget in budgets:
+            required = (budget["spec"].get("selector") or {}).get("matchLabels") or {}
+            keys = [(budget["metadata"]["namespace"], label) for label in required.items() or [None]]
+            min((self._index[key] for key in keys), key=len).append(budget)
+
+    def of(self, pod: Pod) -> list[PodDisruptionBudget]:
+        namespace, labels = pod["metadata"]["namespace"], [None, *(pod["metadata"].get("labels") or {}).items()]
+        return eviction.budgets_of(pod, (one for label in labels for one in self._index.get((namespace, label), ())))
 
 
 def preview_drains(
-    kubectl: Kubectl, nodes: Mapping[str, str], policy: Policy
-) -> tuple[dict[str, list[str]], dict[str, list[Blocker]]]:
-    """The pods to evict and the evictions that budgets block now, by host. `nodes` has the node name of each host.
+    kubectl: Kubectl,
+    nodes: Mapping[str, str],
+    policy: Policy,
+    node_objects: Sequence[Node],
+    batches: Sequence[Sequence[str]],
+) -> Preview:
+    """`nodes` has the node name of each host to drain, and `batches` the nodes whose pods stop, drained or not.
 
-    Raises QuorumError if the policy forbids evicting any pod.
+    Raises QuorumError if the policy forbids evicting any pod, or if admission rejects a replacement.
     """
-    with ThreadPoolExecutor(PARALLEL_PREVIEWS) as threads:
-        previews = dict(zip(nodes, threads.map(lambda node: Drainer(kubectl, node, policy).preview(), nodes.values())))
-    refused = "; ".join(
-        f"{host}: {one}" for host, (_pods, forbidden, _blocked) in previews.items() for one in forbidden
-    )
-    if refused:
+    preview = Preview({host: [] for host in nodes}, {host: [] for host in nodes}, [], [])
+    if not batches:
+        return preview
+    host_of, forecast = {node: host for host, node in nodes.items()}, Forecast(kubectl, node_objects, batches)
+    budgets = _Budgets(cast("Iterator[PodDisruptionBudget]", kubectl.each(eviction.BUDGETS)))
+    forbidden: dict[str, list[Blocker]] = {host: [] for host in nodes}
+    samples: dict[str, Pod] = {}
+    stuck, rebooters = [], set()
+    for pod in cast("Iterator[Pod]", kubectl.each("/api/v1/pods")):
+        host, owner = host_of.get(node_name(pod)), workloads.controller(pod)
+        if owner and owner.kind == "DaemonSet" and "kured" in owner.name.split("-"):
+            rebooters.add(owner)
+        if host and eviction.is_stuck(pod):
+            stuck.append(f"not waited for: {full_name(pod)} on {host} has finished, but a finalizer keeps it")
+        if not eviction.to_evict([pod]):
+            continue
+        matching = budgets.of(pod) if host else []
+        forecast.add(pod, any((one.get("status") or {}).get("desiredHealthy") for one in matching))
+        if host:
+            preview.pods[host].append(full_name(pod))
+            if owner and workloads.is_serving(pod) and len(samples) < SAMPLED_NAMESPACES:
+                samples.setdefault(owner.namespace, pod)
+            _merge(forbidden[host], eviction.policy_violations([pod], policy))
+            _merge(preview.blocked[host], eviction.blocked_by_budgets([pod], dns_budget.others(matching)))
+    if refused := [f"{host}: {one}" for host, violations in forbidden.items() for one in violations]:
+        listed = "; ".join(progress.summarize(refused, "forbidden-evictions"))
         fix = "move or delete these pods, or set the variable shown with each pod, then run again"
-        raise QuorumError("E2551", f"the drain settings do not allow evicting these pods: {refused}", fix)
-    return (
-        {host: pods for host, (pods, _forbidden, _blocked) in previews.items()},
-        {host: blocked for host, (_pods, _forbidden, blocked) in previews.items()},
+        raise QuorumError("E2551", f"the drain settings do not allow evicting these pods: {listed}", fix)
+    if not policy.allow_downtime:
+        _require_admission(kubectl, samples.values(), node_objects)
+    _shorten_blockers(preview)
+    preview.lines.extend(progress.summarize(list(forecast.lines()), "downtime", MAX_LINES))
+    preview.lines.extend(progress.summarize(stuck, "stuck-pods"))
+    preview.warnings.extend(
+        f"W2515 {one} may reboot another node during this run. Fix: hold kured's lock until the run has finished."
+        for one in sorted(rebooters)
     )
+    return preview
+
+
+def _require_admission(kubectl: Kubectl, samples: Iterable[Pod], nodes: Sequence[Node]) -> None:
+    if any(Cordon.of(node).purpose == RUN for node in nodes):
+        return  # a webhook may be waiting for the node that an interrupted run has yet to uncordon
+    ready = {node["metadata"]["name"] for node in nodes if is_ready(node)}
+    for pod in samples:
+        if node_name(pod) in ready and (rejected := replacements.lasting_rejections(kubectl, [pod])):
+            raise replacements.error(rejected)
+
+
+def _shorten_blockers(preview: Preview) -> None:
+    """Of a long list, keep the first blocker of each host."""
+    further = [f"{host}: {one}" for host, blockers in preview.blocked.items() for one in blockers[1:]]
+    if len(further) > MAX_LINES:
+        preview.lines.append(f"also blocked: {'; '.join(progress.summarize(further, 'blocked-evictions', 1))}")
+        for blockers in preview.blocked.values():
+            del blockers[1:]
+
+
+def _merge(blockers: list[Blocker], more: Iterable[Blocker]) -> None:
+    for new in more:
+        index = next((index for index, one in enumerate(blockers) if one.why == new.why), None)
+        if index is None:
+            blockers.append(new)
+        else:
+            blockers[index] = Blocker(blockers[index].pods + new.pods, new.why)

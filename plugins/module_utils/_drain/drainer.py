@@ -13,26 +13,28 @@ annotation. When a later drain overwrites it, the earlier drain stops and leaves
 from __future__ import annotations
 
 import json
+import math
 import time
 import uuid
 from collections.abc import Callable, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, field
-from typing import TypeVar
-from urllib.parse import quote
+from typing import cast
 
-from .._api import nodes
-from .._api.kubectl import Kubectl, is_not_found, kubectl_error
-from .._api.pods import is_terminating
-from .._api.schema import Pod, PodDisruptionBudget, condition
+from .._api import nodes, replacements, workloads
+from .._api.kubectl import Kubectl, is_not_found
+from .._api.pods import is_finished, is_terminating
+from .._api.schema import Node, Pod, PodDisruptionBudget, condition
+from .._core import progress
 from .._core.errors import QuorumError
-from . import controller_manager, dns_budget, eviction
+from . import controller_manager, dns_budget, eviction, volumes, webhooks
 from .eviction import Blocker, Cordon, Policy, full_name
+from .workload_gate import WorkloadGate
 
-PARALLEL_EVICTIONS = 8
+#: Each is a kubectl process next to etcd, and the drains of a batch run at the same time.
+PARALLEL_EVICTIONS = 2
 FIRST_PAUSE = 1.0
 LONGEST_PAUSE = 5.0
-_Item = TypeVar("_Item")
 
 
 @dataclass
@@ -52,6 +54,13 @@ class Drainer:
     warnings: list[str] = field(default_factory=list)
     _eviction_errors: dict[str, str] = field(default_factory=dict)
     _expected_cordon: Cordon | None = None
+    _rejected: set[workloads.Owner] = field(default_factory=set)
+
+    @property
+    def _gate(self) -> WorkloadGate:
+        return WorkloadGate(
+            self.kubectl, self.timeout, self.policy.allow_downtime, self.warnings, self.clock, self.sleep
+        )
 
     def cordon(self) -> None:
         """Cordon the node and record this drain as the owner of the cordon.
@@ -83,24 +92,37 @@ class Drainer:
         if not self.check_mode:
             self.kubectl.delete("node", [self.node])
 
-    def drain(self) -> list[str]:
+    def drain(self, wait_for_workloads: bool = False) -> list[str]:
         """Cordon the node, evict its pods and wait until they are gone. Return their names.
 
-        The policy is checked before any change. If the drain fails, QuorumError names the blockers, and the node is
-        uncordoned unless it was cordoned for another purpose.
+        The policy and admission are checked before any change. If the drain fails, QuorumError names the blockers, and
+        the node is uncordoned unless it was cordoned for another purpose.
         """
         pods = eviction.to_evict(self._pods())
         try:
             self._enforce_policy(pods)
+            is_up = nodes.is_ready(self._read_node())
+            backends = self._protect_workloads(pods) if is_up else []
             self.cordon()
-            if pods and not self.check_mode:
-                self._wait_for_controller_manager()
-            names = [full_name(pod) for pod in pods] if self.check_mode else self._evict_all()
+            names = [full_name(pod) for pod in pods]
+            if not self.check_mode:
+                if pods:
+                    self._wait_for_controller_manager()
+                names = self._evict_all(backends, is_up)
+            if is_up and not self.check_mode:
+                self._wait_for_volumes()
+                if wait_for_workloads:
+                    self._gate.wait(leaving=self.node)
         except QuorumError:
             self.uncordon(own_cordon_only=True)
             raise
         self.steps += [f"evict {name}" for name in names]
         return names
+
+    def wait_for_workloads(self) -> None:
+        """Wait for the workloads of all earlier drains."""
+        if not self.check_mode:
+            self._gate.wait()
 
     def preview(self) -> tuple[list[str], list[Blocker], list[Blocker]]:
         """Preview a drain: the pods to evict, the policy violations, and the pods that budgets block right now."""
@@ -108,6 +130,55 @@ class Drainer:
         violations = eviction.policy_violations(pods, self.policy)
         blocked = eviction.blocked_by_budgets(pods, dns_budget.others(self._budgets()))
         return [full_name(pod) for pod in pods], violations, blocked
+
+    def _protect_workloads(self, pods: Sequence[Pod]) -> list[webhooks.Backend]:
+        """Raise if evicting these pods would do lasting harm. Return the webhooks that depend on them."""
+        if not any(map(workloads.is_serving, pods)):
+            return []
+        if not self.policy.allow_downtime:
+            self.wait_for_workloads()
+        self._require_admission(pods)
+        backends = list(webhooks.backends(self.kubectl, pods))
+        self._reject(
+            {
+                owner: f"it has the only pod of admission webhook {one.webhook}, which must admit its own replacement "
+                "(add a replica, or exempt its namespace)"
+                for one in backends
+                if one.deadlocks and (owner := workloads.of(one.pods[0]))
+            }
+        )
+        return backends
+
+    def _require_admission(self, pods: Sequence[Pod]) -> None:
+        pods, timeout = self._not_rejected(pods), min(replacements.SETTLE_SECONDS, self.timeout)
+        self._reject(replacements.lasting_rejections(self.kubectl, pods, timeout, self.clock, self.sleep))
+
+    def _reject(self, rejected: dict[workloads.Owner, str]) -> None:
+        if rejected:
+            error = replacements.error(rejected)
+            if not self.policy.allow_downtime:
+                raise QuorumError(error.code, f"cannot drain {self.node}: {error.problem}", error.fix)
+            self.warnings.append(f"W2509 {self.node} is drained although {error.problem}.")
+            self._rejected.update(rejected)
+
+    def _not_rejected(self, pods: Sequence[Pod]) -> list[Pod]:
+        return [pod for pod in pods if workloads.of(pod) not in self._rejected]
+
+    def _wait_for_volumes(self) -> None:
+        """Only warns after the timeout, because a reboot is the usual cure for a hung mount."""
+        if not volumes.attached(self.kubectl, self.node):
+            return
+        staying = set(volumes.used_by(self.kubectl, (pod for pod in self._pods() if not is_finished(pod))))
+        deadline = self.clock() + self.timeout
+        while names := ", ".join(sorted(volumes.attached(self.kubectl, self.node) - staying)):
+            if self.clock() >= deadline:
+                self.warnings.append(
+                    f"W2514 volumes are still attached to {self.node} after {self.timeout:g} s: {names}. "
+                    "Fix: check kubectl get volumeattachments and the log of the CSI driver."
+                )
+                return
+            progress.report(f"Waiting for volumes to detach from {self.node}: {names}")
+            self.sleep(LONGEST_PAUSE)
 
     def _wait_for_controller_manager(self) -> None:
         """The drain proceeds after a timeout, so that a broken cluster can still be repaired."""
@@ -117,15 +188,13 @@ class Drainer:
                 "Fix: run check.yml."
             )
 
-    def _evict_all(self) -> list[str]:
-        deadline, pause = self.clock() + self.timeout, FIRST_PAUSE
+    def _evict_all(self, backends: Sequence[webhooks.Backend], is_up: bool) -> list[str]:
+        deadline, pause, fewest = 0.0, FIRST_PAUSE, math.inf
         dns_deadline = self.clock() + min(dns_budget.WAIT_SECONDS, self.timeout / 4)
         evicted: dict[str, str] = {}
         initial_uids: frozenset[str] | None = None
         while True:
-            if self._read_cordon() != self._expected_cordon:
-                message = f"the drain of {self.node} was aborted: another drain took over, or the node was uncordoned"
-                raise QuorumError("E2505", message, "check that nobody else is changing the node, then run again")
+            self._require_cordon()
             pods = eviction.to_evict(self._pods(), initial_uids)
             if pods and all(map(is_terminating, pods)) and self._is_down_for_maintenance():
                 self.warnings.append(
@@ -137,15 +206,33 @@ class Drainer:
                 return list(evicted.values())
             initial_uids = initial_uids or frozenset(map(eviction.uid, pods))
             self._enforce_policy(pods)
+            due = webhooks.due(pods, backends)
+            if is_up and not evicted:
+                self._gate.record(self._read_node(), self._not_rejected(pods))
+            elif is_up:  # admission may have changed while a budget held these pods
+                self._require_admission(due)
+            if due:  # the checks take time
+                self._require_cordon()
             evicted.update({eviction.uid(pod): full_name(pod) for pod in pods})
-            refused = self._evict([pod for pod in pods if not is_terminating(pod)])
+            if len(pods) < fewest:
+                fewest, deadline = len(pods), self.clock() + self.timeout
+            progress.report(
+                f"Draining {self.node}: {len(pods)} of {len(evicted)} pods left, such as {full_name(pods[0])}"
+            )
+            refused = self._evict(due)
             for pod in filter(dns_budget.selects, pods):
                 if "budget" in self._eviction_errors.get(eviction.uid(pod), "").lower() and not is_terminating(pod):
-                    dns_budget.unblock(self.kubectl, pod, self._budgets(), self.clock() >= dns_deadline)
+                    budgets = self._budgets(f"/apis/policy/v1/namespaces/{dns_budget.NAMESPACE}/poddisruptionbudgets")
+                    dns_budget.unblock(self.kubectl, pod, budgets, self.clock() >= dns_deadline)
             if self.clock() + pause > deadline:
                 raise self._timeout_error(pods)
             self.sleep(pause)
             pause = min(pause * 2, LONGEST_PAUSE) if refused else FIRST_PAUSE
+
+    def _require_cordon(self) -> None:
+        if self._read_cordon() != self._expected_cordon:
+            message = f"the drain of {self.node} was aborted: another drain took over, or the node was uncordoned"
+            raise QuorumError("E2505", message, "check that nobody else is changing the node, then run again")
 
     def _is_down_for_maintenance(self) -> bool:
         """Only the kubelet can finish the deletion of a pod. Other drains precede work that needs a running node."""
@@ -185,27 +272,24 @@ class Drainer:
     def _timeout_error(self, pods: Sequence[Pod]) -> QuorumError:
         blockers = "; ".join(map(str, eviction.blockers(pods, self._eviction_errors, self._budgets())))
         fix = "add replicas, lower the PodDisruptionBudget's minAvailable, or raise kube_drain_timeout, then run again"
+        if all(map(is_terminating, pods)):
+            fix = "find out why they do not terminate (kubectl describe pod), or raise kube_drain_timeout"
         return QuorumError("E2502", f"the drain of {self.node} timed out after {self.timeout:g} s: {blockers}", fix)
 
     def _pods(self) -> list[Pod]:
-        return self._list_items(f"/api/v1/pods?fieldSelector={quote(f'spec.nodeName={self.node}', safe='')}", Pod)
+        return cast("list[Pod]", list(self.kubectl.each("/api/v1/pods", fields=f"spec.nodeName={self.node}")))
 
-    def _budgets(self) -> list[PodDisruptionBudget]:
-        return self._list_items("/apis/policy/v1/poddisruptionbudgets", PodDisruptionBudget)
-
-    def _list_items(self, path: str, _schema: type[_Item]) -> list[_Item]:
-        arguments = ["get", "--raw", path]
-        result = self.kubectl.checked(arguments)
-        try:
-            return list(json.loads(result.stdout)["items"])
-        except (ValueError, KeyError, TypeError):
-            raise kubectl_error(arguments, result) from None
+    def _budgets(self, path: str = eviction.BUDGETS) -> list[PodDisruptionBudget]:
+        return cast("list[PodDisruptionBudget]", list(self.kubectl.each(path)))
 
     def _read_cordon(self) -> Cordon:
+        return Cordon.of(self._read_node())
+
+    def _read_node(self) -> Node:
         node = self.kubectl.node(self.node)
         if node is None:
             raise QuorumError("E2503", f"node {self.node} not found", "check its name with kubectl get nodes")
-        return Cordon.of(node)
+        return node
 
     def _patch(self, unschedulable: bool, annotation: str | None) -> None:
         if not self.check_mode:

@@ -22,14 +22,16 @@ MAINTENANCE = "maintenance"
 # The taint of a cordoned node.
 UNSCHEDULABLE = "node.kubernetes.io/unschedulable"
 MAX_LISTED_PODS = 8
+BUDGETS = "/apis/policy/v1/poddisruptionbudgets"
 
 
 @dataclass(frozen=True)
 class Policy:
-    """What a drain may discard: data in emptyDir volumes, and pods that no controller recreates."""
+    """What a drain may discard: data in emptyDir volumes, pods without a controller, and a workload's uptime."""
 
     empty_dir: bool = True
     unmanaged: bool = False
+    allow_downtime: bool = False
 
 
 @dataclass(frozen=True)
@@ -81,6 +83,11 @@ def _stays_on_node(pod: Pod) -> bool:
     return is_mirror or (controller_kind(pod) == "DaemonSet" and not is_finished(pod))
 
 
+def is_stuck(pod: Pod) -> bool:
+    """Whether only a finalizer keeps a deleted pod, whose containers have stopped."""
+    return is_finished(pod) and is_terminating(pod) and bool(pod["metadata"].get("finalizers"))
+
+
 def _tolerates_cordon(pod: Pod) -> bool:
     return any(
         one.get("key") == UNSCHEDULABLE or (not one.get("key") and one.get("operator") == "Exists")
@@ -97,7 +104,9 @@ def to_evict(pods: Iterable[Pod], initial_uids: frozenset[str] | None = None) ->
     return [
         pod
         for pod in pods
-        if not _stays_on_node(pod) and (initial_uids is None or uid(pod) in initial_uids or not _tolerates_cordon(pod))
+        if not _stays_on_node(pod)
+        and not is_stuck(pod)
+        and (initial_uids is None or uid(pod) in initial_uids or not _tolerates_cordon(pod))
     ]
 
 
@@ -139,7 +148,7 @@ def budgets_of(pod: Pod, budgets: Iterable[PodDisruptionBudget]) -> list[PodDisr
         budget
         for budget in budgets
         if budget["metadata"].get("namespace") == pod["metadata"].get("namespace")
-        and _selects((budget.get("spec") or {}).get("selector"), pod["metadata"].get("labels") or {})
+        and selects((budget.get("spec") or {}).get("selector"), pod["metadata"].get("labels") or {})
     ]
 
 
@@ -180,7 +189,7 @@ def _has_empty_dir(pod: Pod) -> bool:
     return any("emptyDir" in volume for volume in (pod.get("spec") or {}).get("volumes") or [])
 
 
-def _selects(selector: Selector | None, labels: Labels) -> bool:
+def selects(selector: Selector | None, labels: Labels) -> bool:
     """In policy/v1 a missing selector matches no pod, and an empty one matches all pods in the namespace."""
     if selector is None or not (selector.get("matchLabels") or {}).items() <= labels.items():
         return False

@@ -89,7 +89,7 @@ _ADDRESS_ERRORS = "E0207 E0208 E0209 E0210 E0211 E0215"
 _FACT_VARIABLES = "node_name api_endpoint api_port load_balancer_port local_load_balancer_port"
 _ARCHIVE_VARIABLES = "etcd_archive_url etcd_archive_checksum"
 _BACKUP_VARIABLES = "cluster_name backup_directory backup_fetch_directory backup_keep backup_passphrase"
-_DRAIN_VARIABLES = "drain_timeout drain_empty_dir drain_unmanaged node_name hooks"
+_DRAIN_VARIABLES = "drain_timeout drain_empty_dir drain_unmanaged allow_workload_downtime node_name hooks"
 _CHECK_VARIABLES = "check_accept check_strict check_json check_page check_metrics check_service support_bundle"
 
 _RESTORE = Scope(
@@ -138,7 +138,7 @@ SCOPES: dict[str, Scope] = {
     ROTATE: Scope(
         MAINTAIN,
         _codes(_GROUP_ERRORS, _HOST_ERRORS, _MEMBERSHIP_ERRORS, _ADDRESS_ERRORS, "E1342"),
-        _variables(_FACT_VARIABLES, _BACKUP_VARIABLES, "drain_timeout drain_empty_dir")
+        _variables(_FACT_VARIABLES, _BACKUP_VARIABLES, "drain_timeout drain_empty_dir allow_workload_downtime")
         | _variables(
             "certificate_authorities confirm_rotate kubeconfig_path kubeconfig_endpoint api_vip upgrade_batch"
         ),

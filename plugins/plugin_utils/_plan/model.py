@@ -254,6 +254,7 @@ class Plan(TypedDict):
     restore_keep_etcd: bool  # C(kube_restore_keep_etcd), for play keywords, which cannot read a host's settings.
     unreachable: list[str]  # Hosts that were queried, but reported no facts. No task is delegated to them.
     upgrade_batch: str  # C(kube_upgrade_batch), for play keywords.
+    zones: dict[str, str]  # The zone of each host whose Node has one.
     own_variables: list[str]  # The names that C(kube_own_variables) lists on any host.
     repair: Repair  # Options for restoring deleted kubeadm objects.
     endpoint: str  # API endpoint, as C(host:port).

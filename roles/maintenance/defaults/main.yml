@@ -9,4 +9,5 @@ maintenance_control_planes: []
 maintenance_local_etcd: "{{ not quorum_plan.etcd.external | default(false) }}"
 maintenance_empty_dir: "{{ kube_drain_empty_dir }}"
 maintenance_unmanaged: "{{ kube_drain_unmanaged }}"
+maintenance_allow_downtime: "{{ quorum_settings.kube_allow_workload_downtime }}"
 maintenance_timeout: "{{ kube_drain_timeout }}"

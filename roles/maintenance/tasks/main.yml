@@ -16,6 +16,23 @@
   changed_when: false  # it moves after the drain
   when: __maintenance_has_peers
 
+- name: Store the node name for the preview
+  ansible.builtin.set_fact:
+    __maintenance_node: "{{ maintenance_node_name }}"
+
+- name: Preview the drains
+  quorum.kubernetes.kube_drain_plan:
+    nodes: "{{ ansible_play_batch | map('extract', hostvars, '__maintenance_node') }}"
+  delegate_to: "{{ maintenance_speaker }}"
+  run_once: true
+  register: __maintenance_plan
+
+- name: Show the effect on workloads
+  ansible.builtin.debug:
+    msg: "{{ __maintenance_plan.lines }}"
+  run_once: true
+  when: __maintenance_plan.lines | default([]) | length > 0
+
 - name: Run the before_drain hooks
   ansible.builtin.import_role:
     name: quorum.kubernetes.hooks
@@ -40,8 +57,11 @@
     purpose: maintenance
     empty_dir: "{{ maintenance_empty_dir }}"
     unmanaged: "{{ maintenance_unmanaged }}"
+    allow_downtime: "{{ maintenance_allow_downtime }}"
+    wait_for_workloads: true
     timeout: "{{ maintenance_timeout }}"
   delegate_to: "{{ maintenance_speaker }}"
+  throttle: 1  # the workloads of one node recover before the next is drained
 
 # This precedes the hooks, which may power the host off.
 - name: Move the virtual IP to another load balancer

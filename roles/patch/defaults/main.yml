@@ -12,4 +12,5 @@ patch_containerd_timeout: "{{ host_rollout_timeout | default(60) }}"
 patch_drain_timeout: "{{ kube_drain_timeout }}"
 patch_empty_dir: "{{ kube_drain_empty_dir }}"
 patch_unmanaged: "{{ kube_drain_unmanaged }}"
+patch_allow_downtime: "{{ quorum_settings.kube_allow_workload_downtime }}"
 patch_gate_timeout: 300

@@ -25,6 +25,10 @@ argument_specs:
       patch_empty_dir:
         type: bool
         description: Whether pods with emptyDir volumes are evicted too. Their data is lost.
+      patch_allow_downtime:
+        type: bool
+        version_added: 1.1.0
+        description: Whether to only warn about rejected replacement pods and about workloads that do not recover.
       patch_unmanaged:
         type: bool
         description: Whether to evict pods that have no controller to recreate them.

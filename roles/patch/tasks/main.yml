@@ -20,3 +20,14 @@
       E2806 patching stopped, because {{ __patch_failed | join(', ') }} failed.
       Fix: resolve the error reported for that host, and run again
     quiet: true
+
+# One call covers the batch. If it fails, all its hosts fail, which ends the run.
+- name: Wait until the evicted workloads are ready
+  quorum.kubernetes.kube_drain:
+    node: "{{ quorum_host.node_name }}"
+    state: recovered
+    allow_downtime: "{{ patch_allow_downtime }}"
+    timeout: "{{ patch_drain_timeout }}"
+  delegate_to: "{{ quorum_plan.first_control_plane }}"
+  run_once: true
+  when: quorum_host.is_node and not ansible_check_mode

@@ -29,8 +29,10 @@
 - name: Plan | Order the hosts and preview their drains
   quorum.kubernetes.kube_patch_plan:
     hosts: "{{ __patch_order | map('extract', hostvars, '__patch_host') }}"
+    batch: "{{ quorum_plan.upgrade_batch }}"
     empty_dir: "{{ patch_empty_dir }}"
     unmanaged: "{{ patch_unmanaged }}"
+    allow_downtime: "{{ patch_allow_downtime }}"
   delegate_to: "{{ quorum_plan.first_control_plane }}"
   run_once: true
   register: __patch_plan

@@ -31,6 +31,10 @@ argument_specs:
       remove_node_empty_dir:
         type: bool
         description: Whether pods with emptyDir volumes are evicted too. Their data is lost.
+      remove_node_allow_downtime:
+        type: bool
+        version_added: 1.1.0
+        description: Whether to only warn about rejected replacement pods and about workloads that do not recover.
       remove_node_unmanaged:
         type: bool
         description: Whether to evict pods that have no controller to recreate them.

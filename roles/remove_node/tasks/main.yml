@@ -21,6 +21,8 @@
     state: drained
     empty_dir: "{{ remove_node_empty_dir }}"
     unmanaged: "{{ remove_node_unmanaged }}"
+    allow_downtime: "{{ remove_node_allow_downtime }}"
+    wait_for_workloads: true
     timeout: "{{ remove_node_drain_timeout }}"
   delegate_to: "{{ __remove_node_delegate }}"
   when: __remove_node_steps.drain

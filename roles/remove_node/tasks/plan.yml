@@ -16,3 +16,16 @@
     local_etcd: "{{ remove_node_local_etcd }}"
   register: __remove_node_plan
   when: inventory_hostname == __remove_node_delegate
+
+- name: Plan | Preview the drains
+  quorum.kubernetes.kube_drain_plan:
+    nodes: "{{ __remove_node_drained }}"
+  vars:
+    __remove_node_drained: "{{ (__remove_node_plan.removals | default({})).values() | selectattr('drain') | map(attribute='name') }}"
+  register: __remove_node_preview
+  when: __remove_node_drained | length > 0
+
+- name: Plan | Show the effect on workloads
+  ansible.builtin.debug:
+    msg: "{{ __remove_node_preview.lines }}"
+  when: __remove_node_preview.lines | default([]) | length > 0

@@ -16,6 +16,7 @@ upgrade_drain_policy: "{{ kube_drain_policy }}"
 upgrade_drain_timeout: "{{ kube_drain_timeout }}"
 upgrade_empty_dir: "{{ kube_drain_empty_dir }}"
 upgrade_unmanaged: "{{ kube_drain_unmanaged }}"
+upgrade_allow_downtime: "{{ quorum_settings.kube_allow_workload_downtime }}"
 upgrade_ignore_preflight_errors: "{{ kube_ignore_preflight_errors }}"
 upgrade_timeouts: "{{ kube_timeouts }}"
 upgrade_timeout: 1800

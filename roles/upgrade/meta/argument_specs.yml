@@ -54,6 +54,10 @@ argument_specs:
       upgrade_batch:
         type: str
         description: How many workers upgrade.yml upgrades at once, as a number or a percentage. Used for the time estimate.
+      upgrade_allow_downtime:
+        type: bool
+        version_added: 1.1.0
+        description: Whether to only warn about rejected replacement pods and about workloads that do not recover.
       upgrade_unmanaged:
         type: bool
         description: Whether to evict pods that no controller manages. They are not recreated.

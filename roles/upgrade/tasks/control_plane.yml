@@ -41,6 +41,7 @@
         state: drained
         empty_dir: "{{ upgrade_empty_dir }}"
         unmanaged: "{{ upgrade_unmanaged }}"
+        allow_downtime: "{{ upgrade_allow_downtime }}"
         timeout: "{{ upgrade_drain_timeout }}"
       when: __upgrade_step.drain
 
@@ -86,3 +87,11 @@
       vars:
         control_plane_node_name: "{{ upgrade_node_name }}"
         control_plane_load_balancers: "{{ upgrade_load_balancers }}"
+
+- name: Control plane | Wait until the evicted workloads are ready
+  quorum.kubernetes.kube_drain:
+    node: "{{ upgrade_node_name }}"
+    state: recovered
+    allow_downtime: "{{ upgrade_allow_downtime }}"
+    timeout: "{{ upgrade_drain_timeout }}"
+  when: __upgrade_step.drain

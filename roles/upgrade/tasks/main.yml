@@ -30,8 +30,10 @@
         state: drained
         empty_dir: "{{ upgrade_empty_dir }}"
         unmanaged: "{{ upgrade_unmanaged }}"
+        allow_downtime: "{{ upgrade_allow_downtime }}"
         timeout: "{{ upgrade_drain_timeout }}"
       delegate_to: "{{ upgrade_speaker }}"
+      throttle: 4  # limits the memory used on the control plane
       when: __upgrade_step.drain
 
     - name: Run the after_drain hooks
@@ -79,3 +81,13 @@
         own_cordon_only: true
       delegate_to: "{{ upgrade_speaker }}"
       when: __hooks_failure is not defined  # the cordon makes the next run repeat a failed hook
+
+# One call covers the batch. If it fails, all its hosts fail, which ends the run.
+- name: Wait until the evicted workloads are ready
+  quorum.kubernetes.kube_drain:
+    node: "{{ upgrade_node_name }}"
+    state: recovered
+    allow_downtime: "{{ upgrade_allow_downtime }}"
+    timeout: "{{ upgrade_drain_timeout }}"
+  delegate_to: "{{ upgrade_speaker }}"
+  run_once: true

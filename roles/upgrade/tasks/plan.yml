@@ -7,6 +7,7 @@
     batch: "{{ upgrade_batch }}"
     empty_dir: "{{ upgrade_empty_dir }}"
     unmanaged: "{{ upgrade_unmanaged }}"
+    allow_downtime: "{{ upgrade_allow_downtime }}"
   register: __upgrade_plan
 
 - name: Plan | Show the upgrade plan

@@ -50,6 +50,8 @@ class FakeNode:
             .on("kubectl get node w1", self._get)
             .on("kubectl get nodes", lambda _argv, _stdin: Result(0, json.dumps({"items": [self.node, *self.others]})))
             .on("kubectl get lease", NOT_FOUND)
+            .on("kubectl get replicasets", NOT_FOUND)
+            .on("kubectl get statefulsets", NOT_FOUND)
             .on("kubectl delete node w1", self._delete)
             .on("kubectl get --raw", self._raw)
             .on("kubectl create --raw", self._evict)
@@ -94,7 +96,9 @@ class FakeNode:
     def _raw(self, argv: list[str], _stdin: str | None) -> Result:
         if "poddisruptionbudgets" in argv[-1]:
             return Result(0, json.dumps({"items": self.budgets}))
-        assert argv[-1] == "/api/v1/pods?fieldSelector=spec.nodeName%3Dw1"
+        if "webhookconfigurations" in argv[-1] or argv[-1].startswith("/api/v1/nodes?"):
+            return Result(0, '{"items": []}')
+        assert argv[-1].startswith("/api/v1/pods?fieldSelector=spec.nodeName%3Dw1&")
         self.pods = [one for one in self.pods if self._ends.get(one["metadata"]["name"], 1e9) > self.clock()]
         return Result(0, json.dumps({"items": self.pods}))
 
@@ -115,6 +119,8 @@ class FakeNode:
     def _patch(self, argv: list[str], stdin: str | None) -> Result:
         assert "--type=merge" in argv
         patch = json.loads(stdin or "")
+        if "spec" not in patch:  # see test_workload_gate.py
+            return Result(0)
         self.node["spec"]["unschedulable"] = patch["spec"]["unschedulable"]
         mark = patch["metadata"]["annotations"][CORDONED]
         self.node["metadata"]["annotations"] = {CORDONED: mark} if mark else {}

@@ -26,15 +26,21 @@ def kubectl(workload: Json, configuration: str = "kubernetesVersion: v1.36.3\n")
         "spec": {"template": {"spec": {"containers": [{"image": "registry.k8s.io/coredns/coredns:v1.14.2"}]}}},
     }
     config = {"data": {"ClusterConfiguration": configuration}}
+    pods = [{**workload, "spec": {"nodeName": one["metadata"]["name"]}} for one in nodes]
     budgets = [budget("web", {"matchLabels": {"app": "web"}})]
     return Kubectl(
         FakeRunner()
         .on("get daemonset", Result(1, "", "(NotFound)"))
+        .on("get replicasets", Result(1, "", "(NotFound)"))
+        .on("kubectl get pods", Result(0, '{"items": []}'))
         .on("kubectl get nodes", Result(0, json.dumps({"items": nodes})))
-        .on("kubectl get pods,deployments.apps,daemonsets.apps", Result(0, json.dumps({"items": [deployment]})))
+        .on("kubectl get deployments.apps,daemonsets.apps", Result(0, json.dumps({"items": [deployment]})))
         .on("kubectl get configmap kubeadm-config", Result(0, json.dumps(config)))
-        .on("kubectl get --raw", Result(0, json.dumps({"items": [workload]})))
-        .on("kubectl get --raw /apis/policy/v1/poddisruptionbudgets", Result(0, json.dumps({"items": budgets})))
+        .on("kubectl get --raw", Result(0, json.dumps({"items": pods})))
+        .on(
+            "kubectl get --raw /apis/policy/v1/poddisruptionbudgets?limit=500",
+            Result(0, json.dumps({"items": budgets})),
+        )
     )
 
 
@@ -46,6 +52,7 @@ def params() -> Json:
         "hosts": {"cp1": "cp1", "w1": "w1", "w2": "w2"},
         "batch": "1",
         "empty_dir": True,
+        "allow_downtime": False,
         "unmanaged": False,
     }
 

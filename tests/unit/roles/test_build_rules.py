@@ -76,7 +76,7 @@ def test_workers_join_at_once() -> None:
 
 def test_running_control_planes_change_one_by_one_and_workers_in_batches() -> None:
     assert PLAYS[_place("Reconfigure existing control planes")]["serial"] == 1
-    assert "quorum_plan.upgrade_batch" in PLAYS[_place("Reconfigure existing workers")]["serial"]
+    assert "__batches" in PLAYS[_place("Reconfigure existing workers")]["serial"]
 
 
 @joins

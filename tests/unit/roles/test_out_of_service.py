@@ -126,7 +126,7 @@ def expected(name: str, between: Sequence[str]) -> list[str]:
 @work
 def test_it_is_taken_out_of_service_changed_and_returned(run: Run, name: str) -> None:
     calls, told = run(name)
-    assert calls == expected(name, WORK[name][3])
+    assert calls == expected(name, WORK[name][3]) + ["kube_drain recovered"] * (name == "upgrade")
     for balancer in BALANCERS:
         assert told.count(f"[cp1 -> {balancer}") == 2
 

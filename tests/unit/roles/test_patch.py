@@ -50,6 +50,8 @@ def collections(tmp_path_factory: pytest.TempPathFactory) -> str:
     reboot = collection / "roles/patch/tasks/reboot.yml"
     reboot.write_text(reboot.read_text().replace("ansible.builtin.reboot", "quorum.kubernetes.reboot"))
     (collection / "plugins/action").mkdir(parents=True)
+    for directory in ("filter", "module_utils"):
+        (collection / "plugins" / directory).symlink_to(ROOT / "plugins" / directory)
     for module in (*MODULES.split(), "load_balancer_server", "reboot"):
         (collection / f"plugins/action/{module}.py").write_text(ACTION)
     return str(root)
@@ -100,6 +102,14 @@ def test_a_batch_is_finished_but_the_next_does_not_start_after_a_failure(run: Ru
     assert [name for name in names if "schedulable" in name] == ["w2 kube_drain schedulable"]
     assert [name for name in names if name.startswith("w3")] == ["w3 host_patch plan"]
     assert "E2803 w1" in output
+
+
+def test_the_next_zone_waits_for_the_workloads_of_a_batch(run: Run) -> None:
+    cluster = deployed(world(1, 3)).set("kube_upgrade_batch", 3)
+    plan = {**cluster.plan(), "zones": {"w1": "a", "w2": "b", "w3": "a"}}
+    calls, _output = run(cluster, "w*", fails="w1 kube_drain recovered", quorum_plan=plan)
+    assert sorted(call.split()[0] for call, _args in calls if call.endswith("kube_drain drained")) == ["w1", "w3"]
+    assert calls[-1][0] == "w1 kube_drain recovered"
 
 
 @pytest.mark.parametrize("fails", ["cp1 etcd_info", "cp1 kube_drain drained"])

@@ -1,0 +1,58 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+name: worker_batches
+short_description: Split hosts into batches that each stay within one zone
+version_added: 1.1.0
+author: quorum.kubernetes contributors (@quorum-kubernetes)
+description:
+  - A batch has at most C(kube_upgrade_batch) hosts, whose Nodes have the same label C(topology.kubernetes.io/zone).
+  - Nodes without that label count as one zone.
+positional: plan, one_by_one
+options:
+  _input:
+    description: Inventory names.
+    type: list
+    elements: str
+    required: true
+  plan:
+    description: The plan from M(quorum.kubernetes.cluster_plan). If it is empty, each host is a batch.
+    type: dict
+    required: true
+  one_by_one:
+    description: How many of the first hosts go alone.
+    type: int
+    default: 0
+"""
+
+EXAMPLES = r"""
+- name: Show the batches
+  ansible.builtin.debug:
+    msg: "{{ groups['kube_node'] | quorum.kubernetes.worker_batches(quorum_plan) }}"  # [["w1", "w3"], ["w2"]]
+"""
+
+RETURN = r"""
+_value:
+  description: The batches in order. Flatten them for a play's C(hosts), and use their lengths as its C(serial).
+  type: list
+  elements: list
+"""
+
+from collections.abc import Callable, Sequence
+
+from ..module_utils._core.module import Json
+from ..module_utils._drain import batches
+
+
+def worker_batches(hosts: Sequence[str], plan: Json, one_by_one: int = 0) -> list[list[str]]:
+    if not hosts:  # an invalid size must not stop a playbook that has no use for it
+        return []
+    return batches.split(list(hosts), plan.get("zones", {}), str(plan.get("upgrade_batch") or 1), one_by_one)
+
+
+class FilterModule:
+    def filters(self) -> dict[str, Callable[..., object]]:
+        return {"worker_batches": worker_batches}

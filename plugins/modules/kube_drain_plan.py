@@ -1,0 +1,79 @@
+#!/usr/bin/python
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: kube_drain_plan
+short_description: Predict the effect of draining nodes on their workloads
+version_added: 1.1.0
+author: quorum.kubernetes contributors (@quorum-kubernetes)
+description:
+  - Runs on a control plane and changes nothing. Names the workloads that have all their ready pods on these nodes, and
+    the evictions that PodDisruptionBudgets currently block.
+extends_documentation_fragment:
+  - quorum.kubernetes.kube_api
+options:
+  nodes:
+    description: Names of the nodes that will be out of service together.
+    type: list
+    elements: str
+    required: true
+seealso:
+  - module: quorum.kubernetes.kube_drain
+attributes:
+  check_mode:
+    support: full
+    description: Changes nothing in any mode.
+  diff_mode:
+    support: none
+    description: Returns no diff.
+"""
+
+EXAMPLES = r"""
+- name: Preview the drain of two workers
+  quorum.kubernetes.kube_drain_plan:
+    nodes: [w1, w2]
+"""
+
+RETURN = r"""
+lines:
+  description: The plan as lines of text. Empty if there is nothing to report.
+  returned: success
+  type: list
+  elements: str
+"""
+
+from collections.abc import Sequence
+
+from ansible.module_utils.basic import AnsibleModule
+
+from ..module_utils._api.kubectl import Kubectl
+from ..module_utils._core.module import Result, finish
+from ..module_utils._core.runner import SubprocessRunner
+from ..module_utils._drain.drain_preview import preview_drains
+from ..module_utils._drain.eviction import Policy
+
+
+def plan(nodes: Sequence[str], kubectl: Kubectl) -> Result:
+    policy = Policy(unmanaged=True, allow_downtime=True)  # the drain enforces the real one
+    preview = preview_drains(kubectl, dict(zip(nodes, nodes)), policy, kubectl.nodes(), [nodes])
+    lines = [f"{node}  drain is currently blocked by {one}" for node in nodes for one in preview.blocked[node]]
+    return {"changed": False, "lines": lines + preview.lines, "warnings": preview.warnings}
+
+
+def main() -> None:
+    module = AnsibleModule(
+        argument_spec={
+            "nodes": {"type": "list", "elements": "str", "required": True},
+            "kubeconfig": {"type": "path", "default": "/etc/kubernetes/admin.conf"},
+        },
+        supports_check_mode=True,
+    )
+    kubectl = Kubectl(SubprocessRunner(), module.params["kubeconfig"])
+    finish(module, lambda: plan(module.params["nodes"], kubectl))
+
+
+if __name__ == "__main__":
+    main()

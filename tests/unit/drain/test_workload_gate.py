@@ -1,0 +1,169 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""A drain removes no pod that cannot be replaced, and the next drain waits for the replacements."""
+
+import time
+
+import pytest
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.tests.unit.fakes.drained_cluster import Cluster
+from ansible_collections.quorum.kubernetes.tests.unit.fakes.objects import pod
+
+DOWN = 'Error from server (InternalError): failed calling webhook "policy.example.com": connection refused'
+UNREADY, READY = pod("", ready=False)["status"], pod("")["status"]
+CLAIM = [{"persistentVolumeClaim": {"claimName": "data"}}]
+
+
+def codes(drainer):
+    return [warning.split()[0] for warning in drainer.warnings]
+
+
+def during_sleeps(cluster, action):
+    drainer = cluster.drainer()
+    drainer.sleep = lambda seconds: (cluster.clock.sleep(seconds), action(sum(cluster.clock.slept)))
+    return drainer
+
+
+def broken_by_a_drain(**parts):
+    cluster = Cluster().deploy("web", "w1", "w2", **parts)
+    cluster.next_status = UNREADY
+    cluster.drainer().drain()
+    cluster.drainer().drain()  # as after a killed run
+    cluster.drainer().uncordon(True)
+    return cluster
+
+
+def with_webhook(*nodes, **settings):
+    cluster = Cluster().deploy("policy", *nodes).deploy("web", "w1")
+    webhook = {
+        "name": "policy.example.com",
+        "clientConfig": {"service": {"namespace": "default", "name": "policy"}},
+        "rules": [{"operations": ["CREATE"], "apiGroups": [""], "resources": ["pods"]}],
+    }
+    cluster.lists["validatingwebhookconfigurations"] = [{"webhooks": [webhook | settings]}]
+    cluster.objects["service/policy"] = {"spec": {"selector": {"app": "policy"}}}
+    return cluster
+
+
+@pytest.mark.parametrize("kind", ["ReplicaSet", "StatefulSet", "Database"])
+def test_a_webhook_that_is_down_stops_the_drain_before_any_change(kind):
+    cluster = Cluster().deploy("web", "w1", kind=kind)
+    cluster.rejection = DOWN
+    with pytest.raises(QuorumError, match=r"E2507.*default/web.*policy\.example\.com"):
+        cluster.drainer().drain()
+    assert (cluster.evicted, cluster.nodes["w1"]["spec"]) == ({}, {})
+    drainer = cluster.drainer(allow_downtime=True)
+    assert (drainer.drain(), codes(drainer)) == (["default/web-0"], ["W2509"])
+
+
+def test_a_webhook_gets_time_to_return():
+    cluster = Cluster().deploy("web", "w1")
+    cluster.rejection = DOWN
+    assert during_sleeps(cluster, lambda now: setattr(cluster, "rejection", DOWN * (now < 30))).drain()
+
+
+def test_admission_is_checked_again_before_later_evictions():
+    cluster = with_webhook("w1", "w1")
+    with pytest.raises(QuorumError, match="E2507"):
+        during_sleeps(cluster, lambda _now: setattr(cluster, "rejection", DOWN)).drain()
+    assert list(cluster.evicted) == ["web-0"]
+
+
+@pytest.mark.parametrize(("node_ready", "pod_ready"), [("Unknown", True), ("True", False)])
+def test_dead_nodes_and_broken_workloads_do_not_block(node_ready, pod_ready):
+    cluster = Cluster().deploy("web", "w1", ready=pod_ready)
+    cluster.nodes["w1"]["status"]["conditions"][1]["status"] = node_ready
+    cluster.rejection, cluster.next_status = DOWN, UNREADY
+    assert cluster.drainer().drain(wait_for_workloads=True)
+
+
+def test_jobs_and_crash_loops_need_not_become_ready():
+    cluster = Cluster().deploy("crashing", "w1").deploy("job", "w1", kind="Workflow", restartPolicy="Never")
+    cluster.pods[0]["status"]["containerStatuses"] = [{"restartCount": 4}]
+    cluster.pods[0]["status"]["conditions"][0]["lastTransitionTime"] = time.strftime("%FT%TZ", time.gmtime())
+    cluster.next_status = UNREADY
+    assert cluster.drainer().drain(wait_for_workloads=True)
+
+
+def test_the_pods_of_a_webhook_go_last_and_one_at_a_time():
+    cluster = with_webhook("w1", "w1")
+    cluster.drainer().drain()
+    assert cluster.evicted["web-0"] < cluster.evicted["policy-0"] < cluster.evicted["policy-1"]
+
+
+def test_the_only_pod_of_a_webhook_stays_if_it_must_admit_its_replacement():
+    with pytest.raises(QuorumError, match=r"E2507.*policy\.example\.com"):
+        with_webhook("w1").drainer().drain()
+    assert with_webhook("w1", "w2").drainer().drain()
+    assert with_webhook("w1", failurePolicy="Ignore").drainer().drain()
+    assert with_webhook("w1", namespaceSelector={"matchLabels": {"tenant": "true"}}).drainer().drain()
+
+
+@pytest.mark.parametrize("kind", ["ReplicaSet", "Database"])
+def test_a_lost_replica_stops_this_run_and_the_next(kind):
+    cluster = broken_by_a_drain(kind=kind)
+    with pytest.raises(QuorumError, match=r"E2508.*default/web has 1 of 2"):
+        cluster.drainer("w2").drain()
+    with pytest.raises(QuorumError, match="E2508"):
+        cluster.drainer().wait_for_workloads()
+    assert list(cluster.evicted) == ["web-0"]
+
+
+@pytest.mark.parametrize("way_out", ["repaired", "scaled", "deleted", "allowed"])
+def test_every_way_out_removes_the_record(way_out):
+    cluster = broken_by_a_drain()
+    cluster.replicas = {"scaled": {"web": 1}, "deleted": {}}.get(way_out, {"web": 5})
+    cluster.pods[0]["status"] = READY if way_out == "repaired" else UNREADY
+    drainer = cluster.drainer(allow_downtime=way_out == "allowed")
+    drainer.wait_for_workloads()
+    assert codes(drainer) == ["W2509"] * (way_out == "allowed")
+    assert cluster.nodes["w1"]["metadata"] == Cluster().nodes["w1"]["metadata"]
+
+
+def test_the_drains_of_a_batch_do_not_wait_for_each_other():
+    cluster = Cluster().deploy("web", "w1", "w2")
+    cluster.next_status = UNREADY
+    assert all(cluster.drainer(name).drain() for name in ("w1", "w2"))
+
+
+def test_each_ready_pod_extends_the_timeout():
+    cluster = Cluster().deploy("web", "w1", "w1", "w1")
+    cluster.next_status = UNREADY
+    drainer = during_sleeps(cluster, lambda now: [one.update(status=READY) for one in cluster.pods[: int(now / 200)]])
+    drainer.drain(wait_for_workloads=True)
+    assert sum(cluster.clock.slept) >= 600
+
+
+@pytest.mark.parametrize(
+    ("message", "volumes", "stops"),
+    [("untolerated taint", [], False), ("Insufficient cpu", CLAIM, False), ("Insufficient cpu", [], True)],
+)
+def test_a_node_may_leave_with_its_own_workloads_but_not_with_needed_capacity(message, volumes, stops):
+    cluster = Cluster().deploy("web", "w1", volumes=volumes)
+    scheduled = {"type": "PodScheduled", "status": "False", "reason": "Unschedulable", "message": message}
+    cluster.next_status, drainer = {"conditions": [scheduled]}, cluster.drainer()
+    if stops:
+        with pytest.raises(QuorumError, match=f"E2508.*{message}"):
+            drainer.drain(wait_for_workloads=True)
+    else:
+        drainer.drain(wait_for_workloads=True)
+        assert codes(drainer) == ["W2509"]
+    assert bool(cluster.nodes["w1"]["spec"]["unschedulable"]) is not stops
+
+
+def test_a_finished_pod_with_a_finalizer_is_not_waited_for():
+    cluster = Cluster().deploy("stuck", "w1", phase="Failed", terminating=True)
+    cluster.pods[0]["metadata"]["finalizers"] = ["example.com/x"]
+    assert cluster.drainer().drain() == []
+
+
+@pytest.mark.parametrize(("seconds", "warnings"), [(40, []), (999, ["W2514"])])
+def test_volumes_detach_except_those_of_daemon_sets(seconds, warnings):
+    cluster = Cluster().deploy("db", "w1").deploy("agent", "w1", kind="DaemonSet", volumes=CLAIM)
+    cluster.objects["pvc/data"] = {"spec": {"volumeName": "agent"}}
+    cluster.objects["pv/agent"] = {"spec": {"csi": {"driver": "disk", "volumeHandle": "1"}}}
+    attached = [{"name": "kubernetes.io/csi/disk^2"}]
+    cluster.nodes["w1"]["status"].update(volumesInUse=["kubernetes.io/csi/disk^1"], volumesAttached=attached)
+    drainer = during_sleeps(cluster, lambda now: now >= seconds and attached.clear())
+    drainer.drain()
+    assert (codes(drainer), sum(cluster.clock.slept)) == (warnings, pytest.approx(min(seconds, 300), abs=5))
