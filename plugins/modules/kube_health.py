@@ -89,8 +89,14 @@ options:
     type: bool
     default: false
     version_added: 1.1.0
+  all_nodes:
+    description:
+      - Whether RV(nodes) must list all nodes. With V(false), conditions about a single node read only that Node.
+    type: bool
+    default: true
+    version_added: 1.1.0
   timeout:
-    description: Seconds to wait.
+    description: Seconds to wait. They start again whenever the rollout of an awaited DaemonSet advances.
     type: int
     default: 300
 attributes:
@@ -145,17 +151,18 @@ from functools import partial
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils._api import collection_version, health, heartbeats, nodes, pods
+from ..module_utils._api import collection_version, health, heartbeats, nodes, pods, replacements, rollout
+from ..module_utils._api.admission import RejectedError
 from ..module_utils._api.direct import DirectKubectl
 from ..module_utils._api.health import Observation, Requirements
 from ..module_utils._api.kubectl import Kubectl
-from ..module_utils._api.schema import Pod, Workload
+from ..module_utils._api.schema import Pod, Workload, of_kind
 from ..module_utils._components import kubelet, static_pods
-from ..module_utils._core import paths
+from ..module_utils._core import paths, progress
 from ..module_utils._core.addresses import join_host_port
 from ..module_utils._core.disk import Disk
 from ..module_utils._core.errors import QuorumError
-from ..module_utils._core.module import Result, finish
+from ..module_utils._core.module import Result, finish, warn
 from ..module_utils._core.runner import SubprocessRunner
 from ..module_utils._core.threads import parallel
 from ..module_utils._core.waiter import wait_until
@@ -165,6 +172,7 @@ from ..module_utils._kubeadm import cluster_facts, disk_facts, host_state
 
 DNS_TIMEOUT = 1.0  # seconds; short because the pod may be unreachable from this host
 INTERVAL_SECONDS = 1.0
+POLLS_PER_ADMISSION_CHECK = 5
 OBSERVE_SECONDS = 60.0
 PROBE_ANNOTATION = "quorum.kubernetes/probe-requested"
 UNHEALTHY_FIX = "inspect the affected nodes and pods (kubectl describe, journalctl -u kubelet), then run again"
@@ -179,7 +187,10 @@ def requirements_from_params(module: AnsibleModule, disk: Disk) -> Requirements:
         if local is None:
             raise QuorumError("E2210", "this host has no API server", "run this task on a control plane")
         apis.insert(0, join_host_port(*local))
+    names = {*params["nodes_ready"], *params["nodes_changed"], *params["node_versions"]}
+    cluster_wide = ("all_nodes", "coredns", "spread_coredns", "daemon_set", "kube_proxy", "record_version")
     return Requirements(
+        node_fields="" if any(params[name] for name in cluster_wide) else heartbeats.name_selector(names),
         apis=tuple(dict.fromkeys(apis)),
         nodes_ready=tuple(params["nodes_ready"]),
         nodes_changed=() if module.check_mode else tuple(params["nodes_changed"]),  # no node changes in check mode
@@ -232,11 +243,14 @@ def static_pod_problems(disk: Disk, containers: static_pods.Containers, check_mo
 
 
 def read_objects(kubectl: Kubectl, monitor: heartbeats.Monitor, required: Requirements) -> Observation:
-    """Read the Nodes with their heartbeats, the DaemonSets, and for CoreDNS also Deployments and Pods."""
-    resources = "nodes,deployments.apps,pods" if required.coredns or required.spread else "nodes"
+    """Read the Nodes with their heartbeats, the DaemonSets, and for CoreDNS its Deployment and pods."""
+    objects = kubectl.list("nodes", fields=required.node_fields, follow=True)
+    if required.coredns or required.spread:
+        objects += kubectl.list("deployments.apps", "kube-system", fields=f"metadata.name={health.COREDNS}")
+        objects += kubectl.list("pods", "kube-system", health.COREDNS_SELECTOR)
     names = (path.partition("/") for path in required.daemon_sets)
     daemon_sets = [ds for namespace, _slash, name in names if (ds := kubectl.workload("daemonset", name, namespace))]
-    state = Observation({}, (*kubectl.list(resources, "kube-system"), *daemon_sets))
+    state = Observation({}, (*objects, *daemon_sets))
     stale, renewed = monitor.observe(state.nodes.values())
     state = replace(state, stale=stale, renewed=renewed)
     if not health.ignored_nodes(required, state):
@@ -249,7 +263,7 @@ def read_objects(kubectl: Kubectl, monitor: heartbeats.Monitor, required: Requir
 def _daemon_set_pods(kubectl: Kubectl, daemon_set: Workload) -> list[Pod]:
     labels = daemon_set["spec"]["selector"].get("matchLabels") or {}
     selector = ",".join(f"{key}={value}" for key, value in labels.items())
-    return kubectl.pods(daemon_set["metadata"]["namespace"], selector)
+    return of_kind(kubectl.list("pods", daemon_set["metadata"]["namespace"], selector, follow=True), Pod)
 
 
 def observe(
@@ -296,6 +310,22 @@ class Poller:
         self._started = time.monotonic()
         self.moved: str | None = None
         self._moved_early = False
+        self._may_spread = required.spread
+        self._polls = 0
+
+    def wait(self, timeout: float) -> Observation:
+        """Poll until all conditions are met, or until no rollout has advanced for `timeout` seconds."""
+        updated = 0
+
+        def missing_without_progress(state: Observation) -> list[str]:
+            return [] if timeout and health.updated_pods(state) > updated else self.missing(state)
+
+        while True:
+            state = wait_until(self.poll, missing_without_progress, timeout, "E2211", UNHEALTHY_FIX, INTERVAL_SECONDS)
+            if not (unmet := self.missing(state)):
+                return state
+            updated = health.updated_pods(state)
+            progress.report(f"Waiting: {unmet[-1]}")
 
     def poll(self) -> Observation:
         """Observe once, and move or probe CoreDNS pods as needed."""
@@ -304,11 +334,12 @@ class Poller:
             fix = "run cluster.yml, which restores it, or set dns.disabled in kube_cluster_configuration"
             raise QuorumError("E2212", "the Deployment kube-system/coredns does not exist", fix)
         self._require_cloud_controller(state)
+        self._require_admission(state)
         unready_pods = {pod["metadata"]["name"]: pod for pod in health.dns_pods(state) if not pods.is_ready(pod)}
         is_healthy = not self.missing(state)
         may_move = not self.moved or (self._moved_early and is_healthy)
-        name = health.pod_to_move(state) if self._required.spread and may_move else None
-        if name:
+        name = health.pod_to_move(state) if self._may_spread and may_move else None
+        if name and self._is_replaceable(next(pod for pod in state.pods if pod["metadata"]["name"] == name)):
             # An unready pod has no clients, so it needs no grace period.
             self._kubectl.delete("pod", [name], "kube-system", now=unready_pods.pop(name, None) is not None)
             self.moved, self._moved_early = name, not is_healthy
@@ -316,6 +347,24 @@ class Poller:
             if pods.node_name(pod) not in state.down:
                 self._request_probe(pod)
         return state
+
+    def _require_admission(self, state: Observation) -> None:
+        self._polls += 1
+        if self._polls % POLLS_PER_ADMISSION_CHECK:
+            return
+        try:
+            for workload in health.awaited_workloads(self._required, state):
+                rollout.require_admission(self._kubectl, workload)
+        except RejectedError:
+            raise
+        except QuorumError:
+            pass  # the next observation reports an API server that is unavailable
+
+    def _is_replaceable(self, pod: Pod) -> bool:
+        if reason := replacements.rejection(self._kubectl, pod):
+            warn(f"All CoreDNS pods stay on {pods.node_name(pod)}, because a replacement would be rejected: {reason}")
+            self._may_spread = False
+        return not reason
 
     def _require_cloud_controller(self, state: Observation) -> None:
         names, timeout = health.uninitialized(self._required, state), self._required.cloud_timeout
@@ -353,7 +402,8 @@ def check_health(module: AnsibleModule, kubectl: Kubectl, disk: Disk, containers
     if module.check_mode and not os.path.exists(module.params["kubeconfig"]):
         return {"changed": False, "nodes": [], "missing": ["there is no cluster yet"], "elapsed": 0.0}
     required = requirements_from_params(module, disk)
-    observe_once = partial(observe, kubectl, heartbeats.Monitor(kubectl), disk, containers, required, module.check_mode)
+    monitor = heartbeats.Monitor(kubectl, fields=required.node_fields)
+    observe_once = partial(observe, kubectl, monitor, disk, containers, required, module.check_mode)
     result: Result = {"missing": []}
     if module.check_mode:
         state = observe_once()
@@ -361,9 +411,7 @@ def check_health(module: AnsibleModule, kubectl: Kubectl, disk: Disk, containers
         moved = health.pod_to_move(state) if required.spread else None
     else:
         poller = Poller(kubectl, required, observe_once)
-        state = wait_until(
-            poller.poll, poller.missing, module.params["timeout"], "E2211", UNHEALTHY_FIX, INTERVAL_SECONDS
-        )
+        state = poller.wait(module.params["timeout"])
         moved = poller.moved
     if moved:
         result["moved"] = moved
@@ -404,6 +452,7 @@ def main() -> None:
             "etcd": {"type": "bool", "default": False},
             "static_pods": {"type": "bool", "default": False},
             "record_version": {"type": "bool", "default": False},
+            "all_nodes": {"type": "bool", "default": True},
             "timeout": {"type": "int", "default": 300},
             "kubeconfig": {"type": "path", "default": "/etc/kubernetes/admin.conf"},
         },

@@ -39,6 +39,7 @@ certificate_key:
 
 from ansible.module_utils.basic import AnsibleModule
 
+from ..module_utils._api import admission
 from ..module_utils._api.kubectl import Kubectl
 from ..module_utils._core.disk import Disk
 from ..module_utils._core.errors import QuorumError
@@ -75,6 +76,8 @@ def upload(runner: Runner, kubectl: Kubectl, disk: Disk, kubeconfig: str, direct
     with private_file(directory, "upload-", upload_config(kubectl, disk, key)) as path:
         command = ["kubeadm", "init", "phase", "upload-certs", "--upload-certs", "--skip-certificate-key-print"]
         result = runner.run([*command, f"--config={path}", f"--kubeconfig={kubeconfig}"], timeout=TIMEOUT_SECONDS)
+    if rejection := admission.rejection(result):
+        raise rejection.error("the upload of the certificates")
     if not result.ok:
         raise QuorumError(
             "E2156",

@@ -16,6 +16,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 
 from .._api import apply, rollout
+from .._api.admission import RejectedError
 from .._api.kubectl import Kubectl
 from .._api.nodes import CONTROL_PLANE_LABEL
 from .._api.schema import WorkloadSpec
@@ -113,8 +114,8 @@ class Canary:
     def _candidates(self, state: rollout.State) -> list[rollout.Replica]:
         """The pods on nodes that are up: workers before control planes, and then the node with the fewest pods."""
         labels = {node["metadata"]["name"]: node["metadata"].get("labels") or {} for node in self.kubectl.nodes()}
-        listing = ["get", "pods", "--all-namespaces", "--no-headers", "-o", "custom-columns=:.spec.nodeName"]
-        pod_counts = Counter(self.kubectl.checked(listing).stdout.split())
+        scheduled = self.kubectl.each("/api/v1/pods", fields="spec.nodeName!=")
+        pod_counts = Counter(pod["spec"]["nodeName"] for pod in scheduled)
         found = [pod for pod in state.pods if pod.node in labels and pod.node not in state.down]
         return sorted(found, key=lambda pod: (CONTROL_PLANE_LABEL in labels[pod.node], pod_counts[pod.node], pod.node))
 
@@ -140,6 +141,8 @@ class Canary:
             if pod is None:
                 apply.apply(self.kubectl, apply.stream([probe_pod(node)], []), self.clock, self.sleep, retry_seconds=0)
         except QuorumError as error:
+            if isinstance(error, RejectedError) and not error.cause.unavailable:
+                raise
             return [error.problem]
         address = ((pod or {}).get("status") or {}).get("podIP")
         if not address:

@@ -62,7 +62,7 @@ def _secret_name(name: str) -> str:
 
 def _is_forbidden(error: QuorumError) -> bool:
     """Whether access to Secrets in kube-system is forbidden. The journal is then kept only in memory."""
-    return error.code != "E2011" and "forbidden" in error.problem.lower()
+    return error.code == "E2015" or (error.code != "E2011" and "forbidden" in error.problem.lower())
 
 
 def load(kubectl: Kubectl, name: str) -> Journal | None:

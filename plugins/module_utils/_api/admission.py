@@ -8,7 +8,8 @@ from __future__ import annotations
 import re
 from typing import NamedTuple
 
-from .._core.errors import QuorumError, one_line
+from .._core.errors import QuorumError
+from .._core.log_lines import sanitized
 from .._core.runner import Result
 
 WEBHOOK = "admission webhook"
@@ -39,6 +40,8 @@ _INSPECT = {
 }
 #: kubectl prints these itself, in the format of the server's warnings.
 _CLIENT_WARNINGS = ("deleting cluster-scoped resources", "Immediate deletion", "Detected changes to resource")
+#: Validation, not admission, reports these about upstream manifests.
+_SCHEMA_WARNINGS = ("unrecognized format", "spec.template.", "spec.SessionAffinity")
 
 
 class Rejection(NamedTuple):
@@ -59,7 +62,13 @@ class Rejection(NamedTuple):
         return f"{action} (kubectl get {_INSPECT[self.kind]}), then run again"
 
     def error(self, subject: str) -> QuorumError:
-        return QuorumError("E2015", f"{subject} was rejected by {self}", self.fix)
+        return RejectedError(subject, self)
+
+
+class RejectedError(QuorumError):
+    def __init__(self, subject: str, cause: Rejection) -> None:
+        super().__init__("E2015", f"{subject} was rejected by {cause}", cause.fix)
+        self.cause = cause
 
 
 def rejection(result: Result) -> Rejection | None:
@@ -71,11 +80,11 @@ def rejection_in(message: str) -> Rejection | None:
     """The rejection in an error message, an event or a condition, if there is one."""
     for kind, pattern in _PATTERNS:
         if match := re.search(pattern, message):
-            return Rejection(kind, match[1], one_line(match[2])[:MAX_DETAIL], pattern == _UNAVAILABLE)
+            return Rejection(kind, match[1], sanitized(match[2], MAX_DETAIL), pattern == _UNAVAILABLE)
     return None
 
 
 def warnings(result: Result) -> list[str]:
     """The API server's warnings in the output of kubectl."""
     found = re.findall(r"(?m)^Warning: (.*)", result.stderr)
-    return [one[:MAX_DETAIL] for one in found if not one.startswith(_CLIENT_WARNINGS)]
+    return [sanitized(one, MAX_DETAIL) for one in found if not one.startswith(_CLIENT_WARNINGS + _SCHEMA_WARNINGS)]

@@ -20,26 +20,15 @@ from .._core.module import Json
 from .._core.runner import Result
 from .connection import FALLBACK_ERRORS
 from .kubectl import Kubectl
+from .lists import path_of
 from .schema import Object
 
-#: API paths by the resource names that callers pass to kubectl.
-PATHS = {
-    "nodes": "/api/v1/nodes",
-    "runtimeclasses": "/apis/node.k8s.io/v1/runtimeclasses",
-    "pods": "/api/v1/namespaces/{}/pods",
-    "configmap": "/api/v1/namespaces/{}/configmaps",
-    "secret": "/api/v1/namespaces/{}/secrets",
-    "daemonset": "/apis/apps/v1/namespaces/{}/daemonsets",
-    "deployments.apps": "/apis/apps/v1/namespaces/{}/deployments",
-    "leases": "/apis/coordination.k8s.io/v1/namespaces/{}/leases",
-    "poddisruptionbudgets": "/apis/policy/v1/namespaces/{}/poddisruptionbudgets",
-}
 #: Kinds whose resource name is the kind in lower case plus "s".
 _KINDS = "Pod Service ServiceAccount ConfigMap Deployment DaemonSet Role RoleBinding ClusterRole ClusterRoleBinding"
 
 
 class DirectKubectl(Kubectl):
-    """A client for callers that poll or read many objects. Objects always include their managedFields."""
+    """A client for callers that poll or read many objects. Objects read by name include managedFields."""
 
     def get(self, resource: str, name: str, namespace: str = "", managed: bool = False) -> Json | None:
         with contextlib.suppress(*FALLBACK_ERRORS):
@@ -57,20 +46,13 @@ class DirectKubectl(Kubectl):
             return [found for found in map(json.loads, texts) if found["kind"] != "Status"]
         return super().get_all(objects, managed)
 
-    def list(self, resource: str, namespace: str = "", selector: str = "", fields: str = "") -> builtins.list[Json]:
-        if not (selector or fields):
-            with contextlib.suppress(*FALLBACK_ERRORS):
-                lists = [json.loads(self._read(_resource_path(one, namespace))) for one in resource.split(",")]
-                return [item for one in lists for item in _items_with_kind(one)]
-        return super().list(resource, namespace, selector, fields)
-
     def raw(self, path: str) -> Result:
         with contextlib.suppress(*FALLBACK_ERRORS):
             return Result(0, self._read(path))
         return super().raw(path)
 
     def _get_object(self, resource: str, name: str, namespace: str) -> Json | None:
-        path = f"{_resource_path(resource, namespace)}/{quote(name, safe='')}"
+        path = f"{path_of(resource, namespace or 'default')}/{quote(name, safe='')}"
         found: Json = json.loads(self._read(path, http.client.NOT_FOUND))
         return None if found["kind"] == "Status" else found
 
@@ -85,13 +67,3 @@ def _object_path(item: Object) -> str:
     namespace = "" if item["kind"].startswith("Cluster") else f"/namespaces/{quote(metadata['namespace'], safe='')}"
     resource = f"{item['kind'].lower()}s/{quote(metadata['name'], safe='')}"
     return f"/{'apis' if '/' in version else 'api'}/{version}{namespace}/{resource}"
-
-
-def _resource_path(resource: str, namespace: str) -> str:
-    return PATHS[resource].format(quote(namespace or "default", safe=""))
-
-
-def _items_with_kind(response: Json) -> list[Json]:
-    """Add apiVersion and kind to each item, as kubectl does. The API states them only on the list."""
-    kind = {"apiVersion": response["apiVersion"], "kind": response["kind"].removesuffix("List")}
-    return [{**kind, **item} for item in response["items"] or ()]

@@ -7,12 +7,14 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
+from functools import cached_property
 
 from . import nodes
 from .pods import is_finished, is_ready, is_terminating, node_name
 from .schema import Node, Pod, Workload, WorkloadStatus, of_kind
 
 COREDNS = "coredns"
+COREDNS_SELECTOR = "k8s-app=kube-dns"
 KUBE_PROXY = "kube-system/kube-proxy"
 #: A kubelet with --cloud-provider=external registers with this taint, which CoreDNS does not tolerate.
 UNINITIALIZED = "node.cloudprovider.kubernetes.io/uninitialized"
@@ -33,6 +35,7 @@ class Requirements:
     etcd: bool = False
     static_pods: bool = False
     cloud_timeout: int = 0  # seconds in which a cloud provider must initialize `nodes_ready`; 0 if there is none
+    node_fields: str = ""  # the field selector for Nodes and their Leases
 
     @property
     def needs_objects(self) -> bool:
@@ -59,14 +62,14 @@ class Observation:
 
     @property
     def pods(self) -> list[Pod]:
-        """The pods in kube-system."""
+        """The CoreDNS pods."""
         return of_kind(self.objects or (), Pod)
 
-    @property
+    @cached_property
     def nodes(self) -> dict[str, Node]:
         return {node["metadata"]["name"]: node for node in of_kind(self.objects or (), Node)}
 
-    @property
+    @cached_property
     def down(self) -> set[str]:
         """Nodes that are NotReady or have no recent heartbeat. A node stays Ready for 50 seconds after it fails."""
         return {name for name, node in self.nodes.items() if not nodes.is_ready(node) or name in self.stale}
@@ -86,6 +89,19 @@ def missing(required: Requirements, state: Observation) -> list[str]:
     for daemon_set in state.workloads("DaemonSet"):
         problems += _daemon_set_problems(daemon_set, required, state)
     return problems
+
+
+def awaited_workloads(required: Requirements, state: Observation) -> list[Workload]:
+    """The DaemonSets and the CoreDNS Deployment that have an unmet requirement."""
+    awaited = [one for one in state.workloads("DaemonSet") if _daemon_set_problems(one, required, state)]
+    dns = coredns(state.workloads("Deployment")) if required.coredns and not _awaits_cloud_provider(state) else None
+    return [*awaited, dns] if dns and _dns_problems(state, ignored_nodes(required, state)) else awaited
+
+
+def updated_pods(state: Observation) -> int:
+    """How far the rollouts of the DaemonSets have advanced."""
+    current = filter(_is_status_current, state.workloads("DaemonSet"))
+    return sum(_status(one).get("updatedNumberScheduled", 0) for one in current)
 
 
 def next_steps(required: Requirements, state: Observation) -> list[str]:

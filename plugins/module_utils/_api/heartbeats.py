@@ -30,7 +30,8 @@ class Monitor:
     its status up to 10 seconds before it has a Lease.
     """
 
-    def __init__(self, kubectl: Kubectl, now: Callable[[], float] = time.time) -> None:
+    def __init__(self, kubectl: Kubectl, now: Callable[[], float] = time.time, fields: str = "") -> None:
+        self._fields = fields
         self._kubectl = kubectl
         self._now = now
         self._initial_heartbeats: dict[str, tuple[str, str]] = {}
@@ -42,7 +43,7 @@ class Monitor:
         A heartbeat that changed since the first observation is recent whatever its timestamp says. A node with a wrong
         clock is therefore recognized as healthy at its next heartbeat.
         """
-        leases, stale, renewed = _leases(self._kubectl), set(), set()
+        leases, stale, renewed = _leases(self._kubectl, self._fields, follow=True), set(), set()
         for node in nodes:
             name = node["metadata"]["name"]
             lease = leases.get(name, {})
@@ -67,18 +68,24 @@ def expired(
 
     A node without a Lease is not included, because nothing proves that it is down.
     """
-    initial = _leases(kubectl) if nodes else {}
+    fields = name_selector(nodes)
+    initial = _leases(kubectl, fields) if nodes else {}
     waiting = {name for name in nodes if name in initial}
     started = clock()
     down: set[str] = set()
     while waiting:
         sleep(POLL_SECONDS)
-        current = _leases(kubectl)
+        current = _leases(kubectl, fields)
         waiting = {name for name in waiting if current.get(name) == initial[name]}
         down |= {name for name in waiting if clock() - started >= initial[name]["leaseDurationSeconds"]}
         waiting -= down
     return down
 
 
-def _leases(kubectl: Kubectl) -> dict[str, LeaseSpec]:
-    return {lease["metadata"]["name"]: lease["spec"] for lease in kubectl.leases(NAMESPACE)}
+def name_selector(nodes: Collection[str]) -> str:
+    """The field selector for the Node or the Lease of a single node. There is none for several names."""
+    return f"metadata.name={next(iter(nodes))}" if len(nodes) == 1 else ""
+
+
+def _leases(kubectl: Kubectl, fields: str = "", follow: bool = False) -> dict[str, LeaseSpec]:
+    return {lease["metadata"]["name"]: lease["spec"] for lease in kubectl.leases(NAMESPACE, fields, follow)}

@@ -4,24 +4,25 @@
 """A Kubernetes API client based on kubectl, which every control plane has.
 
 Idempotent calls (get, server-side apply, delete) are retried after connection errors, because the load balancer
-may still send a request to an API server that is shutting down.
+may still send a request to an API server that is shutting down. Lists are read over HTTPS if possible, because
+kubectl needs many times their size in memory.
 """
 
 from __future__ import annotations
 
 import builtins
 import contextlib
+import heapq
 import json
 import re
 import time
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Callable, cast
-from urllib.parse import urlencode
 
 from .._core.errors import QuorumError
 from .._core.module import Json, warn
 from .._core.runner import RC_TIMEOUT, Result, Runner
-from . import admission
+from . import admission, lists
 from .connection import FALLBACK_ERRORS, Connection
 from .schema import ConfigMap, Event, Lease, Node, Pod, Service, Workload
 
@@ -30,11 +31,7 @@ FIELD_MANAGER = "quorum.kubernetes"
 _OUTPUT_FIX = "check that kubectl on this host is the packaged binary, not a wrapper that changes its output"
 #: An empty local patch converts YAML to JSON.
 TO_JSON = ("patch", "--local", "-f", "-", "--type=merge", "-p", "{}", "-o", "json")
-#: The API limits a page by its number of objects, so that number is adapted to their size.
-PAGE_OBJECTS = 500
-PAGE_BYTES = 2 << 20
-#: A larger page is abandoned and requested again with fewer objects.
-MAX_PAGE_BYTES = 8 << 20
+MAX_EVENTS = 2000
 _WRITES = ("annotate", "apply", "create", "delete", "label", "patch", "replace", "rollout", "scale", "taint")
 
 # kubectl's errors when the API server is unreachable or shutting down.
@@ -96,6 +93,7 @@ class Kubectl:
     ) -> None:
         self._runner = runner
         self._connection = Connection(kubeconfig, server, request_timeout)
+        self._lister = lists.Lister(self._connection, clock)
         self._base_command = ["kubectl", "--kubeconfig", kubeconfig, f"--request-timeout={request_timeout}s"]
         if server:
             self._base_command += ["--server", server]
@@ -144,8 +142,16 @@ class Kubectl:
             raise kubectl_error(arguments, result)
         return _parse_object(result.stdout)
 
-    def list(self, resource: str, namespace: str = "", selector: str = "", fields: str = "") -> builtins.list[Json]:
-        """List objects by label `selector` or field selector. `fields` without a namespace searches all namespaces."""
+    def list(
+        self, resource: str, namespace: str = "", selector: str = "", fields: str = "", follow: bool = False
+    ) -> builtins.list[Json]:
+        """List objects by label `selector` or field selector. `fields` without a namespace searches all namespaces.
+
+        Use `each` for lists that grow with the applications. A caller that polls sets `follow`: see `Lister.read`.
+        """
+        with contextlib.suppress(*FALLBACK_ERRORS):
+            paths = [lists.path_of(one, namespace or ("" if fields else "default")) for one in resource.split(",")]
+            return [item for path in paths for item in self._lister.read(lists.Query(path, selector, fields), follow)]
         arguments = ["get", resource, "-o", "json", *_namespace_args(namespace)]
         if selector:
             arguments += ["-l", selector]
@@ -159,24 +165,15 @@ class Kubectl:
 
         They have no managedFields. A list that outlasts a compaction of etcd continues at a newer revision.
         """
-        return _paged(lambda page: self._page(page, metadata_only), path, selector, fields, metadata_only)
+        for page in lists.pages(lambda url: self._page(url, metadata_only), lists.Query(path, selector, fields)):
+            for item in lists.take_items(page):
+                yield {"metadata": item["metadata"]} if metadata_only else item
 
     def _page(self, path: str, metadata_only: bool) -> tuple[Json, int] | None:
         with contextlib.suppress(*FALLBACK_ERRORS):
-            return self._direct_page(path, metadata_only)
+            return self._lister.page(path, metadata_only)
         text = self.checked(["get", "--raw", path]).stdout
         return _parse_object(text), len(text)
-
-    def _direct_page(self, path: str, metadata_only: bool = False) -> tuple[Json, int] | None:
-        body = self._connection.page(path, metadata_only, MAX_PAGE_BYTES)
-        if body is None:
-            if path.endswith("limit=1"):
-                raise ValueError("a single object exceeds the size of a page")
-            return None
-        page = json.loads(body)
-        if page["kind"] == "Status" and not page["metadata"].get("continue"):
-            raise ValueError("the list cannot be continued")
-        return page, len(body)
 
     def node(self, name: str) -> Node | None:
         return cast("Node | None", self.get("node", name))
@@ -199,14 +196,16 @@ class Kubectl:
         return cast("list[Pod]", self.list("pods", namespace, selector, fields))
 
     def events(self, namespace: str = "", fields: str = "") -> builtins.list[Event]:
-        return cast("list[Event]", self.list("events", namespace, fields=fields))
+        """The newest MAX_EVENTS events, by default of all namespaces."""
+        events = cast("Iterator[Event]", self.each(lists.path_of("events", namespace), fields=fields))
+        return heapq.nlargest(MAX_EVENTS, events, key=event_time)
 
     def services(self, fields: str) -> builtins.list[Service]:
         """List the Services of all namespaces that match a field selector."""
         return cast("list[Service]", self.list("services", fields=fields))
 
-    def leases(self, namespace: str) -> builtins.list[Lease]:
-        return cast("list[Lease]", self.list("leases", namespace))
+    def leases(self, namespace: str, fields: str = "", follow: bool = False) -> builtins.list[Lease]:
+        return cast("list[Lease]", self.list("leases", namespace, fields=fields, follow=follow))
 
     def get_each(self, resource: str, names: Sequence[str], namespace: str = "") -> dict[str, Json]:
         """Get two or more objects in one call, and return the existing ones by name."""
@@ -257,29 +256,8 @@ class Kubectl:
             self.checked(["delete", resource, *names, *options])
 
 
-def _paged(
-    read: Callable[[str], tuple[Json, int] | None], path: str, selector: str, fields: str, metadata_only: bool = False
-) -> Iterator[Json]:
-    """Follow a list's continue tokens. `read` returns a page with its size in bytes, or None if it is too large."""
-    limit, token = PAGE_OBJECTS, ""
-    while True:
-        query = {"labelSelector": selector, "fieldSelector": fields, "continue": token, "limit": limit}
-        response = read(f"{path}?{urlencode({key: value for key, value in query.items() if value})}")
-        if response is None:
-            limit = max(1, limit // 8)
-            continue
-        page, size = response
-        items, token = page.get("items") or [], page.get("metadata", {}).get("continue", "")
-        if items:
-            limit = max(1, min(PAGE_OBJECTS, PAGE_BYTES * len(items) // size))
-        # The API states these only on the list.
-        kind = {key: page[key].removesuffix("List") for key in ("apiVersion", "kind") if key in page}
-        while items:
-            item = items.pop(0)
-            item.get("metadata", {}).pop("managedFields", None)
-            yield {"metadata": item["metadata"]} if metadata_only else {**kind, **item}
-        if not token:
-            return
+def event_time(event: Event) -> str:
+    return event.get("lastTimestamp") or event.get("eventTime") or ""
 
 
 def kubectl_error(arguments: Sequence[str], result: Result) -> QuorumError:

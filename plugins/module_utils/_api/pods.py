@@ -7,11 +7,13 @@ from __future__ import annotations
 
 import calendar
 import time
-from collections.abc import Sequence
-from typing import TypedDict
+from collections.abc import Iterable, Iterator, Sequence
+from itertools import islice
+from typing import TypedDict, cast
 
 from .._core import log_lines
-from .kubectl import Kubectl
+from .kubectl import Kubectl, event_time
+from .lists import path_of
 from .schema import Event, Metadata, Pod, PodStatus, condition, of_kind
 
 #: How long a pod may take to start. The shorter limit applies once it reports an error.
@@ -20,6 +22,7 @@ MAX_REPORTED_PODS = 20
 #: The longest interval between two events of a probe that keeps failing.
 PROBE_EVENT_SECONDS = 330
 MAX_QUERIED_PODS = 100
+MAX_SAMPLED_PODS = 1000
 #: The longest back-off of a controller whose pods are rejected.
 RETRY_SECONDS = 1000
 _UNBOUND_CLAIM_REASONS = ("FailedBinding", "ProvisioningFailed", "ExternalProvisioning")
@@ -67,14 +70,20 @@ def node_name(pod: Pod) -> str:
     return (pod.get("spec") or {}).get("nodeName") or ""
 
 
-def waiting(kubectl: Kubectl, pods: Sequence[Pod], warnings: Sequence[Event], now: float) -> list[PodProblem]:
+def sample(kubectl: Kubectl, namespace: str = "", selector: str = "", fields: str = "") -> Iterator[Pod]:
+    """The first pods of a list, for a diagnosis that needs only examples. Pages are read on demand."""
+    return cast("Iterator[Pod]", islice(kubectl.each(path_of("pods", namespace), selector, fields), MAX_SAMPLED_PODS))
+
+
+def waiting(kubectl: Kubectl, pods: Iterable[Pod], warnings: Sequence[Event], now: float) -> list[PodProblem]:
     """The Pending pods that should be running by now, with reasons such as Unschedulable or ErrImagePull."""
     overdue: list[tuple[Pod, str]] = []
     for pod in pods:
         error = reason(pod.get("status") or {})
         if now - parse_time(pod["metadata"]["creationTimestamp"]) >= (ERROR_SECONDS if error else STARTUP_SECONDS):
             overdue.append((pod, error))
-    del overdue[MAX_REPORTED_PODS:]
+            if len(overdue) == MAX_REPORTED_PODS:
+                break
     unbound = [pod for pod, error in overdue if _claim_names(pod) and (not error or "PersistentVolumeClaims" in error)]
     claim_events = kubectl.events(fields="involvedObject.kind=PersistentVolumeClaim") if unbound else []
     problems = []
@@ -87,7 +96,8 @@ def waiting(kubectl: Kubectl, pods: Sequence[Pod], warnings: Sequence[Event], no
 def rejected_pods(kubectl: Kubectl, warnings: Sequence[Event], now: float) -> list[PodProblem]:
     """The controllers whose pods the API server rejects, for example because of a quota or an admission policy."""
     failed = _latest_by_controller([event for event in warnings if event.get("reason") == "FailedCreate"])
-    created = _latest_by_controller(kubectl.events(fields="reason=SuccessfulCreate")) if failed else {}
+    successes = kubectl.each(path_of("events"), fields="reason=SuccessfulCreate") if failed else ()
+    created = _latest_by_controller(cast("Iterable[Event]", successes))
     return [
         PodProblem(pod=name, owned=True, node="", message=log_lines.sanitized(message.rpartition(" is forbidden: ")[2]))
         for name, (failed_at, message) in failed.items()
@@ -95,25 +105,21 @@ def rejected_pods(kubectl: Kubectl, warnings: Sequence[Event], now: float) -> li
     ][:MAX_REPORTED_PODS]
 
 
-def _latest_by_controller(events: Sequence[Event]) -> dict[str, tuple[int, str]]:
+def _latest_by_controller(events: Iterable[Event]) -> dict[str, tuple[int, str]]:
     """The time and message of each controller's latest event."""
     latest: dict[str, tuple[int, str]] = {}
-    for event in filter(_event_time, events):
+    for event in filter(event_time, events):
         controller = event["involvedObject"]
         name = f"{controller.get('namespace')}/{_workload_name(controller.get('kind'), controller.get('name', ''))}"
-        latest[name] = max(latest.get(name, (0, "")), (parse_time(_event_time(event)), str(event.get("message"))))
+        latest[name] = max(latest.get(name, (0, "")), (parse_time(event_time(event)), str(event.get("message"))))
     return latest
-
-
-def _event_time(event: Event) -> str:
-    return event.get("lastTimestamp") or event.get("eventTime") or ""
 
 
 def not_ready(kubectl: Kubectl, warnings: Sequence[Event], now: float) -> list[PodProblem]:
     """The running pods whose probe has been failing for minutes."""
     messages: dict[tuple[str, str], str] = {}  # by namespace and name, oldest first
-    for event in sorted(filter(_event_time, warnings), key=_event_time):
-        if event.get("reason") == "Unhealthy" and now - parse_time(_event_time(event)) < PROBE_EVENT_SECONDS:
+    for event in sorted(filter(event_time, warnings), key=event_time):
+        if event.get("reason") == "Unhealthy" and now - parse_time(event_time(event)) < PROBE_EVENT_SECONDS:
             key = str(event["involvedObject"].get("namespace")), str(event["involvedObject"].get("name"))
             messages.pop(key, None)
             messages[key] = str(event.get("message"))
@@ -191,5 +197,5 @@ def last_event(events: Sequence[Event], metadata: Metadata) -> str:
     related = [
         one for one in events if (one["involvedObject"].get("namespace"), one["involvedObject"].get("name")) == key
     ]
-    last = max(related, key=_event_time, default=Event())
+    last = max(related, key=event_time, default=Event())
     return f"{last.get('reason', '')}: {last['message']}" if last.get("message") else ""

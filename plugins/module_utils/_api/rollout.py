@@ -12,22 +12,27 @@ import math
 import time
 from collections.abc import Callable, Collection
 from dataclasses import dataclass, field
+from typing import cast
 
-from .._core import log_lines
+from .._core import log_lines, progress
 from .._core.errors import QuorumError
-from . import nodes, pods
+from .._core.module import Json
+from . import admission, nodes, pods, replacements
 from .kubectl import Kubectl
 from .schema import ContainerStatus, Node, Object, Pod, Workload, condition, of_kind
 
 DAEMON_SET, DEPLOYMENT = "DaemonSet", "Deployment"
 KINDS = (DAEMON_SET, DEPLOYMENT)
 INTERVAL_SECONDS = 1.0
-#: Each observation lists all nodes and pods, so a large cluster is queried less often.
+#: A large rollout takes long, so it is observed less often.
 PODS_PER_SECOND = 50
-#: How long a container must fail before the rollout is aborted. The kubelet retries a failed pull or a crash.
+#: How long a container must fail before the rollout is aborted.
 FAILING_SECONDS = 5.0
+#: The same once an updated pod is available. This spans the kubelet's retries after 10, 20 and 40 seconds.
+RETRY_SECONDS = 90.0
 #: After this long without progress, events are searched for the reason.
 STALLED_SECONDS = 30.0
+MAX_EXAMINED_PODS = 3
 
 _WAITING_FAILURES = (
     "CrashLoopBackOff",
@@ -101,7 +106,8 @@ def observe(kubectl: Kubectl, kind: str, namespace: str, name: str) -> State:
         raise QuorumError("E2760", f"{kind} {namespace}/{name} does not exist", "run cluster.yml again to create it")
     labels = workload["spec"]["selector"].get("matchLabels") or {}
     history = "controllerrevisions" if workload["kind"] == DAEMON_SET else "replicasets"
-    items = kubectl.list(f"{history},pods", namespace, ",".join(f"{key}={value}" for key, value in labels.items()))
+    selector = ",".join(f"{key}={value}" for key, value in labels.items())
+    items = kubectl.list(f"{history},pods", namespace, selector, follow=True)
     history_items = of_kind(items, Workload, "ControllerRevision", "ReplicaSet")
     revisions = sorted((one for one in history_items if _is_owned(one, [workload])), key=_revision)
     newest = revisions[-1] if revisions else workload
@@ -119,7 +125,8 @@ def observe(kubectl: Kubectl, kind: str, namespace: str, name: str) -> State:
         for one in of_kind(items, Pod)
         if _is_owned(one, [workload, *revisions]) and not pods.is_finished(one)
     ]
-    down = frozenset(node["metadata"]["name"] for node in kubectl.nodes() if is_down(node))
+    all_nodes = cast("list[Node]", kubectl.list("nodes", follow=True))
+    down = frozenset(node["metadata"]["name"] for node in all_nodes if is_down(node))
     return State(workload, workload if workload["kind"] == DAEMON_SET else newest, replicas, down)
 
 
@@ -148,6 +155,12 @@ def failing_container(pod: Replica) -> ContainerStatus | None:
         if crashed_again or (state.get("waiting") or {}).get("reason") in _WAITING_FAILURES:
             return container
     return None
+
+
+def _is_transient(failing: list[ContainerStatus]) -> bool:
+    """Whether a retry may help containers that work elsewhere. Crashes in several pods point to the template."""
+    reasons = [(one["state"].get("waiting") or {}).get("reason") for one in failing]
+    return sum(reason not in ("ErrImagePull", "ImagePullBackOff") for reason in reasons) <= 1
 
 
 def _container_failure(kubectl: Kubectl, pod: Replica, container: ContainerStatus) -> str:
@@ -222,13 +235,30 @@ class _ConditionTimers:
 
 def _stall_reason(kubectl: Kubectl, state: State, waiting: list[Replica]) -> str:
     """The latest event of an unready pod, or else the failure event of the pods' controller."""
-    events = kubectl.events(state.workload["metadata"]["namespace"])
     # Report scheduled pods first: with anti-affinity, an unscheduled pod may only be waiting for them.
-    for pod in sorted(waiting, key=lambda pod: not pod.node):
-        if event := pods.last_event(events, pod.item["metadata"]):
+    for pod in sorted(waiting, key=lambda pod: not pod.node)[:MAX_EXAMINED_PODS]:
+        if event := _last_event(kubectl, pod.item):
             return log_lines.sanitized(f"{event} ({pod})")
-    event = pods.last_event(events, state.owner["metadata"])
-    return log_lines.sanitized(event) if event.startswith(_EVENT_FAILURES) else ""
+    event = _last_event(kubectl, state.owner)
+    return log_lines.sanitized(event, admission.MAX_DETAIL) if event.startswith(_EVENT_FAILURES) else ""
+
+
+def _last_event(kubectl: Kubectl, item: Object) -> str:
+    metadata = item["metadata"]
+    return pods.last_event(kubectl.events(metadata["namespace"], f"involvedObject.name={metadata['name']}"), metadata)
+
+
+def require_admission(kubectl: Kubectl, workload: Workload) -> None:
+    """Raise E2015 if the workload's controller reports that admission denies its pods.
+
+    The report may be minutes old, so a dry run must confirm it. A webhook that is only unavailable may be starting.
+    """
+    metadata, status = workload["metadata"], workload.get("status") or {}
+    lacks_daemons = status.get("currentNumberScheduled", 0) < status.get("desiredNumberScheduled", 0)
+    report = _last_event(kubectl, workload) if lacks_daemons else condition(status, "ReplicaFailure").get("message", "")
+    rejection = admission.rejection_in(report)
+    if rejection and not rejection.unavailable and replacements.template_rejection(kubectl, cast("Json", workload)):
+        raise rejection.error(f"a pod of {workload['kind']} {metadata['namespace']}/{metadata['name']}")
 
 
 def _node_failure(state: State, initially_down: Collection[str]) -> str:
@@ -244,10 +274,11 @@ def _node_failure(state: State, initially_down: Collection[str]) -> str:
 
 
 def _rollout_error(subject: str, namespace: str, reason: str) -> QuorumError:
+    rejection = admission.rejection_in(reason)
     return QuorumError(
         "E2761",
         f"the rollout of {subject} failed: {reason}",
-        f"find the cause with kubectl -n {namespace} describe pods",
+        rejection.fix if rejection else f"find the cause with kubectl -n {namespace} describe pods",
     )
 
 
@@ -266,8 +297,9 @@ def await_rollout(
     """Wait until a DaemonSet or Deployment has rolled out on all nodes that are up; with `canary`, on the first one.
 
     `timeout` is the time allowed without progress, so it need not grow with the cluster. Pods on `ignored` nodes may
-    fail. Raises E2761 within seconds if an updated pod fails, and E2762 after the timeout. A pod without a readiness
-    probe counts as ready as soon as it starts, so such a workload needs minReadySeconds for crashes to be detected.
+    fail. Raises E2761 if an updated pod fails (within seconds if none works), E2015 if admission denies the pods, and
+    E2762 after the timeout. A pod without a readiness probe counts as ready as soon as it starts, so such a workload
+    needs minReadySeconds for crashes to be detected.
     """
     subject = f"{kind} {namespace}/{name}"
     ready_timers, failure_timers, stability = _ConditionTimers(clock), _ConditionTimers(clock), _ConditionTimers(clock)
@@ -284,7 +316,9 @@ def await_rollout(
         waiting = [pod for pod in updated if pod.name not in available]
 
         failures = {pod.name: (pod, container) for pod in updated if (container := failing_container(pod))}
-        failed = failure_timers.true_for(failures, FAILING_SECONDS)
+        may_recover = len(updated) > len(waiting) and _is_transient([one for _pod, one in failures.values()])
+        patience = min(RETRY_SECONDS, timeout * 0.75) if may_recover else FAILING_SECONDS
+        failed = failure_timers.true_for(failures, patience)
         reason = _container_failure(kubectl, *failures[min(failed)]) if failed else _node_failure(state, initially_down)
         if reason:
             raise _rollout_error(subject, namespace, reason)
@@ -300,6 +334,9 @@ def await_rollout(
             kubectl.delete("pod", [blocked.name], namespace)
 
         stalled_seconds = clock() - last_progress_at
+        progress.report(f"Rollout of {subject}: {max_available} of {len(monitored)} pods updated")
+        if pending and state.observed and not waiting and stalled_seconds >= FAILING_SECONDS:
+            require_admission(kubectl, state.workload)
         if pending and stalled_seconds >= min(STALLED_SECONDS, timeout):
             reason = _stall_reason(kubectl, state, waiting)
             if reason.startswith(_EVENT_FAILURES) and not any(pod.terminating for pod in monitored):

@@ -167,7 +167,7 @@ class WorkloadSpec(TypedDict, total=False):
     updateStrategy: Strategy
 
 
-class WorkloadStatus(TypedDict, total=False):
+class WorkloadStatus(Status, total=False):
     observedGeneration: int
     availableReplicas: int
     updatedReplicas: int

@@ -18,9 +18,10 @@ from . import pods
 from .kubectl import Kubectl
 from .schema import ContainerPort, EndpointSlice, NetworkPolicy, Pod, Service, ServicePort, ServiceSpec, of_kind
 
-KINDS = "services,pods,networkpolicies.networking.k8s.io,endpointslices.discovery.k8s.io"
+KINDS = "services,networkpolicies.networking.k8s.io,endpointslices.discovery.k8s.io"
 MAX_PROBED_PODS = 5
 MAX_NAMES_SHOWN = 3
+_UNFINISHED = "status.phase!=Succeeded,status.phase!=Failed"
 _NAME = re.compile(r"([a-z0-9-]+/)?[a-z0-9-]+")
 
 
@@ -59,10 +60,13 @@ def examine(kubectl: Kubectl, service: str, name_server: str, domain: str) -> Di
     if name not in services:
         return _failure(service, _not_found(namespace, name, list(services), kubectl.services(f"metadata.name={name}")))
     spec, full_name = services[name]["spec"], f"{name}.{namespace}.svc.{domain}"
-    backends = [one for one in of_kind(items, Pod) if _selects(spec.get("selector"), one)]
+    selector = ",".join(f"{key}={value}" for key, value in (spec.get("selector") or {}).items())
+    # If no pod matches, the labels of other pods are shown as a hint.
+    candidates = list(pods.sample(kubectl, namespace, selector, _UNFINISHED)) or list(pods.sample(kubectl, namespace))
+    backends = [one for one in candidates if _selects(spec.get("selector"), one)]
     endpoints = _endpoints(name, of_kind(items, EndpointSlice))
     fault = (
-        _check_backends(spec, of_kind(items, Pod), lambda pod: _not_ready_reason(kubectl, pod))
+        _check_backends(spec, candidates, lambda pod: _not_ready_reason(kubectl, pod))
         or _check_selectorless(spec, endpoints, name_server)
         or _check_connections(spec, backends, of_kind(items, NetworkPolicy))
         or _check_dns(full_name, name_server)

@@ -22,6 +22,7 @@ from typing import Callable
 
 from .disk import Disk
 from .errors import QuorumError, one_line
+from .module import warn
 from .runner import RC_TIMEOUT, Runner
 
 UNIT = "quorum-kubeadm.service"
@@ -40,6 +41,7 @@ _BOOTSTRAP_TOKEN = re.compile(r"\b([a-z0-9]{6})\.[a-z0-9]{16}\b")
 _LONG_HEX = re.compile(r"(?<!sha256:)\b[0-9a-f]{64}\b")
 _PREFLIGHT = re.compile(r"^\s*\[ERROR ([^\]]+)\]: (.*)$")
 _PHASE = re.compile(r"^error execution phase ([^:]+): ")
+_API_WARNING = re.compile(r'warnings\.go:\d+\] (?:"Warning: )?(.*?)"?$', re.MULTILINE)
 _STACK_TRACE_HINT = "To see the stack trace of this error"
 # The result that systemd reports for a command that exited with a non-zero status.
 EXIT_CODE_RESULT = "exit-code"
@@ -202,6 +204,8 @@ class LongCommand:
         result = Disk().read(self._result_path).strip() or "lost"
         log = masked(Disk().read(self._output_path))
         remove_files([self._result_path, self._output_path])
+        for warning in _API_WARNING.findall(log.replace('\\"', '"')):
+            warn(f"W2016 the API server warns about a request of kubeadm: {_truncated(warning)}")
         if result != "success":
             write_private(self.log_path, log)
         return Outcome(result, log)

@@ -13,6 +13,7 @@ import json
 from typing import cast
 
 from .._api import apply, pods
+from .._api.admission import RejectedError
 from .._api.health import COREDNS, UNINITIALIZED
 from .._api.kubectl import Kubectl
 from .._api.schema import Pod
@@ -114,6 +115,8 @@ def verify(kubectl: Kubectl, current: Snapshot, new: Settings, domain: str, time
         )
         wait_until(lambda: _observe(kubectl), _start_problems, timeout, "E2860", summary="it did not start")
         wait_until(lambda: _observe(kubectl), problems, QUERY_SECONDS, "E2860", summary="no valid answer")
+    except RejectedError as error:
+        raise error.cause.error("CoreDNS was not changed, because its canary") from error
     except QuorumError as error:
         problem = f"CoreDNS was not changed, because a canary pod with the new settings failed: {error.problem}"
         raise QuorumError("E2860", problem, _FIX) from error

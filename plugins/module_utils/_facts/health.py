@@ -176,7 +176,7 @@ def cluster_probes(
     readyz = partial(cluster_facts.readyz, *api, disk.path(paths.CA_CERTIFICATE))
     # A raised timeout is meant for slow hosts, so each request gets more time too.
     request_seconds = cluster_facts.REQUEST_SECONDS * max(options.timeout, TIMEOUT_SECONDS) // TIMEOUT_SECONDS
-    new_kubectl = partial(cluster_facts.local_kubectl, runner, api, timeout=request_seconds)
+    new_kubectl = partial(cluster_facts.local_kubectl, runner, api, timeout=request_seconds, kind=DirectKubectl)
     kubectl, admission_kubectl = new_kubectl(), new_kubectl(timeout=max(request_seconds, health_api.ADMISSION_SECONDS))
     cluster_probe = _only_if(not has_delegate(options.delegate_address, api, disk), probe)
     flannel_probe, service_probe = _only_if(disk.exists(overlay.LEASE), cluster_probe), _only_if(options.service, probe)
@@ -195,7 +195,7 @@ def cluster_probes(
         etcd=probe("etcd", lambda: cluster_facts.etcd_status(disk.read(paths.API_SERVER_MANIFEST))),
         static_pods=probe("static_pods", lambda: static_pods(disk)),
         objects=probe("objects", when_ready(lambda: health_api.objects(kubectl, options.version))),
-        missing=probe("missing", when_ready(lambda: cluster_objects.missing_objects(new_kubectl(kind=DirectKubectl)))),
+        missing=probe("missing", when_ready(lambda: cluster_objects.missing_objects(kubectl))),
         pod_problems=cluster_probe("pod_problems", when_ready(lambda: health_api.pod_problems(kubectl))),
         blocking_webhook=cluster_probe(
             "blocking_webhook", when_ready(lambda: health_api.blocking_webhook(admission_kubectl))

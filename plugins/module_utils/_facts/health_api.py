@@ -10,8 +10,9 @@ import re
 import time
 from collections.abc import Callable, Mapping, Sequence
 from functools import partial
+from itertools import chain
 
-from .._api import health, nodes, pods
+from .._api import admission, health, nodes, pods
 from .._api.kubectl import Kubectl, is_connection_error, kubectl_error
 from .._api.schema import (
     ConfigMap,
@@ -50,7 +51,6 @@ ESSENTIAL_WORKLOADS = (health.COREDNS, "kube-proxy")
 
 _DEPRECATED = re.compile(r"^apiserver_requested_deprecated_apis\{(.*)\} [1-9]", re.MULTILINE)
 _LABEL = re.compile(r'(\w+)="([^"]*)"')
-_WEBHOOK = re.compile(r'failed calling webhook "([^"]+)": (?:failed to call webhook: )?(.*)')
 # ExternalName and headless Services have no cluster IP to probe.
 _NO_CLUSTER_IP = (None, "None")
 _DRY_RUN = "/api/v1/namespaces/default/pods?dryRun=All"
@@ -63,7 +63,7 @@ _POD = {
 
 
 def objects(kubectl: Kubectl, version: str) -> ApiObjects:
-    """List the cluster's objects in one call and evaluate them. `version` is the desired Kubernetes version."""
+    """List the cluster's objects and evaluate them. `version` is the desired Kubernetes version."""
     items, now = kubectl.list(KINDS, "kube-system"), time.time()
     all_nodes, desired = of_kind(items, Node), versions.parse(version)
     summaries: list[NodeHealth] = [{**nodes.summary(node), "pressure": nodes.pressure(node)} for node in all_nodes]
@@ -90,8 +90,12 @@ def objects(kubectl: Kubectl, version: str) -> ApiObjects:
 def pod_problems(kubectl: Kubectl) -> list[pods.PodProblem]:
     """Pods that are stuck in Pending, could not be created, or are not ready."""
     now = time.time()
-    pending = kubectl.pods(fields="status.phase=Pending")
-    warnings = kubectl.events(fields="type=Warning")
+    # System pods first, so that a backlog of other pods cannot hide them.
+    pending = chain(
+        pods.sample(kubectl, "kube-system", fields="status.phase=Pending"),
+        pods.sample(kubectl, fields="status.phase=Pending,metadata.namespace!=kube-system"),
+    )
+    warnings = kubectl.events(fields="type=Warning,reason!=FailedScheduling")  # the pod's status has that reason too
     return [
         *pods.waiting(kubectl, pending, warnings, now),
         *pods.rejected_pods(kubectl, warnings, now),
@@ -158,7 +162,7 @@ def unreachable_webhooks(kubectl: Kubectl, configurations: Sequence[WebhookConfi
         service = webhook["clientConfig"].get("service")
         if service and webhook.get("failurePolicy") != "Ignore":
             targets.setdefault((service["namespace"], service["name"], service.get("port") or 443), webhook["name"])
-    services = kubectl.services("metadata.name!=kubernetes") if targets else []
+    services = kubectl.each("/api/v1/services") if targets else ()
     ips = {(one["metadata"]["namespace"], one["metadata"]["name"]): one["spec"].get("clusterIP") for one in services}
     unreachable = []
     for (namespace, name, port), webhook_name in targets.items():
@@ -173,11 +177,11 @@ def blocking_webhook(kubectl: Kubectl) -> FailingObject | None:
     """The unreachable webhook that makes a dry-run pod creation fail, if there is one."""
     arguments = ["create", "--raw", _DRY_RUN, "-f", "-"]
     result = kubectl.run_once(arguments, stdin=json.dumps(_POD))
-    match = _WEBHOOK.search(result.stderr)
+    rejection = admission.rejection(result)
     # A denial by a quota or policy means that admission works. A connection or authentication error is inconclusive.
-    if not match and (is_connection_error(result) or "(Unauthorized)" in result.stderr):
+    if not rejection and (is_connection_error(result) or "(Unauthorized)" in result.stderr):
         raise kubectl_error(arguments, result)
-    return FailingObject(match[1], log_lines.sanitized(match[2])) if match else None
+    return FailingObject(rejection.name, rejection.detail) if rejection and rejection.unavailable else None
 
 
 def unreachable_kubelets(all_nodes: Sequence[Node]) -> list[str]:

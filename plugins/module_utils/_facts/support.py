@@ -11,9 +11,13 @@ import re
 import sys
 from collections.abc import Callable, Iterator, Mapping
 from functools import partial
+from typing import cast
 from urllib.parse import urlencode
 
+from .._api import pods
+from .._api.direct import DirectKubectl
 from .._api.kubectl import Kubectl
+from .._api.schema import Pod
 from .._core import long_command, paths, threads
 from .._core.disk import Disk
 from .._core.runner import Result, Runner
@@ -46,7 +50,6 @@ COMMANDS = {
 QUERIES = {
     "api/readyz.txt": ("get", "--raw=/readyz?verbose"),
     "api/nodes.txt": ("get", "nodes", "--output=wide"),
-    **{f"api/pods-{name}.txt": ("get", "pods", "--output=wide", f"--namespace={name}") for name in NAMESPACES},
 }
 _EVENT_PAGES, _EVENTS_PER_PAGE = 20, 500
 
@@ -84,10 +87,11 @@ def _items(runner: Runner, disk: Disk, timeout: int) -> Iterator[tuple[str, Call
         for number, path in enumerate(sorted(logs, key=disk.modified, reverse=True)[:2], 1):
             yield f"containers/{container}.{number}.log", partial(_container_log, disk, path)
     if api := pod_manifest.api_address(disk.read(paths.API_SERVER_MANIFEST)):
-        kubectl = cluster_facts.local_kubectl(runner, api, timeout)
+        kubectl = cluster_facts.local_kubectl(runner, api, timeout, kind=DirectKubectl)
         for name, argv in QUERIES.items():
             yield name, partial(_output, partial(kubectl.run_once, argv))
         for namespace in NAMESPACES:
+            yield f"api/pods-{namespace}.txt", partial(_pods, kubectl, namespace)
             yield f"api/events-{namespace}.txt", partial(_events, kubectl, namespace)
         yield "api/events-nodes.txt", partial(_events, kubectl, "default", "involvedObject.kind=Node")
 
@@ -118,6 +122,21 @@ def _container_log(disk: Disk, path: str) -> str:
         return timestamp + record[3] + ("" if is_continued else "\n")
 
     return _CRI_RECORD.sub(message, _tail(disk, path))
+
+
+def _pods(kubectl: Kubectl, namespace: str) -> str:
+    """One line for each pod. Unready pods come last, because a long item loses its beginning."""
+    lines = []
+    for pod in cast("Iterator[Pod]", kubectl.each(f"/api/v1/namespaces/{namespace}/pods")):
+        metadata, status, ready = pod["metadata"], pod.get("status") or {}, pods.is_ready(pod)
+        restarts = sum(one.get("restartCount", 0) for one in status.get("containerStatuses") or ())
+        line = (
+            f"{metadata['name']} {'Terminating' if pods.is_terminating(pod) else status.get('phase')} ready={ready} "
+            f"restarts={restarts} created={metadata.get('creationTimestamp')} ip={status.get('podIP', '')} "
+            f"node={pods.node_name(pod)} {pods.reason(status).partition(':')[0]}"
+        )
+        lines.append((not ready, line.rstrip()))
+    return "".join(f"{line}\n" for _unready, line in sorted(lines))
 
 
 def _events(kubectl: Kubectl, namespace: str, selector: str = "") -> str:

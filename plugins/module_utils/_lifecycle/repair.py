@@ -11,6 +11,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from functools import partial
 
+from .._api import admission
 from .._api.kubectl import Kubectl
 from .._core import log_lines, paths
 from .._core.addresses import server_url
@@ -193,6 +194,8 @@ class Repair:
     def _run_kubeadm(self, arguments: Sequence[str], config: Sequence[Document]) -> str:
         with self._private_file(documents.to_text(config)) as path:
             result = self._runner.run(["kubeadm", *arguments, f"--config={path}"], timeout=KUBEADM_SECONDS)
+        if rejection := admission.rejection(result):
+            raise rejection.error(f"kubeadm {' '.join(arguments)}")
         if not result.ok:
             lines = [line for line in masked(result.stderr).splitlines() if not line.startswith("To see the stack")]
             problem = (

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from .machines import MACHINE_CAUSES, duration
-from .model import WARNING, Cluster, Condition, Fault
+from .model import WARNING, Cluster, Condition, Fault, abridged
 
 #: Errors which show that the backend does not exist, so that no node or network fault is the cause.
 _BACKEND_MISSING = ("not found", "not present", "no endpoints")
@@ -43,7 +43,7 @@ def unreachable_kubelets(cluster: Cluster) -> Iterator[Fault]:
     for host, view in cluster.views.items():
         if view.objects and (names := view.objects.unreachable_kubelets):
             nodes = tuple(node for name in names for node in cluster.host_of(name))
-            yield Fault(f"the API server cannot reach the kubelet on {', '.join(names)}", (host,), suspects=nodes)
+            yield Fault(f"the API server cannot reach the kubelet on {abridged(names)}", (host,), suspects=nodes)
 
 
 def stuck_namespaces(cluster: Cluster) -> Iterator[Fault]:

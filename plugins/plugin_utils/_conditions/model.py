@@ -158,3 +158,8 @@ def cluster_of(inventory: Inventory, results: Mapping[str, CheckInfo], now: floa
         disabled_addons=tuple(repair.disabled_phases(inventory)),
         unmanaged_network=repair.has_unmanaged_network(inventory),
     )
+
+
+def abridged(names: Sequence[str], limit: int = 5) -> str:
+    """The first names, and the number of the others."""
+    return ", ".join(names[:limit]) + (f" and {len(names) - limit} more" if len(names) > limit else "")

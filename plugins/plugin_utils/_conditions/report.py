@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import time
+from collections import Counter
 from collections.abc import Collection, Sequence
 from typing import TypedDict
 
@@ -14,11 +15,11 @@ from . import kubespray
 from .control_plane import voting_members
 from .diagnosis import CONDITIONS, Problem
 from .machines import DAY
-from .model import Cluster
+from .model import Cluster, abridged
 from .network import service_diagnosis
 
 _MAX_EFFECTS_SHOWN = 4
-_MAX_HOSTS_SHOWN = 5
+_MAX_PROBLEMS_SHOWN = 10  # of each condition
 _INDENT = " " * 9
 
 
@@ -59,13 +60,20 @@ def lines(cluster: Cluster, problems: Sequence[Problem]) -> list[tuple[str, str]
     if not problems:
         return [*output, ("ok", healthy_summary(cluster))]
     width = max(len(one.condition.name) for one in problems)
+    counts: Counter[str] = Counter()
     for one in problems:
+        counts[one.condition.name] += 1
+        if counts[one.condition.name] > _MAX_PROBLEMS_SHOWN:
+            continue
         output.append((one.fault.state, f"{one.fault.state:<7}  {one.condition.name:<{width}}  {sentence(one)}"))
         if rest := one.effects[1:]:
             more = f"; and {len(rest) - _MAX_EFFECTS_SHOWN} more" if len(rest) > _MAX_EFFECTS_SHOWN else ""
             output.append(("", f"{_INDENT}Also: {'; '.join(map(clause, rest[:_MAX_EFFECTS_SHOWN]))}{more}."))
         output.append(("", f"{_INDENT}Why it matters: {one.condition.why}"))
         output.append(("", f"{_INDENT}Fix: {one.fix}."))
+    for name, total in counts.items():
+        if total > _MAX_PROBLEMS_SHOWN:
+            output.append(("", f"{name}: {total - _MAX_PROBLEMS_SHOWN} more; -e kube_check_json=FILE writes all."))
     return output
 
 
@@ -81,8 +89,7 @@ def clause(problem: Problem, cause: Problem | None = None) -> str:
     hosts, message = problem.fault.hosts, problem.fault.message
     if not hosts or (cause and hosts == cause.fault.hosts):
         return message
-    more = f" and {len(hosts) - _MAX_HOSTS_SHOWN} more" if len(hosts) > _MAX_HOSTS_SHOWN else ""
-    return f"{', '.join(hosts[:_MAX_HOSTS_SHOWN])}{more}: {message}"
+    return f"{abridged(hosts)}: {message}"
 
 
 def healthy_summary(cluster: Cluster) -> str:

@@ -16,7 +16,7 @@ from ...module_utils._rotation import stages
 from ...module_utils._runtime import containerd_edits
 from .._inventory.model import Inventory
 from .._plan import cni_takeover, control_plane, documents, encryption, predicates, runtimes
-from .model import WARNING, Cluster, Condition, Fault
+from .model import WARNING, Cluster, Condition, Fault, abridged
 
 MAX_CHANGES_SHOWN = 3
 MAX_MESSAGE_LENGTH = 1000
@@ -55,9 +55,10 @@ def differences(cluster: Cluster) -> Iterator[Fault]:
 def _node_faults(cluster: Cluster) -> Iterator[Fault]:
     """Nodes that are not in the inventory, and a kube_version that is older than all nodes."""
     nodes, inventory_names = cluster.objects.nodes, {*cluster.hosts, *cluster.node_names.values()}
-    for name in predicates.unknown_nodes((node["name"] for node in nodes), inventory_names):
-        fix = "add it to the inventory, or remove it from the cluster (kubectl drain, then kubectl delete node)"
-        yield Fault(f"node {name} is not in the inventory", state=WARNING, fix=fix)
+    if names := predicates.unknown_nodes((node["name"] for node in nodes), inventory_names):
+        subject, which = (f"nodes {abridged(names)} are", "each") if len(names) > 1 else (f"node {names[0]} is", "it")
+        fix = f"add {which} to the inventory, or remove it from the cluster (kubectl drain, then kubectl delete node)"
+        yield Fault(f"{subject} not in the inventory", state=WARNING, fix=fix)
     desired = versions.parse(str(cluster.desired_config.cluster.get("kubernetesVersion", "")).lstrip("v"))
     oldest = min((version for node in nodes if (version := versions.parse(node["version"]))), default=None)
     if desired and oldest and oldest > desired:

@@ -35,7 +35,7 @@ class Api(BaseHTTPRequestHandler):
     def do_GET(self):
         if self.path.endswith("/slow"):
             time.sleep(0.5)
-        status, body = ANSWERS.get(self.path, (404, {"kind": "Status"}))
+        status, body = ANSWERS.get(self.path.removesuffix("?limit=500"), (404, {"kind": "Status"}))
         self.send_response(status)
         self.end_headers()
         self.wfile.write(json.dumps(body).encode())

@@ -66,7 +66,7 @@ def test_an_unbound_claim_explains_a_pending_pod() -> None:
         event = {"lastTimestamp": "1", "involvedObject": about, "reason": reason, "message": "no storage class is set"}
         runner = FakeRunner().on("kubectl get events", Result(0, json.dumps({"items": [event]})))
         (found,) = pods.waiting(Kubectl(runner), [claimant], [], NOW)
-        assert "--field-selector=involvedObject.kind=PersistentVolumeClaim" in runner.lines()[0]
+        assert "fieldSelector=involvedObject.kind%3DPersistentVolumeClaim" in runner.lines()[0]
         return str(found["message"])
 
     assert message("FailedBinding") == "PersistentVolumeClaim data is not bound: FailedBinding: no storage class is set"

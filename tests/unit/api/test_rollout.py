@@ -8,7 +8,7 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils._api import rollout
+from ansible_collections.quorum.kubernetes.plugins.module_utils._api import replacements, rollout
 from ansible_collections.quorum.kubernetes.plugins.module_utils._api.kubectl import Kubectl
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeClock
@@ -120,6 +120,9 @@ class DeploymentApi(Kubectl):
         spec = {"replicas": 2, "selector": {}, "strategy": {"type": self.strategy}}
         return {"kind": "Deployment", "metadata": {"uid": "d", "namespace": NAMESPACE}, "spec": spec}
 
+    def events(self, *_arguments: str) -> list[dict[str, Any]]:
+        return []
+
     def list(self, resource: str, *_arguments: str, **_options: str) -> list[dict[str, Any]]:
         def owned(name: str, owner: str, revision: int) -> dict[str, Any]:
             return {
@@ -131,8 +134,8 @@ class DeploymentApi(Kubectl):
                 "annotations": {"deployment.kubernetes.io/revision": str(revision)},
             }
 
-        if resource in ("nodes", "events"):
-            return [{"metadata": {"name": "dead"}}] if resource == "nodes" and self.down else []
+        if resource == "nodes":
+            return [{"metadata": {"name": "dead"}}] if self.down else []
         return [{"kind": "ReplicaSet", "metadata": owned(f"r{one}", "d", one)} for one in (10, 9)] + [
             {
                 "kind": "Pod",
@@ -162,3 +165,40 @@ def test_deployments(api: Any, code: str) -> None:
     except QuorumError as error:
         raised = error.code
     assert raised == code
+
+
+@pytest.mark.parametrize(("outage", "code"), [(12, ""), (45, ""), (1000, "E2761")])
+def test_after_the_first_pod_the_kubelet_may_retry_a_failed_pull(outage: int, code: str) -> None:
+    class FlakyRegistry(Cluster):
+        def _run(self, pod: dict[str, Any]) -> None:
+            self.unpullable = (
+                {"v2"} if pod["spec"]["nodeName"] == "n4" and self.now - pod["created"] < outage else set()
+            )
+            super()._run(pod)
+
+    cluster, raised = FlakyRegistry(daemon_set("v1")), ""
+    try:
+        roll(cluster, "v2")
+    except QuorumError as error:
+        raised = error.code
+    assert raised == code
+
+
+def test_pods_that_admission_denies_end_the_wait_at_once(monkeypatch: pytest.MonkeyPatch) -> None:
+    denial = 'admission webhook "a.b.c" denied the request: unsigned image'
+
+    class Guarded(Cluster):
+        def _control(self, workload: dict[str, Any]) -> None:
+            super()._control(workload)
+            self.pods = [pod for pod in self.pods if pod["spec"]["containers"][0]["image"] == "v1"]
+
+        def _list(self, resource: str) -> list[dict[str, Any]]:
+            subject = {"namespace": NAMESPACE, "name": "agent"}
+            event = {"involvedObject": subject, "reason": "FailedCreate", "message": denial}
+            return [event] if resource == "events" else super()._list(resource)
+
+    monkeypatch.setattr(replacements, "template_rejection", lambda *_unused, **_options: denial)
+    cluster = Guarded(daemon_set("v1"))
+    with pytest.raises(QuorumError, match=r"E2015 .*admission webhook a\.b\.c: unsigned image"):
+        roll(cluster, "v2")
+    assert cluster.elapsed < 10

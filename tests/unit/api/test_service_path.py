@@ -8,7 +8,7 @@ import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils._api import service_path
 from ansible_collections.quorum.kubernetes.plugins.module_utils._api.kubectl import Kubectl
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
-from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
+from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner, listing
 
 Json = dict[str, object]
 
@@ -47,7 +47,7 @@ def examine(
     )
     monkeypatch.setattr(service_path.dns, "lookup_error", lambda _server, _name: dns)
     runner = runner or FakeRunner()
-    runner.on(f"kubectl get {service_path.KINDS}", Result(0, json.dumps({"items": objects})))
+    runner.on("kubectl get", listing(*objects))
     runner.on("kubectl get events --field-selector=type=Warning", Result(0, '{"items": []}'))
     elsewhere = {"metadata": {"namespace": "store", "name": "cart"}}
     items = [elsewhere] if name.endswith("cart") else []

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from ansible_collections.quorum.kubernetes.plugins.plugin_utils._conditions import report
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._conditions import diagnosis, report
 from ansible_collections.quorum.kubernetes.tests.unit.conditions.cases.control_plane import lose_quorum
-from ansible_collections.quorum.kubernetes.tests.unit.conditions.world import World, stop
+from ansible_collections.quorum.kubernetes.tests.unit.conditions.world import World, node, stop
 
 
 def test_a_healthy_cluster_is_one_line() -> None:
@@ -53,3 +53,13 @@ def test_the_json_report_keeps_the_fields_of_922012a() -> None:
         (problem["effects"][0], fault),
     ):
         assert {name: type(part.get(name)) for name in released} == released
+
+
+def test_hundreds_of_nodes_are_summarized_but_stay_in_the_json_report() -> None:
+    world = World()
+    extra = [{**node(f"extra-{number}"), "ready": False} for number in range(500)]
+    world.facts["cp1"]["cluster"]["objects"]["nodes"] += extra
+    cluster = world.cluster
+    problems = diagnosis.diagnose(cluster)
+    assert len("".join(text for _state, text in report.lines(cluster, problems))) < 5000
+    assert "extra-499" in str(report.document(cluster, problems, []))

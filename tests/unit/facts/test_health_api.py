@@ -141,3 +141,13 @@ def test_a_request_that_never_reached_admission_is_not_a_working_webhook() -> No
     runner = FakeRunner().on("create --raw", Result(1, "", "Unable to connect to the server: i/o timeout"))
     with pytest.raises(QuorumError, match="E2011"):
         health_api.blocking_webhook(Kubectl(runner))
+
+
+def test_many_pending_pods_are_neither_all_read_nor_hide_a_system_pod() -> None:
+    def page(namespace: str, count: int, token: str) -> Result:
+        metadata = {"namespace": namespace, "name": "a", "creationTimestamp": "2020-01-01T00:00:00Z"}
+        return Result(0, json.dumps({"metadata": {"continue": token}, "items": [{"metadata": metadata}] * count}))
+
+    runner = FakeRunner().on("get", Result(0, "{}")).on("get pods -n kube-system", page("kube-system", 1, ""))
+    runner.on("get pods --all-namespaces", page("batch", 500, "more"), Result(1, "", "read too far"))
+    assert [one["pod"] for one in health_api.pod_problems(Kubectl(runner))[:2]] == ["kube-system/a", "batch/a"]

@@ -76,7 +76,7 @@ class FakeRunner:
 
 
 def as_get(argv: Sequence[str]) -> list[str]:
-    """Translate the request for a page into the equivalent ``kubectl get RESOURCE``. Other commands stay as they are."""
+    """Translate the request for a page into the equivalent ``kubectl get RESOURCE``."""
     if list(argv[-3:-1]) != ["get", "--raw"] or "limit=" not in argv[-1]:
         return list(argv)
     path, _, text = argv[-1].partition("?")
@@ -89,6 +89,16 @@ def as_get(argv: Sequence[str]) -> list[str]:
         *([f"--field-selector={query['fieldSelector']}"] if "fieldSelector" in query else []),
         *([] if scope == "namespaces" else ["--all-namespaces"]),
     ]
+
+
+def listing(*objects: Mapping[str, object]) -> Answer:
+    """kubectl that lists the objects of the requested kinds: ``fake.on("get", listing(node, pod))``."""
+
+    def answer(argv: list[str], _stdin: str | None) -> Result:
+        resources = as_get(argv)[argv.index("get") + 1]
+        return Result(0, json.dumps({"items": [one for one in objects if str(one["kind"]).lower()[:-1] in resources]}))
+
+    return answer
 
 
 def read_yaml(_argv: list[str], stdin: str | None) -> Result:

@@ -22,6 +22,7 @@ from typing import Any
 import yaml
 from ansible_collections.quorum.kubernetes.plugins.module_utils._api.kubectl import FIELD_MANAGER, Kubectl
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
+from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import as_get
 
 Json = dict[str, Any]
 NAMESPACE = "net"
@@ -193,7 +194,7 @@ class Cluster:
         timeout: float | None = None,
     ) -> Result:
         """kubectl."""
-        words = list(argv[4:])
+        words = as_get(argv[4:])
         self.calls.append(words)
         if "--type=json" in words:
             return self._patch(self.objects[words[1].partition(".")[0].lower(), words[2]], json.loads(stdin or ""))
@@ -210,7 +211,7 @@ class Cluster:
                 self.objects.pop(key, None)
             return Result(0)
         if words[:2] == ["get", "pods"]:
-            return Result(0, "\n".join(pod["spec"]["nodeName"] for pod in self.pods))
+            return Result(0, json.dumps({"items": self.pods}))
         if words[0] == "api-resources":  # it fails if one aggregated API is down
             return Result(1, "bindings     v1       true  Binding\ndaemonsets ds apps/v1  true  DaemonSet\n", "stale")
         if words[0] == "logs":

@@ -7,13 +7,14 @@ from __future__ import annotations
 
 import json
 import time
+from functools import partial
 from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
 
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.action import kube_health as action
-from ansible_collections.quorum.kubernetes.plugins.module_utils._api import health
+from ansible_collections.quorum.kubernetes.plugins.module_utils._api import health, replacements
 from ansible_collections.quorum.kubernetes.plugins.module_utils._components import kubelet, static_pods
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core import paths
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
@@ -25,7 +26,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.components.test_kubelet im
 from ansible_collections.quorum.kubernetes.tests.unit.conditions.world import World, stop
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import Host
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.objects import container, items, node
-from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner, kubectl_of
+from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeClock, FakeRunner, kubectl_of, listing
 
 COREDNS_ON_ONE_NODE = (node("a"), node("b"), coredns(), pod("p", "a"), pod("q", "a"))
 
@@ -42,6 +43,7 @@ PARAMS: dict[str, Any] = {
     "daemon_set": "",
     "etcd": False,
     "static_pods": False,
+    "all_nodes": True,
     "record_version": False,
     "timeout": 0,
     "kubeconfig": "/",
@@ -57,7 +59,7 @@ def check_health(root: Path, runner: FakeRunner, check: bool = False, **more: An
 
 
 def test_healthy_cluster_passes(tmp_path: Path) -> None:
-    runner = FakeRunner().on("get nodes,deployments.apps,pods", items(node("a"), coredns(), pod("p", "a")))
+    runner = FakeRunner().on("get", listing(node("a"), coredns(), pod("p", "a")))
     result = check_health(tmp_path, runner)
     assert (result["changed"], result["missing"]) == (False, [])
     assert [found["name"] for found in result["nodes"]] == ["a"]
@@ -73,8 +75,8 @@ def test_a_coredns_pod_counts_only_when_it_is_an_endpoint_and_is_probed_as_soon_
     monkeypatch.setattr(
         kubelet, "passes_probe", lambda _pod, _name, address, _seconds: calls.append(address) or answers
     )
-    objects = items(node("a"), node("b"), coredns(1), pod("p", "a"), new)
-    runner = FakeRunner().on("get nodes,deployments.apps,pods", objects)
+    objects = listing(node("a"), node("b"), coredns(1), pod("p", "a"), new)
+    runner = FakeRunner().on("get", objects)
     with pytest.raises(QuorumError, match="CoreDNS has 1 of 2 replicas"):
         check_health(tmp_path, runner, nodes_ready=["a", "b"])
     assert set(calls) == {"10.244.1.2"}
@@ -82,7 +84,7 @@ def test_a_coredns_pod_counts_only_when_it_is_an_endpoint_and_is_probed_as_soon_
 
 
 def test_a_node_that_has_just_died_is_not_ready(tmp_path: Path) -> None:
-    runner = FakeRunner().on("get nodes,deployments.apps,pods", items(node("a"), coredns()))
+    runner = FakeRunner().on("get", listing(node("a"), coredns()))
     runner.on("get leases -n kube-node-lease", items(lease("a", time.time() - 30)))
     with pytest.raises(QuorumError, match=r"E2211 .*Lease"):
         check_health(tmp_path, runner)
@@ -90,7 +92,7 @@ def test_a_node_that_has_just_died_is_not_ready(tmp_path: Path) -> None:
 
 def test_a_changed_node_has_to_send_a_new_heartbeat(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(kube_health, "INTERVAL_SECONDS", 0.01)
-    runner = FakeRunner().on("get nodes,deployments.apps,pods", items(node("a"), coredns()))
+    runner = FakeRunner().on("get", listing(node("a"), coredns()))
     old, new = (items(lease("a", time.time() - age)) for age in (2, 0))
     runner.on("get leases -n kube-node-lease", old, old, old, new)
     assert check_health(tmp_path, runner, check=True, nodes_changed=["a"])["missing"] == []
@@ -100,24 +102,24 @@ def test_a_changed_node_has_to_send_a_new_heartbeat(tmp_path: Path, monkeypatch:
 
 def test_a_deleted_coredns_is_not_waited_for(tmp_path: Path) -> None:
     with pytest.raises(QuorumError, match="E2212"):
-        check_health(tmp_path, FakeRunner().on("get nodes,deployments.apps,pods", items(node("a"))), timeout=3)
+        check_health(tmp_path, FakeRunner().on("get", listing(node("a"))), timeout=3)
 
 
 def test_probe_exception_is_reported(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(kube_health, "etcd_problems", lambda _disk: 1 / 0)
-    runner = FakeRunner().on("get nodes,deployments.apps,pods", Result(1, "", "Error from server (Forbidden): no"))
+    runner = FakeRunner().on("get", Result(1, "", "Error from server (Forbidden): no"))
     with pytest.raises(QuorumError, match=r"E2211 .*ZeroDivisionError.*Forbidden"):
         check_health(tmp_path, runner, etcd=True)
 
 
 def test_timeout_lists_the_unmet_conditions(tmp_path: Path) -> None:
-    runner = FakeRunner().on("get nodes,deployments.apps,pods", items(node("a", "False", "no network"), coredns(0)))
+    runner = FakeRunner().on("get", listing(node("a", "False", "no network"), coredns(0)))
     with pytest.raises(QuorumError, match=r"E2211 .*: a is NotReady: no network; CoreDNS has 0 of 2"):
         check_health(tmp_path, runner)
 
 
 def test_waits_for_the_cni_rollout(tmp_path: Path) -> None:
-    runner = FakeRunner().on("get nodes,deployments.apps,pods", items(node("a"), coredns(), pod("p", "a")))
+    runner = FakeRunner().on("get", listing(node("a"), coredns(), pod("p", "a")))
     runner.on("get daemonset flannel -o json -n net", Result(0, json.dumps(daemon_set(updated=1))))
     with pytest.raises(QuorumError, match=r"E2211 .*: net has 1 of 3 "):
         check_health(tmp_path, runner, daemon_set="net/flannel")
@@ -132,7 +134,7 @@ def without_pods(namespace: str, name: str, desired: int = 0, **spec: Any) -> Re
 
 @pytest.mark.parametrize(("strategy", "desired"), [("RollingUpdate", 0), ("OnDelete", 0), ("OnDelete", 1)])
 def test_a_pod_network_without_pods_is_not_healthy(tmp_path: Path, strategy: str, desired: int) -> None:
-    runner = FakeRunner().on("get nodes,deployments.apps,pods", items(node("a"), coredns(), pod("p", "a")))
+    runner = FakeRunner().on("get", listing(node("a"), coredns(), pod("p", "a")))
     runner.on("get daemonset flannel", without_pods("net", "flannel", desired, updateStrategy={"type": strategy}))
     with pytest.raises(QuorumError, match=r"E2211 .*net/flannel"):
         check_health(tmp_path, runner, daemon_set="net/flannel")
@@ -145,13 +147,13 @@ def test_a_pod_network_needs_no_pods_in_a_cluster_without_nodes(tmp_path: Path) 
 
 
 def test_kube_proxy_may_have_no_pods_because_a_cni_can_replace_it(tmp_path: Path) -> None:
-    runner = FakeRunner().on("get nodes,deployments.apps,pods", items(node("a"), coredns(), pod("p", "a")))
+    runner = FakeRunner().on("get", listing(node("a"), coredns(), pod("p", "a")))
     runner.on("get daemonset kube-proxy", without_pods("kube-system", "kube-proxy"))
     assert check_health(tmp_path, runner, kube_proxy=True)["missing"] == []
 
 
 def test_check_mode_observes_once_and_never_fails(tmp_path: Path) -> None:
-    runner = FakeRunner().on("get nodes,deployments.apps,pods", items(*COREDNS_ON_ONE_NODE))
+    runner = FakeRunner().on("get", listing(*COREDNS_ON_ONE_NODE))
     result = check_health(tmp_path, runner, check=True, nodes_ready=["c"])
     assert result["missing"] == ["c has no Node object"]
     assert result["moved"] in ("p", "q")
@@ -276,3 +278,62 @@ def test_scheduler_backoff_is_reset_except_in_check_mode(tmp_path, monkeypatch, 
     reasons = kube_health.static_pod_problems(Host(tmp_path).disk, static_pods.Containers(runner), check)
     assert reasons == ["the kubelet is restarting kube-scheduler"]
     assert sum(line.endswith("rmp --force sandbox") for line in runner.lines()) == (0 if check else 1)
+
+
+@pytest.fixture
+def clock(monkeypatch):
+    fake = FakeClock()
+    monkeypatch.setattr(kube_health, "wait_until", partial(kube_health.wait_until, clock=fake, sleep=fake.sleep))
+    return fake
+
+
+def test_the_timeout_counts_from_the_last_progress_of_a_rollout(tmp_path, clock):
+    def wait(*updated):
+        runner = FakeRunner().on("get", listing(node("a"), coredns()))
+        runner.on("get daemonset", *(Result(0, json.dumps(daemon_set(updated=one))) for one in updated))
+        return check_health(tmp_path, runner, kube_proxy=True, timeout=3)
+
+    assert wait(0, 0, 0, 1, 1, 1, 2, 2, 2, 3)["missing"] == []
+    with pytest.raises(QuorumError, match="E2211"):
+        wait(*[1, 2] * 10, 3)
+
+
+@pytest.mark.parametrize(
+    ("message", "persists", "code"),
+    [
+        ("failed quota: q: must specify limits.memory", True, "E2015"),
+        ("failed quota: q: must specify limits.memory", False, "E2211"),
+        ('failed calling webhook "a.b.c": connection refused', True, "E2211"),
+    ],
+)
+def test_only_a_current_denial_of_awaited_pods_ends_the_wait(tmp_path, clock, message, persists, code):
+    deployment = {**coredns(0), "apiVersion": "apps/v1"}
+    deployment["metadata"].update(namespace="kube-system", uid="1")
+    deployment["spec"]["template"] = {"metadata": {}, "spec": {"containers": []}}
+    deployment["status"]["conditions"] = [{"type": "ReplicaFailure", "status": "True", "message": message}]
+    runner = FakeRunner().on("get", listing(node("a"), deployment))
+    runner.on(
+        "create",
+        Result(1, "", f'Error from server (Forbidden): pods "a" is forbidden: {message}') if persists else Result(0),
+    )
+    with pytest.raises(QuorumError, match=code):
+        check_health(tmp_path, runner, timeout=60)
+    assert (sum(clock.slept) < 10) == (code == "E2015")
+
+
+def test_the_gate_of_one_node_reads_no_other_node(tmp_path):
+    runner = FakeRunner().on("get", listing(node("a")))
+    check_health(tmp_path, runner, coredns=False, spread_coredns=False, all_nodes=False)
+    assert ["metadata.name=a" in line for line in runner.lines()] == [True, True]
+
+
+def test_only_the_coredns_pods_are_listed(tmp_path):
+    runner = FakeRunner().on("get", listing(node("a"), coredns()))
+    check_health(tmp_path, runner)
+    assert ["k8s-app=kube-dns" in line for line in runner.lines() if "pods" in line] == [True]
+
+
+def test_a_replica_stays_if_its_replacement_would_be_rejected(tmp_path, monkeypatch):
+    monkeypatch.setattr(replacements, "rejection", lambda *_unused: "denied")
+    runner = FakeRunner().on("get", listing(*COREDNS_ON_ONE_NODE)).on("delete")
+    assert not check_health(tmp_path, runner)["changed"]
