@@ -13,6 +13,7 @@ from functools import partial
 
 from .._api import admission
 from .._api.kubectl import Kubectl
+from .._api.ownership import kubeadm_addon_owner
 from .._core import log_lines, paths
 from .._core.addresses import server_url
 from .._core.disk import Disk
@@ -131,11 +132,15 @@ class Repair:
 
     def _upgrade_addons(self, configuration: Configuration) -> None:
         """Do what `kubeadm upgrade` does on the last control plane."""
-        disabled, absent = cluster_objects.disabled_addon_phases(configuration.cluster), self.missing()
+        disabled = [
+            one
+            for each in (configuration, self._desired)
+            for one in cluster_objects.disabled_addon_phases(each.cluster)
+        ]
         dns_patch.write(self._kubectl, self._disk)
-        for one in cluster_objects.OBJECTS:
-            if one.is_workload and one.phase not in disabled and str(one) not in absent:
-                self._run_phase(one.phase, configuration)
+        for phase, live in cluster_objects.addon_workloads(self._kubectl).items():
+            if phase not in disabled and not kubeadm_addon_owner(live):
+                self._run_phase(phase, configuration)
         self._disk.remove(dns_patch.PATH)
 
     def _configuration(self) -> Configuration:

@@ -73,6 +73,7 @@ class Cluster:
         self.pods: list[Json] = []
         self.calls: list[list[str]] = []
         self.kill_at = math.inf
+        self.rejection = ""  # what admission says to the dry run of a pod
         self.unpullable = {"missing"}
         self.disrupted: set[str] = set()
         self.most_unavailable = 0
@@ -196,6 +197,8 @@ class Cluster:
         """kubectl."""
         words = as_get(argv[4:])
         self.calls.append(words)
+        if words[0] == "create" and "dryRun=All" in words[2]:
+            return Result(int(bool(self.rejection)), "", self.rejection)
         if "--type=json" in words:
             return self._patch(self.objects[words[1].partition(".")[0].lower(), words[2]], json.loads(stdin or ""))
         given = [
