@@ -32,6 +32,8 @@ _OUTPUT_FIX = "check that kubectl on this host is the packaged binary, not a wra
 #: An empty local patch converts YAML to JSON.
 TO_JSON = ("patch", "--local", "-f", "-", "--type=merge", "-p", "{}", "-o", "json")
 MAX_EVENTS = 2000
+#: The API server names a webhook that hangs only after the webhook's timeout, which is at most 30 seconds.
+WEBHOOK_SECONDS = 35
 _WRITES = ("annotate", "apply", "create", "delete", "label", "patch", "replace", "rollout", "scale", "taint")
 
 # kubectl's errors when the API server is unreachable or shutting down.
@@ -105,13 +107,22 @@ class Kubectl:
     def run(self, arguments: Sequence[str], stdin: str | None = None) -> Result:
         """Run an idempotent kubectl command, and retry after connection errors."""
         deadline = self._clock() + self._retry_seconds
-        pause = 0.5
+        pause, command = 0.5, arguments
         while True:
-            result = self.run_once(arguments, stdin)
+            result = self.run_once(command, stdin)
             if not is_connection_error(result) or self._clock() + pause > deadline:
                 return result
+            is_slow = arguments[0] in (*_WRITES, "diff") and self._may_await_webhook(result)
+            command = [*arguments, f"--request-timeout={WEBHOOK_SECONDS}s"] if is_slow else arguments
             self._sleep(pause)
             pause = min(pause * 2, 4.0)
+
+    def _may_await_webhook(self, result: Result) -> bool:
+        """Whether a request timed out although the API server is ready."""
+        if self._request_timeout < WEBHOOK_SECONDS and re.search("(?i)(deadline|timeout) exceeded", result.stderr):
+            with contextlib.suppress(*FALLBACK_ERRORS):
+                return self._connection.read(["/readyz"]) == ["ok"]
+        return False
 
     def run_once(self, arguments: Sequence[str], stdin: str | None = None) -> Result:
         """Run kubectl exactly once, for calls that must not be repeated."""

@@ -9,5 +9,6 @@
 
 - name: Change | Wait until the node is Ready
   quorum.kubernetes.kube_health:
+    all_nodes: false
     nodes_ready: ["{{ worker_node_name }}"]
   delegate_to: "{{ worker_first_control_plane }}"

@@ -6,7 +6,7 @@
 from unittest.mock import Mock
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils._api import admission
+from ansible_collections.quorum.kubernetes.plugins.module_utils._api import admission, connection
 from ansible_collections.quorum.kubernetes.plugins.module_utils._api.kubectl import Kubectl
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.module import finish
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
@@ -45,3 +45,11 @@ def test_the_warning_about_a_write_is_reported_once_even_after_a_failure(status,
     kubectl, module = Kubectl(FakeRunner().on("kubectl", Result(status, "", output))), Mock()
     finish(module, lambda: {"changed": kubectl.checked(command.split()).ok})
     assert [call.args[0].endswith("no owner label") for call in module.warn.call_args_list] == [True] * count
+
+
+def test_a_write_that_times_out_is_repeated_with_time_for_a_hanging_webhook(monkeypatch):
+    monkeypatch.setattr(connection.Connection, "read", lambda *_unused: ["ok"])
+    runner, clock = FakeRunner().on("patch", Result(1, "", "context deadline exceeded")), FakeClock()
+    runner.on("patch --request-timeout=35s", Result(1, "", 'failed calling webhook "a.b.c": context deadline exceeded'))
+    with pytest.raises(admission.RejectedError):
+        Kubectl(runner, clock=clock, sleep=clock.sleep).patch("pod", "a", {})

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import json
 import time
+from contextlib import nullcontext
 from functools import partial
 from pathlib import Path
 from types import SimpleNamespace
@@ -253,6 +254,7 @@ class FakeAction(action.ActionModule):  # type: ignore[misc]  # Ansible has no t
 
 def test_failure_includes_the_root_cause(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(action.ActionBase, "run", lambda *_unused: {})
+    monkeypatch.setattr(action.slow_tasks, "show_progress", lambda *_unused: nullcontext())
     failed = {"failed": True, "code": "E2211", "msg": "E2211 w1 is not Ready. Fix: look"}
     assert FakeAction(failed).run()["msg"] == "E2211 w1 is not Ready. Cause: a full disk."
     assert FakeAction({"changed": False}).run() == {"changed": False}
