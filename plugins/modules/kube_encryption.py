@@ -22,6 +22,7 @@ options:
       - V(switch) enables or disables the encryption of new writes on this host's API server, depending on O(encrypt).
         It needs no restart.
       - V(rewrite) rewrites the existing Secrets, so that all are stored encrypted, or unencrypted if O(encrypt=false).
+        It compacts etcd whenever the old values would otherwise bring it close to its quota.
         After encrypting, it compacts and defragments etcd to remove the old values. Run it on one control plane.
       - V(record) records in the cluster that all Secrets are encrypted. Use it instead of V(verify), V(switch) and
         V(rewrite) if encryption was enabled when the cluster was created.
@@ -44,7 +45,8 @@ options:
       - V(now) compacts and defragments etcd.
       - V(defer) returns RV(needs_purge) if there are such values. Run the role C(defrag) then, which drains each API
         server from the load balancers, and repeat the step.
-      - V(never) leaves them there, with a warning.
+      - V(never) leaves them there, with a warning. If etcd needs space, the step waits for the API servers to
+        compact it.
     type: str
     choices: [now, defer, never]
     default: now
@@ -82,7 +84,6 @@ content:
   type: str
 """
 
-import json
 from dataclasses import dataclass
 from functools import cached_property
 from typing import TypedDict
@@ -90,21 +91,22 @@ from typing import TypedDict
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils._api import config_reload
-from ..module_utils._api.kubectl import Kubectl
-from ..module_utils._core import log_lines
+from ..module_utils._api.kubectl import ADMIN_KUBECONFIG, Kubectl
+from ..module_utils._core import paths
+from ..module_utils._core.addresses import server_url
 from ..module_utils._core.disk import Disk
 from ..module_utils._core.errors import QuorumError
 from ..module_utils._core.module import Result, changed, finish
 from ..module_utils._core.runner import Runner, SubprocessRunner
 from ..module_utils._encryption import secret_encryption
+from ..module_utils._encryption.rewrite import Patcher, rewrite_all
 from ..module_utils._encryption.secret_encryption import PATH, Config
 from ..module_utils._encryption.secret_store import SecretStore
-from ..module_utils._kubeadm import cluster_facts, control_plane_files
+from ..module_utils._etcd.write_budget import WriteBudget, require_space
+from ..module_utils._kubeadm import cluster_facts, control_plane_files, pod_manifest
 
 STEPS = ("generate", "export", "install", "verify", "switch", "rewrite", "record")
 REQUEST_SECONDS = 30
-BATCH_SIZE = 100
-REWRITE_PASSES = 3
 BACKUP_WARNING = (
     "All Secrets in etcd are now encrypted. Run backup.yml to save the key."
     " Earlier backups and snapshots still contain unencrypted Secrets."
@@ -158,6 +160,7 @@ class Steps:
         config = _parse(self.disk.read(PATH))
         if config.encrypts == self.params["encrypt"]:
             return self.verify()
+        require_space(SecretStore(self.disk, self.params["timeout"]).membership.observe())
         secret_encryption.record_provider(self._kubectl, "")
         secret_encryption.write(self.disk, config._replace(encrypts=self.params["encrypt"]).text)
         return {**self.verify(), **self.planned()}
@@ -168,12 +171,15 @@ class Steps:
             return changed([])
         retired = [Config(key, True).key_name for key in config.read_only_keys]
         store = SecretStore(self.disk, self.params["timeout"], retired)
-        steps = [f"rewrite {self._rewrite_secrets(config, store)} Secrets"]
+        budget = WriteBudget(store.membership, may_compact=self.params["purge"] != "never")
+        count = rewrite_all(config, store, self._patcher(), budget)
+        steps = [f"rewrite {count} Secrets"]
         purge = self.params["purge"] if config.encrypts else ""
-        if purge == "defer" and store.has_plaintext():
+        # A search would miss the rest of an old value whose first page etcd has reused during the rewrite.
+        if purge == "defer" and (count or store.has_plaintext()):
             return {**changed(steps), "needs_purge": True}
         if purge == "now":
-            steps += store.purge_plaintext()
+            steps += store.purge_plaintext(force=count > 0)
         secret_encryption.record_provider(self._kubectl, config.provider)
         warnings = [BACKUP_WARNING] * (config.encrypts and not retired) + [PURGE_WARNING] * (purge == "never")
         return {**changed(steps), "warnings": warnings}
@@ -203,32 +209,10 @@ class Steps:
     def _kubectl(self) -> Kubectl:
         return cluster_facts.own_api_server(self.runner, self.disk, REQUEST_SECONDS)
 
-    def _rewrite_secrets(self, config: Config, store: SecretStore) -> int:
-        """Rewrite Secrets until all are stored with the current provider. Returns how many were rewritten."""
-
-        def outdated() -> list[str]:
-            return [name for name, value in store.values() if not config.is_current(value)]
-
-        remaining = initial = outdated()
-        for _pass in range(REWRITE_PASSES):
-            errors = [self._touch(remaining[at : at + BATCH_SIZE]) for at in range(0, len(remaining), BATCH_SIZE)]
-            remaining = remaining and outdated()
-            if not remaining:
-                return len(initial)
-        reason = log_lines.sanitized(next(filter(None, errors), "the API server reported no error"))
-        problem = f"{len(remaining)} Secrets could not be rewritten, including {remaining[0]}: {reason}"
-        raise QuorumError(
-            "E2592",
-            problem,
-            "resolve the error and run again; if the update was denied, check admission webhooks and policies",
-        )
-
-    def _touch(self, names: list[str]) -> str:
-        """Apply an empty patch, which makes the API server rewrite each Secret. Returns kubectl's error, if any."""
-        metadata = (dict(zip(("namespace", "name"), name.split("/"))) for name in names)
-        stubs = "\n".join(json.dumps({"apiVersion": "v1", "kind": "Secret", "metadata": one}) for one in metadata)
-        result = self._kubectl.run(["patch", "-f", "-", "--type=merge", "--patch={}"], stubs)
-        return "" if result.ok else result.reason()
+    def _patcher(self) -> Patcher:
+        address = pod_manifest.api_address(self.disk.read(paths.API_SERVER_MANIFEST))
+        server = server_url(*address) if address else ""
+        return Patcher(self._kubectl, server, self.disk.read(ADMIN_KUBECONFIG), self.params["timeout"])
 
 
 def _parse(text: str, source: str = PATH) -> Config:

@@ -32,7 +32,15 @@ def test_all_pages_of_secrets_are_read(etcd, monkeypatch):
     names = ["a/a", "a/a-", "a/aa", "b/a", "z/z"]
     for key in (*(f"secrets/{name}" for name in names), "secrets.example.com/a", "services/a"):
         put(etcd, key, PLAIN)
-    assert list(stored_secrets.read(etcd.gateway, etcd.endpoints[0], "/registry")) == [(name, PLAIN) for name in names]
+    found = stored_secrets.read(etcd.gateway, etcd.endpoints[0], "/registry")
+    assert [(secret.name, secret.header) for secret in found] == [(name, PLAIN) for name in names]
+
+
+def test_the_directory_of_every_resource_is_found(etcd):
+    expected = ["a.io/one", "a.io/two", "minions", "secrets.a.io/x", "secrets", "services/endpoints", "services/specs"]
+    for key in ("health", *(f"{directory}/{name}" for directory in expected for name in ("a", "b/c"))):
+        put(etcd, key, PLAIN)
+    assert list(stored_secrets.directories(etcd.gateway, etcd.endpoints[0], "/registry")) == expected
 
 
 def test_a_purge_succeeds_only_when_no_snapshot_has_plaintext(etcd):

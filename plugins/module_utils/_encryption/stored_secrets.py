@@ -7,30 +7,62 @@ from __future__ import annotations
 import base64
 import re
 from collections.abc import Iterable, Iterator, Sequence
+from typing import NamedTuple
 
+from .._core import progress
 from .._core.errors import QuorumError
 from .._etcd.client import RANGE, Gateway, HttpGateway
 from .._etcd.defragmentation import Defragmenter, leader_last
 from .._etcd.members import Member
 from .._etcd.membership import Membership
 
-PAGE_SIZE = 50  # a Secret has up to 1 MiB
+PAGE_SIZE = 25  # an object has up to 1.5 MiB, and parsing it takes four times as much
+HEADER_BYTES = 384  # enough for the names of the provider and its key
 PURGE_ATTEMPTS = 3
 _CHUNK_OVERLAP = 1024  # longer than any match in `has_plaintext`
 
 
-def read(gateway: Gateway, endpoint: str, prefix: str) -> Iterator[tuple[str, bytes]]:
-    """NAMESPACE/NAME and the stored value of every Secret. `prefix` is the API server's --etcd-prefix."""
-    directory = start = f"{prefix}/secrets/".encode()
+class Stored(NamedTuple):
+    """An object in etcd: [NAMESPACE/]NAME, the start of its value, its size, and the revision that last wrote it."""
+
+    name: str
+    header: bytes
+    size: int = 0
+    revision: int = 0
+
+
+def read(gateway: Gateway, endpoint: str, prefix: str, directory: str = "secrets") -> Iterator[Stored]:
+    """The objects in one of the `directories`. `prefix` is the API server's --etcd-prefix."""
+    base = start = f"{prefix}/{directory}/".encode()
+    done = 0
     while True:
-        request = {"key": _encode(start), "range_end": _encode(directory[:-1] + b"0"), "limit": PAGE_SIZE}
-        page = gateway.call(endpoint, RANGE, request)
-        for entry in page.get("kvs", ()):
-            key = base64.b64decode(entry["key"])
-            yield key[len(directory) :].decode(), base64.b64decode(entry["value"])
-            start = key + b"\0"
+        page = gateway.call(endpoint, RANGE, {**_rest_of(base, start), "limit": PAGE_SIZE})
+        progress.report(f"Read {done} of {done + int(page.get('count', 0))} {directory} in etcd")
+        for entry in page.pop("kvs", ()):
+            key, encoded = base64.b64decode(entry["key"]), entry.get("value", "")
+            header, size = base64.b64decode(encoded[: HEADER_BYTES // 3 * 4]), len(key) + len(encoded) // 4 * 3
+            yield Stored(key[len(base) :].decode(), header, size, int(entry["mod_revision"]))
+            start, done = key + b"\0", done + 1
         if not page.get("more"):
             return
+
+
+def directories(gateway: Gateway, endpoint: str, prefix: str) -> Iterator[str]:
+    """Where each resource that has objects is stored, such as `pods`, `services/specs` or `example.com/widgets`."""
+    base = start = f"{prefix}/".encode()
+    while found := gateway.call(endpoint, RANGE, {**_rest_of(base, start), "limit": 1, "keys_only": True}).get("kvs"):
+        key = base64.b64decode(found[0]["key"])
+        parts = key[len(base) :].split(b"/")
+        depth = 2 if b"." in parts[0] or parts[0] == b"services" else 1
+        start = key + b"\0"
+        if len(parts) > depth:
+            directory = b"/".join(parts[:depth])
+            yield directory.decode()
+            start = base + directory + b"0"
+
+
+def _rest_of(directory: bytes, start: bytes) -> dict[str, str]:
+    return {"key": _encode(start), "range_end": _encode(directory[:-1] + b"0")}  # "0" follows "/"
 
 
 def has_plaintext(snapshot: Iterable[bytes], prefix: str, retired_keys: Sequence[str] = ()) -> bool:
@@ -54,27 +86,31 @@ def has_plaintext(snapshot: Iterable[bytes], prefix: str, retired_keys: Sequence
 
 def members_with_plaintext(
     gateway: HttpGateway, membership: Membership, prefix: str, retired_keys: Sequence[str] = ()
-) -> list[Member]:
+) -> Iterator[Member]:
     """The members whose snapshot has an unencrypted Secret, the leader last. Waits until etcd is healthy."""
-    members = leader_last(Defragmenter(membership).wait())
-    return [
-        member for member in members if has_plaintext(gateway.snapshot(member.client_urls[0]), prefix, retired_keys)
-    ]
+    for member in leader_last(Defragmenter(membership).wait()):
+        progress.report(f"Searching the etcd member {member.label} for old values of Secrets")
+        if has_plaintext(gateway.snapshot(member.client_urls[0]), prefix, retired_keys):
+            yield member
 
 
 def purge_plaintext(
-    gateway: HttpGateway, membership: Membership, prefix: str, retired_keys: Sequence[str] = ()
+    gateway: HttpGateway, membership: Membership, prefix: str, retired_keys: Sequence[str] = (), force: bool = False
 ) -> list[str]:
-    """Compact etcd and defragment one member at a time, until no snapshot has an unencrypted Secret."""
+    """Compact etcd and defragment one member at a time, until no snapshot has an unencrypted Secret.
+
+    With `force`, every member is defragmented at least once.
+    """
     steps: list[str] = []
     defragmenter, attempts = Defragmenter(membership), 0
-    while members := members_with_plaintext(gateway, membership, prefix, retired_keys):
+    forced = leader_last(defragmenter.wait()) if force else []
+    while members := forced or list(members_with_plaintext(gateway, membership, prefix, retired_keys)):
         if attempts == PURGE_ATTEMPTS:
             name = members[0].label
             problem = f"a snapshot of the etcd member {name} still contains unencrypted Secrets after defragmentation"
             fix = "check that no API server outside the inventory writes unencrypted Secrets to etcd, then run again"
             raise QuorumError("E2593", problem, fix)
-        attempts += 1
+        attempts, forced = attempts + 1, []
         defragmenter.compact()
         for member in members:
             steps += defragmenter.defragment(member.member_id)

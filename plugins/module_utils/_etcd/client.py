@@ -288,6 +288,16 @@ def current_revision(gateway: Gateway, endpoint: str) -> int:
     return int(gateway.call(endpoint, RANGE, {"key": _base64("health"), "count_only": True})["header"]["revision"])
 
 
+def is_compacted(gateway: Gateway, endpoint: str, revision: int) -> bool:
+    try:
+        gateway.call(endpoint, RANGE, {"key": _base64("health"), "count_only": True, "revision": revision})
+    except QuorumError as error:
+        if "has been compacted" not in error.problem:
+            raise
+        return True
+    return False
+
+
 def _range(gateway: Gateway, endpoint: str, request: Mapping[str, object]) -> list[KeyValue]:
     return list(gateway.call(endpoint, RANGE, request).get("kvs", ()))
 

@@ -6,6 +6,7 @@ from types import SimpleNamespace
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils._encryption.secret_store import require_keys_in_use
+from ansible_collections.quorum.kubernetes.plugins.module_utils._encryption.stored_secrets import Stored
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner, kubectl_of, read_yaml
 
 IDENTITY, KMS = {"identity": {}}, {"kms": {"apiVersion": "v2", "name": "vault"}}
@@ -20,11 +21,15 @@ def config(*providers, resource="secrets"):
     return json.dumps({"resources": [{"resources": [resource], "providers": providers}]})
 
 
-def change_to(text):
-    kubectl = kubectl_of(FakeRunner().on("patch --local", read_yaml))
-    require_keys_in_use(
-        SimpleNamespace(values=STORED.items), kubectl, config(key("used"), key("old"), KMS, IDENTITY), text
+def change(old, new, directory, stored):
+    store = SimpleNamespace(
+        directories=lambda: [directory], objects=lambda _name: [Stored(*one) for one in stored.items()]
     )
+    require_keys_in_use(store, kubectl_of(FakeRunner().on("patch --local", read_yaml)), old, new)
+
+
+def change_to(text):
+    change(config(key("used"), key("old"), KMS, IDENTITY), text, "secrets", STORED)
 
 
 @pytest.mark.parametrize(
@@ -42,3 +47,44 @@ def test_only_an_unused_key_may_be_dropped(text, secret):
     with pytest.raises(QuorumError, match=f"E2590 .*{secret}") as error:
         change_to(text)
     assert "hunter" not in str(error.value)
+
+
+@pytest.mark.parametrize(
+    ("resource", "directory"),
+    [
+        ("configmaps", "configmaps"),
+        ("nodes", "minions"),
+        ("*.", "services/specs"),
+        ("*.apps", "deployments"),
+        ("ingresses.networking.k8s.io", "ingress"),
+        ("widgets.example.com", "example.com/widgets"),
+        ("*.example.com", "example.com/widgets"),
+        ("*.*", "example.com/widgets"),
+        ("*.*", "novelties"),
+        ("*.future.k8s.io", "novelties"),
+    ],
+)
+def test_every_resource_stays_readable(resource, directory):
+    listed, unlisted = config(key("used"), resource=resource), config(key("used"))
+    for old, new, value in (
+        (listed, config(key("new"), resource=resource), STORED["a/local"]),
+        (listed, unlisted, STORED["a/local"]),
+        (unlisted, listed, b'{"kind"'),
+    ):
+        with pytest.raises(QuorumError, match=r"E2590 .*a/b"):
+            change(old, new, directory, {"a/b": value})
+
+
+@pytest.mark.parametrize(
+    ("resource", "directory"),
+    [("*.", "deployments"), ("*.apps", "pods"), ("pods", "example.com/pods"), ("*.*", "masterleases")],
+)
+def test_a_rule_does_not_affect_other_resources(resource, directory):
+    change(config(key("used")), config(key("used"), resource=resource), directory, {"a/b": b"k8s\0"})
+
+
+def test_a_specific_rule_hides_the_keys_of_a_wildcard():
+    old = config(key("used"), resource="*.*")
+    new = json.dumps({"resources": [*json.loads(config(IDENTITY))["resources"], *json.loads(old)["resources"]]})
+    with pytest.raises(QuorumError, match="E2590"):
+        change(old, new, "secrets", STORED)

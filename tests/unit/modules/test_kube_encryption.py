@@ -12,8 +12,11 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils._encryption.secr
     new_key,
     parse,
 )
+from ansible_collections.quorum.kubernetes.plugins.module_utils._encryption.stored_secrets import Stored
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd import client
 from ansible_collections.quorum.kubernetes.plugins.modules import kube_encryption as module
 from ansible_collections.quorum.kubernetes.tests.unit.api.test_config_reload import metrics
+from ansible_collections.quorum.kubernetes.tests.unit.fakes.etcd import FakeEtcd
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import Host
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
 
@@ -28,8 +31,11 @@ class ControlPlane:
         self.runner = FakeRunner().on("/metrics", lambda *_call: metrics(self.disk.read(PATH)))
         self.runner.on("get configmap", lambda *_call: Result(0, json.dumps({"data": {"provider": self.record}})))
         self.runner.on("apply", self._apply).on("patch", self._patch)
-        monkeypatch.setattr(module.SecretStore, "values", lambda _self: self.etcd.items())
-        monkeypatch.setattr(module.SecretStore, "purge_plaintext", lambda _self: ["purge"])
+        self.members, self.error = FakeEtcd("a"), "denied by webhook"
+        monkeypatch.setattr(client, "api_server_connection", lambda _manifest: (self.members.endpoints, None))
+        monkeypatch.setattr(client, "HttpGateway", lambda *_arguments: self.members)
+        monkeypatch.setattr(module.SecretStore, "objects", lambda _self: [Stored(*one) for one in self.etcd.items()])
+        monkeypatch.setattr(module.SecretStore, "purge_plaintext", lambda _self, force: ["purge"] * force)
 
     def step(self, name, encrypt=False, content="", purge="now"):
         params = {"step": name, "encrypt": encrypt, "content": content, "purge": purge, "timeout": 0}
@@ -44,7 +50,7 @@ class ControlPlane:
         names = {"{namespace}/{name}".format(**json.loads(line)["metadata"]) for line in stdin.splitlines()}
         value = f"k8s:enc:secretbox:v1:{config.key_name}:".encode() if config.encrypts else b"k8s\0"
         self.etcd.update(dict.fromkeys(names - {self.rejected}, value))
-        return Result(1, "", "denied by webhook") if self.rejected in names else Result(0)
+        return Result(1, "", self.error) if self.rejected in names else Result(0)
 
 
 @pytest.fixture
@@ -90,7 +96,8 @@ def test_a_rejected_secret_is_named_and_the_work_is_not_recorded_as_done(server)
 def test_a_deferred_purge_is_not_recorded_as_done(server, monkeypatch):
     monkeypatch.setattr(module.SecretStore, "has_plaintext", lambda _self: True)
     server.step("generate", True)
-    assert (server.step("rewrite", True, purge="defer")["needs_purge"], server.record) == (True, "")
+    for _run in range(2):
+        assert (server.step("rewrite", True, purge="defer")["needs_purge"], server.record) == (True, "")
 
 
 def test_an_unmanaged_etcd_is_not_purged(server):
@@ -98,3 +105,26 @@ def test_an_unmanaged_etcd_is_not_purged(server):
     result = server.step("rewrite", True, purge="never")
     assert "purge" not in result["diff"]["prepared"]
     assert (result["warnings"][-1].split()[0], server.record) == ("W2843", key_name)
+
+
+@pytest.mark.parametrize(
+    ("error", "message"),
+    [
+        ('failed calling webhook "w.example.com": connection refused', "E2592 .*webhook w.example.com"),
+        ("etcdserver: mvcc: database space exceeded", "E2595 .*defrag.yml"),
+    ],
+)
+def test_no_batch_follows_a_failure(server, error, message):
+    server.rejected, server.error = "default/s7", error
+    server.step("generate", True)
+    with pytest.raises(QuorumError, match=message):
+        server.step("rewrite", True)
+    assert server.etcd["default/s249"] == b"k8s\0"
+
+
+def test_the_provider_is_not_switched_while_etcd_is_full(server):
+    before = server.step("generate")["content"]
+    server.members.member("a").alarm = "NOSPACE"
+    with pytest.raises(QuorumError, match="E2595"):
+        server.step("switch", True)
+    assert server.disk.read(PATH) == before
