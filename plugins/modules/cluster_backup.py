@@ -91,7 +91,7 @@ import tempfile
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils._api.kubectl import Kubectl
-from ..module_utils._backup import backup_file, backup_secrets, backups, sealed
+from ..module_utils._backup import backup_file, backup_secrets, backups, disk_space, sealed
 from ..module_utils._core.disk import Disk
 from ..module_utils._core.module import Result, finish
 from ..module_utils._core.paths import API_SERVER_MANIFEST
@@ -118,6 +118,7 @@ def run(module: AnsibleModule, runner: Runner) -> Result:
         return {"changed": True, "path": path, "manifest": {}, "removed": []}
     # Leftover scratch directories can be deleted safely, because this run holds the cluster lock.
     snapshots.prepare_directory(directory, backup_file.SCRATCH, LEGACY_SCRATCH_PREFIX)
+    disk_space.measure(Disk(), directory).require_no_pressure(member.view.db_size if member.view else 0)
     with tempfile.TemporaryDirectory(prefix=backup_file.SCRATCH, dir=directory) as scratch:
         database, kubectl = os.path.join(scratch, backups.SNAPSHOT), Kubectl(runner)
         if kubespray.state(Disk()):  # its admin.conf names the first control plane, which may be down

@@ -41,6 +41,9 @@ def pack(encryption_config: str, other_hosts: Mapping[str, str]) -> tuple[bytes,
     elsewhere = [path for path in files if not any(is_inside(path, directory) for directory in directories)]
     archives = {backups.OTHER_HOSTS + host: archive for host, archive in other_hosts.items()}
     warnings = [f"the backup lacks managed files: {one}. Run cluster.yml, then back up again" for one in problems]
+    warnings += [
+        f"the backup lacks {path}, which is a dangling symlink" for path in sealed.dangling_symlinks(directories)
+    ]
     # A rotation's directory has keys that are not in use. Its name alone tells a restore that the CAs are bundles.
     secrets = sealed.pack([*directories, *elsewhere], archives, emptied=[paths.ROTATION])
     if kubespray.state(Disk()):

@@ -85,10 +85,12 @@ def snapshot_name(cluster: str, timestamp: str, member: str) -> str:
 
 def outdated(names: Sequence[str], cluster: str, keep: int, pattern: re.Pattern[str] = BACKUP_NAME) -> list[str]:
     """This cluster's files that match ``pattern``, except the ``keep`` newest. Returns none if ``keep`` is 0."""
-    matching = sorted(
-        name for name in names for match in [pattern.match(name)] if match and match["cluster"] == cluster
-    )
-    return matching[:-keep] if keep > 0 else []
+    return oldest_first(names, cluster, pattern)[:-keep] if keep > 0 else []
+
+
+def oldest_first(names: Sequence[str], cluster: str, pattern: re.Pattern[str]) -> list[str]:
+    """This cluster's files that match ``pattern``."""
+    return sorted(name for name in names for match in [pattern.match(name)] if match and match["cluster"] == cluster)
 
 
 def prune(directory: str, cluster: str, keep: int, pattern: re.Pattern[str] = BACKUP_NAME) -> list[str]:

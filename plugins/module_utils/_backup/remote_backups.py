@@ -56,12 +56,15 @@ def upload(client: Restic, backup: backup_file.Backup, kind: str) -> None:
     client.write(["backup", "--force", f"--tag={_tags(cluster)},{kind},{_ca_tag(client, backup)}", path], "E2368")
 
 
-def apply_retention(client: Restic, cluster: str) -> None:
-    """Delete this cluster's backups that the retention policy does not keep."""
+def apply_retention(client: Restic, cluster: str) -> bool:
+    """Delete this cluster's backups that the retention policy does not keep. False if the repository is in use.
+
+    Pruning needs an exclusive lock. A host that is still uploading applies the same policy when it has finished.
+    """
     policy = client.repository.retention_flags()
-    if policy:
-        fix = "the upload succeeded; if the server is append-only, set kube_backup_repository_keep to {}"
-        client.write(["forget", "--prune", f"--tag={_tags(cluster)}", "--group-by=tags", *policy], "E2369", fix)
+    arguments = ["forget", "--prune", f"--tag={_tags(cluster)}", "--group-by=tags", *policy]
+    fix = "the upload succeeded; if the server is append-only, set kube_backup_repository_keep to {}"
+    return not policy or client.write_unless_locked(arguments, "E2369", fix)
 
 
 def entries(client: Restic, cluster: str, timeout: float = restic.QUERY_SECONDS) -> list[Entry]:

@@ -12,6 +12,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import asdict, dataclass, field
 from urllib.parse import quote
 
+from .._core import progress
 from .._core.disk import private_opener
 from .._core.errors import QuorumError
 from .._core.runner import Result, Runner
@@ -113,6 +114,11 @@ def _sftp(url: str) -> re.Match[str] | None:
     return next(filter(None, (pattern.fullmatch(url) for pattern in _SFTP_URLS)), None)
 
 
+def _pause() -> None:
+    # Add jitter: if two hosts request a lock at the same moment, both fail.
+    time.sleep(RETRY_SECONDS * os.urandom(1)[0] / 128)
+
+
 class Restic:
     """The client of one repository. It keeps no cache, so it leaves nothing on the host."""
 
@@ -145,9 +151,20 @@ class Restic:
                 fix = "run again later; a stale restic lock expires after 30 minutes"
                 break
             self._run(["unlock"], QUERY_SECONDS)
-            # Add jitter: if two hosts request a lock at the same moment, both fail.
-            time.sleep(RETRY_SECONDS * os.urandom(1)[0] / 128)
+            _pause()
         return self._require(result, code, arguments[0], fix)
+
+    def write_unless_locked(self, arguments: Sequence[str], code: str, fix: str) -> bool:
+        """Like `write`, but return False instead of waiting for an active lock."""
+        result = self._run(arguments, TRANSFER_SECONDS)
+        if _LOCKED in result.stderr:
+            self._run(["unlock"], QUERY_SECONDS)
+            _pause()
+            result = self._run(arguments, TRANSFER_SECONDS)
+        if _LOCKED in result.stderr:
+            return False
+        self._require(result, code, arguments[0], fix)
+        return True
 
     def _require(self, result: Result, code: str, command: str, fix: str = _FIX) -> str:
         if result.ok and _NOT_REMOVED not in result.stderr:  # some versions exit with 0 if a deletion is denied
@@ -156,6 +173,7 @@ class Restic:
         raise QuorumError(code, f"restic {command} failed for {self.repository.url}: {reason}", fix)
 
     def _run(self, arguments: Sequence[str], timeout: float) -> Result:
+        progress.report(f"Running restic {arguments[0]}")
         with private_directory() as directory:
             argv = [BINARY, *arguments, "--no-cache", "--quiet", *self._options(directory)]
             return self.runner.run(argv, None, self._environment(), timeout)

@@ -36,7 +36,10 @@ def run(arguments: Sequence[str], runner: Runner) -> Iterator[str]:
     job = Job(options.cluster, options.directory, options.keep, options.endpoint, options.etcdutl, credentials)
     if options.external:
         job = _with_external_member(job)
-    path, snapshot = snapshot_job.save(job, etcd_client.HttpGateway(job.credentials, REQUEST_TIMEOUT), runner)
+    gateway = etcd_client.HttpGateway(job.credentials, REQUEST_TIMEOUT)
+    copies = snapshots.COPIES + bool(options.repository)  # an upload works next to the finished snapshot
+    yield from (f"removed {name} to free disk space" for name in snapshot_job.make_space(job, gateway, copies))
+    path, snapshot = snapshot_job.save(job, gateway, runner)
     summary = f"{snapshot['keys']} keys at revision {snapshot['revision']}, verified by a test restore"
     yield f"saved {os.path.basename(path)}: {summary}"
     yield from (f"removed {name}" for name in snapshot_job.prune(job))
@@ -44,7 +47,8 @@ def run(arguments: Sequence[str], runner: Runner) -> Iterator[str]:
         client = Restic(runner, Repository.from_json(Disk().read(options.repository)))
         yield from _upload(client, job, path, Disk().read(options.etcd_ca) if options.etcd_ca else "")
         yield f"uploaded to {client.repository.url}"
-        remote_backups.apply_retention(client, job.cluster)
+        if not remote_backups.apply_retention(client, job.cluster):
+            yield "skipped retention, because another client has locked the repository"
 
 
 def _with_external_member(job: Job) -> Job:

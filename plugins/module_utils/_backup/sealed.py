@@ -16,8 +16,9 @@ import json
 import os
 import secrets
 import tarfile
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 
+from .._core import progress
 from .._core.disk import private_opener
 from .._core.errors import QuorumError
 from .._core.runner import Runner
@@ -47,13 +48,23 @@ def pack(paths: Sequence[str], texts: Mapping[str, str] | None = None, emptied: 
 
     Symlinks are followed, because they would dangle on a new host. The directories in `emptied` lose their content.
     """
-    skipped = tuple(f"{directory.strip('/')}/" for directory in emptied)
     buffer = io.BytesIO()
     with tarfile.open(fileobj=buffer, mode="w", dereference=True) as archive:
-        for path in paths:
-            if os.path.exists(path):
-                archive.add(path, path.lstrip("/"), filter=lambda one: None if one.name.startswith(skipped) else one)
+        for path in filter(os.path.exists, _walk(paths, emptied)):
+            archive.add(path, path.lstrip("/"), recursive=False)
     return with_texts(buffer.getvalue(), texts or {})
+
+
+def dangling_symlinks(paths: Sequence[str]) -> list[str]:
+    """The symlinks that `pack` skips."""
+    return [path for path in _walk(paths, ()) if os.path.islink(path) and not os.path.exists(path)]
+
+
+def _walk(paths: Sequence[str], emptied: Sequence[str]) -> Iterator[str]:
+    for path in paths:
+        yield path
+        if os.path.isdir(path) and path not in emptied:
+            yield from _walk([os.path.join(path, name) for name in sorted(os.listdir(path))], emptied)
 
 
 def with_texts(content: bytes, texts: Mapping[str, str]) -> bytes:
@@ -160,11 +171,13 @@ def unseal(runner: Runner, text: str, passphrase: str) -> bytes:
 
 def encrypt_file(runner: Runner, source: str, target: str, passphrase: str) -> None:
     """Encrypt a file of any size in constant memory. To authenticate it, put its digest into a sealed archive."""
+    progress.report("Encrypting the snapshot")
     _convert(runner, source, target, passphrase, "-salt", FILE_SECONDS)
 
 
 def decrypt_file(runner: Runner, source: str, target: str, passphrase: str) -> None:
     """Decrypt a file from `encrypt_file`. The caller must have verified its digest."""
+    progress.report("Decrypting the snapshot")
     _convert(runner, source, target, passphrase, "-d", FILE_SECONDS)
 
 

@@ -20,6 +20,8 @@ _LEAF = struct.Struct("<4xIII")  # offset of the key, key size, value size
 _BUCKET = struct.Struct("<Q8x")  # root page, or 0 if the page follows inline
 _MAGIC, _IS_BRANCH = 0xED0CDAED, 0x01
 _KEY_FIELD, _VALUE_FIELD, _LENGTH_DELIMITED = 1, 5, 2
+# A page fault maps up to 2 MiB of the file.
+_REGION_BYTES, _MAX_REGIONS = 2 << 20, 8
 
 
 def values(path: str, prefix: bytes, length: int | None = None) -> dict[bytes, bytes]:
@@ -49,7 +51,18 @@ def _bucket(data: mmap.mmap, wanted: bytes) -> Iterator[tuple[int, int]]:
     for name, bucket, _end in _entries(data, newest[2] * page_size, page_size):
         if name == wanted:
             page = _BUCKET.unpack_from(data, bucket)[0] * page_size or bucket + _BUCKET.size
-            yield from (entry[1:] for entry in _entries(data, page, page_size))
+            yield from _unmapping(data, _entries(data, page, page_size))
+
+
+def _unmapping(data: mmap.mmap, entries: Iterator[tuple[bytes, int, int]]) -> Iterator[tuple[int, int]]:
+    """The start and end of each value. Releases the pages that were read, or the whole file would become resident."""
+    regions = set()
+    for _key, start, end in entries:
+        yield start, end
+        regions.add(start // _REGION_BYTES)
+        if len(regions) > _MAX_REGIONS:
+            data.madvise(mmap.MADV_DONTNEED)
+            regions.clear()
 
 
 def _entries(data: mmap.mmap, page: int, page_size: int) -> Iterator[tuple[bytes, int, int]]:

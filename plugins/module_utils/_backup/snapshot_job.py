@@ -12,13 +12,14 @@ import json
 import os
 from dataclasses import dataclass
 
+from .._core.disk import Disk
 from .._core.errors import QuorumError
 from .._core.runner import Runner
 from .._etcd import client as etcd_client
 from .._etcd import snapshots
 from .._etcd.members import Member
 from .._pki import x509
-from . import backups
+from . import backups, disk_space
 
 SCRATCH = ".quorum-snapshot-"
 LEGACY_SCRATCH = ".snapshot-"
@@ -48,12 +49,29 @@ def require_healthy(member: Member) -> None:
         )
 
 
-def save(job: Job, gateway: etcd_client.HttpGateway, runner: Runner) -> tuple[str, snapshots.SnapshotInfo]:
-    """Take a snapshot, verify it, then move it into the job's directory. Return its path and metadata."""
+def _prepare(job: Job, gateway: etcd_client.Gateway) -> Member:
     # Existing scratch directories are leftovers of killed runs, because timer runs never overlap.
     snapshots.prepare_directory(job.directory, SCRATCH, LEGACY_SCRATCH)
     member = etcd_client.local_member(gateway, job.endpoint)
     require_healthy(member)
+    return member
+
+
+def make_space(job: Job, gateway: etcd_client.Gateway, copies: int) -> list[str]:
+    """Delete the oldest snapshots until this many copies of a healthy member's database fit. Return their names."""
+    status = _prepare(job, gateway).view
+    if status is None or job.keep <= 0:
+        return []
+    names = backups.oldest_first(os.listdir(job.directory), job.cluster, backups.SNAPSHOT_NAME)
+    sizes = [os.lstat(os.path.join(job.directory, name)).st_size for name in names]
+    surplus = disk_space.measure(Disk(), job.directory).surplus(sizes, status.db_size, copies)
+    return backups.prune(job.directory, job.cluster, len(names) - surplus, backups.SNAPSHOT_NAME)
+
+
+def save(job: Job, gateway: etcd_client.HttpGateway, runner: Runner) -> tuple[str, snapshots.SnapshotInfo]:
+    """Take a snapshot, verify it, then move it into the job's directory. Return its path and metadata."""
+    member = _prepare(job, gateway)
+    disk_space.measure(Disk(), job.directory).require_no_pressure(member.view.db_size if member.view else 0)
     timestamp = backups.now()
     path = os.path.join(job.directory, backups.snapshot_name(job.cluster, timestamp, member.name))
     with backups.assemble(path, backups.SNAPSHOT_PARTS, SCRATCH) as parts:

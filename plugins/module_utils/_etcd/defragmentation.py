@@ -11,6 +11,7 @@ from __future__ import annotations
 import contextlib
 from dataclasses import replace
 
+from .._core import progress
 from .._core.errors import QuorumError
 from .._core.waiter import wait_until
 from . import quota
@@ -26,6 +27,11 @@ FREE_SPACE_FIX = (
     "raise kube_etcd_quota_mib, or delete the objects that fill etcd"
     " (kubectl get --raw /metrics | grep apiserver_resource_objects); then run defrag.yml"
 )
+
+# kubeadm's liveness probe restarts a member that serves no reads for about two minutes. With this much data, that
+# takes a disk below 20 MiB/s.
+SLOW_BYTES, SLOW_SECONDS = 2048 * quota.MIB, 80
+PROBE_FIX = "with stacked etcd, raise the failureThreshold of its liveness probe (docs/defrag.md#large-databases)"
 
 
 def is_fragmented(status: EndpointStatus) -> bool:
@@ -84,6 +90,7 @@ class Defragmenter:
         if self._dry_run:
             return view
         endpoints = [member.client_urls[0] for member in leader_last(view)]
+        progress.report("Compacting etcd")
         revision = current_revision(self._gateway, endpoints[0])
         for endpoint in endpoints:
             self._compact(endpoint, revision)
@@ -100,7 +107,7 @@ class Defragmenter:
             raise QuorumError("E2308", f"etcd has no member {key}", LIST_MEMBERS)
         steps = [*self._membership.follow(key).steps, f"defragment the etcd member {member.label}"]
         if not self._dry_run:
-            self._gateway.call(member.client_urls[0], DEFRAGMENT, {})
+            self._defragment(member)
             self.wait(key)
         return steps
 
@@ -127,6 +134,19 @@ class Defragmenter:
             problem = f"etcd accepts writes again, but unavailable members were not defragmented: {', '.join(skipped)}"
             raise QuorumError("E2841", problem, "start or replace them, then run defrag.yml again")
         return steps
+
+    def _defragment(self, member: Member) -> None:
+        size = member.view.db_size_in_use // quota.MIB if member.view else 0
+        progress.report(f"Defragmenting {size} MiB on the etcd member {member.label}")
+        start = self._membership.clock()
+        try:
+            self._gateway.call(member.client_urls[0], DEFRAGMENT, {})
+        except QuorumError as error:
+            seconds = self._membership.clock() - start
+            if seconds < SLOW_SECONDS:
+                raise
+            problem = f"defragmenting {size} MiB on {member.label} failed after {seconds:.0f} s: {error.problem}"
+            raise QuorumError(error.code, problem, f"check whether the member was restarted; {PROBE_FIX}") from error
 
     def _compact(self, endpoint: str, revision: int) -> None:
         """Returns when this member has deleted the old revisions, even if another request started the compaction."""

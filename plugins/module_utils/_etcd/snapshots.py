@@ -18,7 +18,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from typing import TypedDict
 
-from .._core import versions
+from .._core import progress, versions
 from .._core.disk import private_opener
 from .._core.errors import QuorumError
 from .._core.runner import Runner
@@ -185,6 +185,7 @@ class EtcdUtl:
 
     def run(self, *arguments: str) -> str:
         """Run etcdutl and return its output. Raises QuorumError with its error message."""
+        progress.report(f"Running etcdutl {' '.join(arguments[:2])}")
         result = self._runner.run([self._path, *arguments], env=LOW_MEMORY_ENV, timeout=TIMEOUT)
         if not result.ok:
             # Standard error contains the log, and the error at the end.
@@ -218,13 +219,15 @@ class EtcdUtl:
         return os.path.join(directory, "member", "snap", "db")
 
 
-def trial_restore(etcdutl: EtcdUtl, path: str, live: Hash | None) -> tuple[Status, Hash | None]:
+def trial_restore(
+    etcdutl: EtcdUtl, path: str, live: Hash | None, status: Status | None = None
+) -> tuple[Status, Hash | None]:
     """Verify a snapshot: restore it to a scratch directory and compare. Raises QuorumError for any difference.
 
     ``live`` is the hash of the running member at the revision of the snapshot, or None. The hashes can be compared only
-    if nothing was compacted in between.
+    if nothing was compacted in between. ``status`` is the snapshot's, if it is known.
     """
-    status = etcdutl.status(path)
+    status = status or etcdutl.status(path)
     remove_leftovers(os.path.dirname(path), TEST_RESTORE_PREFIX)
     scratch = tempfile.mkdtemp(prefix=TEST_RESTORE_PREFIX, dir=os.path.dirname(path))
     try:
@@ -257,6 +260,17 @@ def live_hash(gateway: Gateway, endpoint: str, revision: int) -> Hash | None:
         if COMPACTED_ERROR in error.problem:
             return None
         raise
+
+
+def with_progress(chunks: Iterator[bytes], activity: str, size: int) -> Iterator[bytes]:
+    """Pass on the chunks of a snapshot of about `size` bytes, and report every 16 MiB."""
+    done = due = 0
+    for chunk in chunks:
+        if done >= due:
+            progress.report(f"{activity}: {done // MIB} of {size // MIB} MiB")
+            due += 16 * MIB
+        done += len(chunk)
+        yield chunk
 
 
 def save(chunks: Iterator[bytes], path: str) -> None:
@@ -302,10 +316,11 @@ def take(gateway: etcd_client.HttpGateway, member: Member, path: str, etcdutl: E
     size = member.view.db_size
     require_free_space(f"a backup of {size // MIB} MiB", os.path.dirname(path), space_needed(size))
     url = member.client_urls[0]
-    save(gateway.snapshot(url), path)
+    save(with_progress(gateway.snapshot(url), "Saving the etcd snapshot", size), path)
     digest = verify_digest(path)
-    live = live_hash(gateway, url, etcdutl.status(path).revision)
-    status, restored = trial_restore(etcdutl, path, live)
+    status = etcdutl.status(path)
+    live = live_hash(gateway, url, status.revision)
+    status, restored = trial_restore(etcdutl, path, live, status)
     data_hash = restored or live or Hash(0, 0, 0)
     return {
         "sha256": digest,

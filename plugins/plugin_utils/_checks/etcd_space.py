@@ -6,7 +6,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from ...module_utils._etcd import quota
+from ...module_utils._etcd import defragmentation, quota, snapshots
 from ...module_utils._etcd.quorum import NOSPACE, NOSPACE_FIX
 from ...module_utils._kubeadm.drift import ETCD
 from .._inventory.model import Inventory
@@ -15,6 +15,9 @@ from .._plan import changes, etcd_settings
 from .common import Rule, about
 from .context import BUILD, Context
 from .findings import Finding
+
+#: What the kubelet's default eviction threshold leaves of a file system.
+_SNAPSHOT_PERCENT = 85
 
 
 def check_lowered_quota(context: Context) -> Iterator[Finding]:
@@ -41,6 +44,39 @@ def check_alarm(context: Context) -> Iterator[Finding]:
         yield Finding("W1121", "etcd", "", "has reached its storage quota and rejects writes", NOSPACE_FIX)
 
 
+def check_slow_defragmentation(context: Context) -> Iterator[Finding]:
+    """Warn before a run that may defragment a stacked member for longer than its liveness probe allows."""
+    first = context.first_control_plane()
+    size = max((one.get("db_size_in_use") or 0 for one in first.etcd_members), default=0) if first else 0
+    if first is None or size < defragmentation.SLOW_BYTES or context.inventory.etcd_hosts:
+        return
+    if changes.has_unmanaged_etcd(context.inventory, first.cluster_configuration):
+        return
+    rewrites = context.purpose == BUILD and context.plan["encryption"]["finish"] == "rewrite"
+    if rewrites or context.operation in ("defrag", "rotate"):
+        problem = (
+            f"has {size // quota.MIB} MiB of data; the kubelet restarts a member that needs more than about two minutes"
+            " to defragment it"
+        )
+        yield Finding("W1380", "etcd", "", problem, defragmentation.PROBE_FIX)
+
+
+def check_snapshot_space(context: Context) -> Iterator[Finding]:
+    """Warn if the scheduled snapshots would not fit even on an otherwise empty file system."""
+    inventory, first = context.inventory, context.first_control_plane()
+    if context.purpose != BUILD or first is None or not inventory.text("kube_etcd_snapshot_schedule"):
+        return
+    size = max((one.get("db_size") or 0 for one in first.etcd_members), default=0) // quota.MIB
+    needed = size * (inventory.number("kube_etcd_snapshot_keep") + snapshots.COPIES)
+    for host, facts in context.found(inventory.etcd_hosts or inventory.control_planes):
+        directory = inventory.text("kube_backup_directory", host)
+        disk = (facts.disk or {}).get(directory)
+        if disk and 100 * needed > _SNAPSHOT_PERCENT * disk["total_mib"]:
+            problem = f"has {disk['total_mib']} MiB, and the snapshots need {needed} MiB, so fewer will be kept"
+            fix = "lower kube_etcd_snapshot_keep, or set kube_backup_directory to a larger file system"
+            yield Finding("W1381", directory, "", problem, fix, host)
+
+
 def check_unmanaged_etcd(context: Context) -> Iterator[Finding]:
     """Warn about settings for an etcd that this collection does not manage."""
     inventory, first = context.inventory, context.first_control_plane()
@@ -60,4 +96,10 @@ def check_overridden_quota(inventory: Inventory) -> Iterator[Finding]:
 
 
 RULES = (Rule("W1122", check_overridden_quota),)
-HOST_RULES = (Rule("E1120", check_lowered_quota), Rule("W1121", check_alarm), Rule("W0940", check_unmanaged_etcd))
+HOST_RULES = (
+    Rule("E1120", check_lowered_quota),
+    Rule("W1121", check_alarm),
+    Rule("W0940", check_unmanaged_etcd),
+    Rule("W1380", check_slow_defragmentation),
+    Rule("W1381", check_snapshot_space),
+)

@@ -31,6 +31,10 @@ argument_specs:
         elements: path
         default: [/var/lib/etcd, /var/lib/containerd, /var/lib/kubelet]
         description: Directories whose free space is checked.
+      preflight_snapshot_paths:
+        type: list
+        elements: path
+        description: Directories of scheduled etcd snapshots, whose capacity is checked.
       preflight_control_planes: &control_planes
         type: list
         elements: str

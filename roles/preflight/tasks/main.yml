@@ -5,7 +5,7 @@
     resolve: "{{ __preflight_names | unique }}"
     resolver_file: "{{ preflight_resolver_file }}"
     ports: "{{ __preflight_ports | map('int') | unique }}"
-    paths: "{{ preflight_paths }}"
+    paths: "{{ preflight_paths + (preflight_snapshot_paths if preflight_purpose == 'build' else []) }}"
     files: "{{ __preflight_files | default([]) }}"
     peers: "{{ preflight_purpose == 'restore' or __probes_peers | default(false) }}"
     controller_time: "{{ now().timestamp() }}"

@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils._backup import restic
+from ansible_collections.quorum.kubernetes.plugins.module_utils._backup import remote_backups, restic
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
@@ -24,6 +24,14 @@ def test_denied_deletion_and_lasting_lock_are_errors(result: Result, monkeypatch
     monkeypatch.setattr(restic, "LOCK_SECONDS", -1)
     with pytest.raises(QuorumError, match="E2369"):
         restic.Restic(FakeRunner().on("forget", result), REPOSITORY).write(["forget"], "E2369")
+
+
+def test_retention_is_skipped_while_another_host_uploads(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(restic, "LOCK_SECONDS", -1)
+    monkeypatch.setattr(restic, "RETRY_SECONDS", 0)
+    runner = FakeRunner().on("forget", Result(1, "", "repository is already locked")).on("unlock", Result(0))
+    repository = restic.Repository(REPOSITORY.url, REPOSITORY.password, keep={"last": 1})
+    assert remote_backups.apply_retention(restic.Restic(runner, repository), "k8s") is False
 
 
 def test_unreadable_repository_is_not_created_again() -> None:

@@ -8,15 +8,18 @@ from __future__ import annotations
 import io
 import json
 import os
+import subprocess
 import tarfile
 from pathlib import Path
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils._backup import sealed
+from ansible_collections.quorum.kubernetes.plugins.module_utils._backup import backup_file, sealed
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core import temporary
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import SubprocessRunner
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
+
+from tools.collection_link import ROOT
 
 KEY = "-----BEGIN PRIVATE KEY-----\nsecret\n"
 PASSPHRASE = "correct horse battery"
@@ -95,3 +98,28 @@ def test_archive_with_an_unsafe_entry_extracts_nothing(tmp_path: Path, name: str
     with pytest.raises(QuorumError, match=f"E2352 .*: {name}"):
         sealed.unpack(buffer.getvalue(), "/pki", str(tmp_path / "root"))
     assert not (tmp_path / "root").exists()
+
+
+def test_a_dangling_symlink_is_skipped(tmp_path: Path) -> None:
+    (tmp_path / "ca.key").write_text(KEY)
+    (tmp_path / "old.key").symlink_to("missing")
+    assert list(sealed.files(sealed.pack([str(tmp_path)])).values()) == [KEY.encode()]
+    assert sealed.dangling_symlinks([str(tmp_path)]) == [str(tmp_path / "old.key")]
+
+
+def test_the_commands_in_the_manual_open_a_backup(tmp_path: Path) -> None:
+    section = (ROOT / "docs/backup.md").read_text().split("Open a backup without the collection")[1]
+    (tmp_path / "input").write_text("database")
+    backup = backup_file.Backup({}, str(tmp_path / "input"), sealed.pack([], {"ca.key": KEY}))
+    backup_file.write(SubprocessRunner(), backup, str(tmp_path / "backup.tar"), PASSPHRASE)
+    script, environment = (
+        section.split("```")[1].removeprefix("sh"),
+        {**os.environ, "KUBE_BACKUP_PASSPHRASE": PASSPHRASE},
+    )
+    subprocess.run(["sh", "-ec", script], cwd=tmp_path, env=environment, check=True)
+    assert (tmp_path / "snapshot.db").read_text() == "database"
+    assert sealed.read_text((tmp_path / "secrets.tar").read_bytes(), "ca.key") == KEY
+
+
+def test_the_manual_fetches_no_snapshot_through_memory() -> None:
+    assert not [page for page in ROOT.glob("docs/*.md") if "-b -m fetch" in page.read_text()]

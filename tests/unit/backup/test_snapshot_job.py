@@ -6,13 +6,19 @@ from __future__ import annotations
 
 import json
 import os
+import shutil
 import subprocess
 import sys
 import tarfile
 from pathlib import Path
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils._backup import backups, snapshot_job, snapshot_timer
+from ansible_collections.quorum.kubernetes.plugins.module_utils._backup import (
+    backups,
+    scheduled_snapshot,
+    snapshot_job,
+    snapshot_timer,
+)
 from ansible_collections.quorum.kubernetes.plugins.module_utils._backup.snapshot_job import Job
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd.client import Credentials
@@ -72,6 +78,24 @@ def test_old_snapshots_are_pruned_but_backups_are_not(job: Job, etcd: SavedEtcd)
     assert snapshot_job.prune(job) == list(older[:2])
     kept = {older[2], newest, "k8s-20200101T000000Z.tar", "other-20200101T000000Z-b.snapshot.tar"}
     assert set(os.listdir(job.directory)) == kept
+
+
+def test_the_timer_frees_a_full_disk(job: Job, etcd: SavedEtcd, monkeypatch: pytest.MonkeyPatch) -> None:
+    os.makedirs(job.directory)
+    older = [Path(job.directory, backups.snapshot_name("k8s", f"2020010{day}T000000Z", "b")) for day in (1, 2, 3)]
+    for path in older:
+        path.touch()
+        os.truncate(path, 200 << 20)
+    usage = shutil.disk_usage(job.directory)._replace(total=600 << 20)
+    monkeypatch.setattr(
+        shutil, "disk_usage", lambda _path: usage._replace(free=sum(200 << 20 for one in older if not one.exists()))
+    )
+    monkeypatch.setattr(f"{Credentials.__module__}.HttpGateway", lambda *_arguments: etcd)
+    options = {"cluster": "k8s", "directory": job.directory, "endpoint": job.endpoint, "keep": 24, "etcdutl": "etcdutl"}
+    options.update(dict.fromkeys(("ca-cert", "client-cert", "client-key"), job.credentials.ca))
+    lines = list(scheduled_snapshot.run([f"--{name}={value}" for name, value in options.items()], programs(5)))
+    assert lines[-1].startswith("saved")
+    assert (older[0].exists(), older[-1].exists()) == (False, True)
 
 
 def test_unhealthy_member_is_not_saved(job: Job, etcd: SavedEtcd) -> None:

@@ -6,6 +6,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import Case
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import behind_a_vip, deployed
 
 QUOTA, CONFIG = "kube_etcd_quota_mib", "kube_etcd_config"
+BACKUPS = "/var/backups/kubernetes"
 
 
 def member(**status):
@@ -23,7 +24,22 @@ def large_database():
     return changed(lambda: deployed(behind_a_vip().set(QUOTA, 8192)), LARGE)
 
 
+def scheduled():
+    made = deployed(behind_a_vip().set("kube_etcd_snapshot_schedule", "daily"))
+    made.facts["cp1"]["disk"][BACKUPS] = {"free_mib": 20000, "available_mib": 20000, "total_mib": 20000}
+    return made
+
+
 WRONG = [
+    Case(
+        "W1380",
+        member(db_size_in_use=3 << 30),
+        "etcd",
+        "3072 MiB",
+        lambda: deployed().set("kube_encrypt_secrets", True),
+        member(db_size_in_use=1 << 30),
+    ),
+    Case("W1381", member(db_size=1 << 30), BACKUPS, "26624 MiB", scheduled, value("kube_etcd_snapshot_keep", 6)),
     Case("E1120", unset(QUOTA), QUOTA, "3072 MiB", large_database, (value(QUOTA, 8192), member(db_size=1 << 30))),
     Case("W1121", member(alarms=["NOSPACE"]), "etcd", "defrag.yml", deployed, member(alarms=[])),
     Case(
