@@ -64,6 +64,7 @@ LONG = {
     "defrag": ("a full etcd accepts writes again after defrag.yml, and Prometheus scrapes all components", 30),
     "defrag_external": ("a full external etcd is recovered, and Prometheus scrapes it", 30),
     "patch": ("all hosts are patched and rebooted under load, and every playbook runs the user's hooks", 50),
+    "in_use": ("with applications, webhooks and quotas, each operation succeeds or stops before harm", 50),
     "lost_data": ("control planes lose etcd's data, clients do not notice, and cluster.yml repairs them", 40),
     "lost_data_external": ("external etcd members lose their data, and never vote without it", 30),
     "failed_upgrade": ("kubeadm leaves etcd down in an upgrade, and upgrade.yml's snapshot restores it", 40),

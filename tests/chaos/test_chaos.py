@@ -12,7 +12,9 @@ from tests.support.hosts.nodes import ROOT, Lab
 from tests.support.recovery import sequences
 from tests.support.recovery.administrator import recover
 from tests.support.recovery.lab_site import LabSite
+from tests.support.recovery.model import SINGLE
 from tests.support.sites.restoring import passphrase
+from tests.support.tenants.tenants import Tenants
 from tests.support.waiting import wait_until
 
 SEED = os.environ.get("SEED", "1")
@@ -34,6 +36,9 @@ def site():
 
 def test_advice_leads_to_a_healthy_cluster(site):
     assert not site.do(Run("cluster")).errors
+    Tenants(site.api).install()
+    if LAYOUT == SINGLE:  # when one of its two nodes is out, a budget would rightly block the drain of the other
+        Tenants(site.api).remove_budgets()
     with site.ledger.writing():
         wait_until(lambda: "" if site.ledger.acknowledged else "no write yet", timeout=30, what="a write")
         assert not site.do(Run("backup")).errors
@@ -43,4 +48,5 @@ def test_advice_leads_to_a_healthy_cluster(site):
         recover(site)
     print(f"{len(site.ledger.acknowledged)} writes, of which restores rolled back {len(site.ledger.rolled_back)}")
     assert site.ledger.lost(site.api) == set()
+    print(f"the applications work after {Tenants(site.api).wait_working():.0f} s")
     assert site.unpredicted == []

@@ -30,15 +30,15 @@ class Identity:
         return self.key.private_bytes(Encoding.PEM, PrivateFormat.PKCS8, NoEncryption()).decode()
 
 
-def issue(name: str, ca: Identity | None = None, address: str = "", days: float = 7) -> Identity:
-    """A certificate signed by `ca`, or a new CA. `address` is a server's IP address."""
+def issue(name: str, ca: Identity | None = None, address: str = "", days: float = 7, dns_name: str = "") -> Identity:
+    """A certificate signed by `ca`, or a new CA. A server's SAN is its IP `address`, or else its `dns_name`."""
     key, now = ec.generate_private_key(ec.SECP256R1()), datetime.now(timezone.utc)
     subject = x509.Name.from_rfc4514_string(f"CN={name}")
     issuer = ca.certificate.subject if ca else subject
     builder = x509.CertificateBuilder(issuer, subject, key.public_key(), x509.random_serial_number())
     builder = builder.not_valid_before(now - timedelta(days=1)).not_valid_after(now + timedelta(days=days))
     builder = builder.add_extension(x509.BasicConstraints(ca=ca is None, path_length=None), critical=True)
-    if address:
-        sans = x509.SubjectAlternativeName([x509.IPAddress(ipaddress.ip_address(address))])
-        builder = builder.add_extension(sans, critical=False)
+    if address or dns_name:
+        san = x509.IPAddress(ipaddress.ip_address(address)) if address else x509.DNSName(dns_name)
+        builder = builder.add_extension(x509.SubjectAlternativeName([san]), critical=False)
     return Identity(builder.sign(ca.key if ca else key, hashes.SHA256()), key)
