@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import shlex
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from enum import Enum
 from typing import Union
@@ -25,6 +25,17 @@ class Run:
         options = [word for name, value in self.variables.items() for word in ("-e", f"{name}={value}")]
         options += ["--tags", self.tags] if self.tags else []
         return "run " + shlex.join([f"{self.playbook}.yml", *options, *(["--limit", self.limit] if self.limit else [])])
+
+
+def restore_backup(cluster_name: str = "CLUSTER", lost: Iterable[str] = (), keep_etcd: bool = False) -> Run:
+    """Run restore.yml with its confirmations. `lost` are the hosts that will not return."""
+    variables = {
+        "kube_restore_backup": "FILE",
+        "kube_confirm_restore": cluster_name,
+        "kube_confirm_lost": ",".join(lost),
+        "kube_restore_keep_etcd": "true" if keep_etcd else "",
+    }
+    return Run("restore", {name: value for name, value in variables.items() if value})
 
 
 @dataclass(frozen=True)

@@ -7,7 +7,7 @@ from __future__ import annotations
 import re
 from collections.abc import Sequence
 
-from .._core.advice import Run, advise
+from .._core.advice import advise, restore_backup
 from .._core.errors import QuorumError
 from .client import ALARM, HASHKV, Gateway
 from .members import ClusterView, Member, MemberStatus, decimal_id
@@ -17,7 +17,7 @@ CORRUPT = "CORRUPT"
 DATABASE = "has a corrupt database"
 WAL = "has a corrupt write-ahead log"
 ALARMED = f"{DATABASE} (etcd has raised a {CORRUPT} alarm)"
-RESTORE = advise(Run("restore", {"kube_restore_backup": "FILE", "kube_confirm_restore": "NAME"}))
+RESTORE = advise(restore_backup())
 
 # The patterns are anchored, because etcd's warnings quote keys, which clients choose. Container runtimes add a prefix.
 _LINE = r'^(?:\S+ stderr [FP] |\{"log":")?'

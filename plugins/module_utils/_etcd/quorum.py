@@ -28,7 +28,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Literal, TypeVar
 
-from .._core.advice import Advice, HostAction, Route, Run, advise
+from .._core.advice import Advice, HostAction, Route, Run, advise, restore_backup
 
 Action = Literal["add", "promote", "remove", "restart"]
 
@@ -39,8 +39,9 @@ LIST_MEMBERS = "check the name as root with etcdctl member list; this needs etcd
 NOSPACE = "NOSPACE"
 NOSPACE_FIX = advise(Route(Run("defrag"), when="to free space in etcd and clear the NOSPACE alarm"))
 RESET_CLUSTER = Route(Run("reset"), when="to delete the whole cluster")
-_KEEP_DATA = {"kube_restore_backup": "FILE", "kube_confirm_restore": "CLUSTER", "kube_restore_keep_etcd": "true"}
-ALREADY_IN_USE_FIX = advise(Route(Run("restore", _KEEP_DATA), when="to rebuild its lost control planes"), RESET_CLUSTER)
+ALREADY_IN_USE_FIX = advise(
+    Route(restore_backup(keep_etcd=True), when="to rebuild its lost control planes"), RESET_CLUSTER
+)
 DATA_NEEDED = "this host cannot be reset: no etcd member reports a quorum, and its data may be needed to regain one"
 DATA_NEEDED_FIX = advise(Route(Run("check"), when="to see how to recover etcd"), RESET_CLUSTER)
 
@@ -226,7 +227,7 @@ def _repair_advice(voters: Sequence[MemberView]) -> Advice:
         return advise(
             HostAction.START.of(*down),
             Route(Run("check"), when="to find a member from which etcd can be recovered"),
-            Route(Run("restore", {"kube_restore_backup": "FILE"}), when="to return to a backup"),
+            Route(restore_backup(), when="to return to a backup"),
         )
     if any(NOSPACE in voter.alarms for voter in voters):
         return NOSPACE_FIX

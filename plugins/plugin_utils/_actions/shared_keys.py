@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
-from ...module_utils._core.advice import HostAction, Route, Run, advise
+from ...module_utils._core.advice import HostAction, Route, advise, restore_backup
 from ...module_utils._core.errors import QuorumError
 from ...module_utils._rotation.layout import Pair
 from ...module_utils._rotation.stages import CA, ETCD_CA
@@ -41,7 +41,7 @@ class SharedKeys:
             if new[ETCD_CA].private:
                 return Generations({**keys.old, ETCD_CA: old[ETCD_CA]}, {**keys.new, ETCD_CA: new[ETCD_CA]})
         absent = [host for host in self.etcd_hosts if host not in self.exports and host not in hosts]
-        restore = Route(Run("restore", {"kube_restore_backup": "FILE"}), when="if the keys are lost")
+        restore = Route(restore_backup(), when="if the keys are lost")
         fix = advise(HostAction.START.of(*absent), restore) if absent else advise(restore)
         raise QuorumError("E2910", f"no etcd host in this run has the old and the new key of {ETCD_CA}", fix)
 

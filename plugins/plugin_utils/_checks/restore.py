@@ -9,7 +9,7 @@ from collections.abc import Iterable, Iterator
 from urllib.parse import urlsplit
 
 from ...module_utils._core.addresses import ETCD_PEER_PORT, canonical, etcd_client_url, etcd_peer_url
-from ...module_utils._core.advice import HostAction, Route, Run, advise
+from ...module_utils._core.advice import HostAction, Route, Run, advise, restore_backup
 from ...module_utils._etcd.quorum import majority
 from ...module_utils._facts.model import HostFacts, Peer
 from ...module_utils._kubeadm.drift import flag_value
@@ -26,13 +26,8 @@ KEEP_ETCD = "kube_restore_keep_etcd"
 def restore_run(context: Context, lost: Iterable[str] = (), keep_etcd: bool | None = None) -> Run:
     """The command that restores a backup without these hosts. By default it keeps etcd if this run does."""
     inventory = context.inventory
-    variables = {
-        "kube_restore_backup": "FILE",
-        "kube_confirm_restore": inventory.text("kube_cluster_name"),
-        LOST: ",".join(lost),
-        KEEP_ETCD: "true" if (inventory.flag(KEEP_ETCD) if keep_etcd is None else keep_etcd) else "",
-    }
-    return Run("restore", {name: value for name, value in variables.items() if value})
+    keep_etcd = inventory.flag(KEEP_ETCD) if keep_etcd is None else keep_etcd
+    return restore_backup(inventory.text("kube_cluster_name"), lost, keep_etcd)
 
 
 def rebuild(context: Context) -> Route:

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from ...module_utils._core.advice import Advice, HostAction, Route, Run, advise
+from ...module_utils._core.advice import Advice, HostAction, Route, Run, advise, restore_backup
 
 FROM_MEMBER = "kube_backup_from_member"
 
@@ -19,8 +19,8 @@ def advice(cluster_name: str, survivors: Sequence[str], unreachable: Sequence[st
     """
     start = [HostAction.START.of(*unreachable)] if unreachable else []
     backup = [back_up(survivors[0], unreachable)] if survivors else []
-    variables = {"kube_restore_backup": "FILE", "kube_confirm_restore": cluster_name, **_confirmation(unreachable)}
-    return advise(*start, Route(*backup, Run("restore", variables), when="if a majority of the members is lost"))
+    restore = restore_backup(cluster_name, unreachable)
+    return advise(*start, Route(*backup, restore, when="if a majority of the members is lost"))
 
 
 def back_up(survivor: str, unreachable: Sequence[str]) -> Run:
