@@ -115,7 +115,9 @@ class Apt:
             yield
 
     def updates(self) -> list[Update]:
-        return apt_updates.parse_simulation(self._apt_get([*_UPGRADE, "--simulate"]).stdout)
+        simulation = self._apt_get([*_UPGRADE, "--simulate"]).stdout
+        self.warnings += apt_updates.kept_back_warnings(simulation)
+        return apt_updates.parse_simulation(simulation)
 
     def download_updates(self, packages: Sequence[Package]) -> None:
         if self._check_mode:

@@ -67,11 +67,15 @@ class Patch:
         boot_id = earlier.boot_id if earlier else patch_progress.boot_id(self.disk)
         patch_progress.save(self.disk, Progress(boot_id, [probe.name for probe in baseline.required]))
 
-    def update(self, install_runtime: Callable[[str], Sequence[str]]) -> list[str]:
+    def update(
+        self, install_runtime: Callable[[str], Sequence[str]], pins: Mapping[str, object] | None = None
+    ) -> list[str]:
         """Install all updates, and return the changes. `install_runtime` installs a version of containerd."""
         target = updates.runtime_target(self.manager, self.runtime_pattern)
         if self.runtime_pattern:
             updates.hold_node_packages(self.manager)
+        if pins:  # a system timer may have refreshed the package indexes since the plan
+            updates.require_pins(self.manager.updates(), pins, os_family.of_host(self.disk))
         self.manager.install_updates()
         return [*self.manager.changes, *(install_runtime(target.new) if target else ())]
 

@@ -4,12 +4,14 @@
 
 from __future__ import annotations
 
+import os
 from pathlib import Path
 
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.disk import Disk
 from ansible_collections.quorum.kubernetes.plugins.module_utils._distro import apt_updates
 from ansible_collections.quorum.kubernetes.plugins.module_utils._distro.package_manager import Update
+from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import Host
 
 SIMULATION = """\
 The following packages have been kept back:
@@ -50,6 +52,9 @@ def test_older_and_forbidden_versions_are_not_offered() -> None:
         ("6.1.0-10-amd64", "boot/vmlinuz-6.1.0-9-amd64", False),
         ("6.1.0-9-amd64", "boot/vmlinuz-6.1.0-9-amd64", False),
         ("6.1.0-9-amd64", "boot/vmlinuz-6.12.100+deb12-amd64", True),
+        ("6.12.90+deb13-amd64", "boot/vmlinuz-6.12.90+deb13.1-amd64", True),
+        ("6.12.90+deb13.1-amd64", "boot/vmlinuz-6.12.90+deb13-amd64", False),
+        ("6.12.74+deb13-cloud-arm64", "boot/vmlinuz-6.12.74+deb13+1-cloud-arm64", True),
         ("6.8.0-45-generic", "boot/vmlinuz-6.8.0-100-generic", True),
         ("6.8.0-45-generic", "boot/vmlinuz-6.8.0-1015-aws", False),
         ("6.6.51+rpt-rpi-v8", "boot/vmlinuz-6.6.51+rpt-rpi-2712", False),
@@ -62,3 +67,14 @@ def test_a_newer_kernel_of_the_same_flavor_or_the_flag_needs_a_reboot(
     (tmp_path / file).parent.mkdir()
     (tmp_path / file).touch()
     assert bool(apt_updates.reboot_reason(Disk(str(tmp_path)), running)) == needed
+
+
+@pytest.mark.parametrize("suffix", ["", "-unsigned"])
+@pytest.mark.parametrize(("installed", "needed"), [(900, False), (1100, True), (2**33, False)])
+def test_a_kernel_replaced_under_its_name_needs_one_reboot(
+    tmp_path: Path, suffix: str, installed: int, needed: bool
+) -> None:
+    files = f"/var/lib/dpkg/info/linux-image-6.1.0-10-amd64{suffix}.list"
+    disk = Host(tmp_path).write(files).write("/proc/stat", "ctxt 5\nbtime 1000\n").disk
+    os.utime(disk.path(files), (installed, installed))
+    assert bool(apt_updates.reboot_reason(disk, "6.1.0-10-amd64")) == needed

@@ -96,3 +96,19 @@ def test_an_update_beyond_a_pinned_version_is_refused(tmp_path: Path) -> None:
     assert not any("--download-only" in line for line in runner.lines())
     for pins in ({name: "2*"}, {name: ""}, {"haproxy": "1*"}):
         assert len(patch_of(tmp_path).plan(pins)["updates"]) == 2
+
+
+@pytest.mark.parametrize(("package", "codes"), [("linux-image-amd64", ["W2811"]), ("kubectl", [])])
+def test_the_plan_warns_of_a_kernel_that_is_kept_back(tmp_path: Path, package: str, codes: list[str]) -> None:
+    output = f"The following packages have been kept back:\n  kubeadm\n  kubelet {package}\n"
+    output += "The following packages will be upgraded:\n  linux-image-rt-amd64\n"
+    patch = patch_of(tmp_path, node().on("apt-get").on("apt-get --simulate", Result(0, output)))
+    patch.plan()
+    assert [warning.split()[0] for warning in patch.manager.warnings] == codes
+
+
+def test_pins_are_checked_again_before_the_installation(tmp_path: Path) -> None:
+    runner = outdated()
+    with pytest.raises(QuorumError, match="E2808"):
+        patch_of(tmp_path, runner).update(lambda version: [version], {"linux-image-amd64": "1"})
+    assert all("--simulate" in line for line in runner.lines() if line.startswith("apt-get"))
