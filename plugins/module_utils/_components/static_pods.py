@@ -83,11 +83,13 @@ def parse(text: str, runtime: Runtime) -> list[CriContainer]:
 
 
 def component_containers(containers: Sequence[CriContainer], name: str) -> list[CriContainer]:
+    """The containers of a static pod. Its UID is a hash without hyphens, while pods from the API have a UUID."""
     return [
         one
         for one in containers
         if (one.get("metadata") or {}).get("name") == name
         and (one.get("labels") or {}).get("io.kubernetes.pod.namespace") == NAMESPACE
+        and "-" not in one["labels"].get("io.kubernetes.pod.uid", "")
     ]
 
 

@@ -57,6 +57,7 @@ REJOIN_FIX = "no action is needed if the other members have quorum: the member i
 STALE_DATA = "has stale data (its Raft log lacks entries that it has acknowledged)"
 CRASH_CAUSES = (STALE_DATA, corruption.DATABASE, corruption.WAL)
 POD_LOGS = "/var/log/pods"
+_STATIC_POD = re.compile(r"kube-system_etcd-.+_[^-]+")  # the UID of any other pod has hyphens
 _STALE_LOG_PANIC = re.compile(r"tocommit\(\d+\) is out of range \[lastIndex\(\d+\)\]")
 _RESTART_WINDOW = 60.0  # seconds
 
@@ -119,7 +120,7 @@ def _crash_loop_cause(disk: Disk) -> str:
 
     A container that has just restarted may not have reached the leader yet, so the previous log is read too.
     """
-    pods = [f"{POD_LOGS}/{name}/etcd" for name in disk.names(POD_LOGS) if name.startswith("kube-system_etcd-")]
+    pods = [f"{POD_LOGS}/{name}/etcd" for name in disk.names(POD_LOGS) if _STATIC_POD.fullmatch(name)]
     logs = [f"{pod}/{name}" for pod in pods for name in disk.names(pod) if name.endswith(".log")]
     latest = sorted(logs, key=disk.modified)[-2:]
     if not latest:

@@ -98,3 +98,13 @@ def test_the_api_server_is_not_killed_during_its_shutdown_delay(tmp_path, monkey
     runner = FakeRunner().on("crictl ps", Result(0, json.dumps({"containers": CONTAINERS}))).on("crictl stop")
     static_pods.Containers(runner).stop_api_server_for("kube-apiserver")
     assert ended(runner) == [[grace, "b"]]
+
+
+@pytest.mark.parametrize("pod", ["clustermesh-apiserver-7d9c-x2x4z", "etcd-0"])
+def test_etcd_containers_of_other_pods_in_kube_system_are_not_stopped(pod: str) -> None:
+    other = container("etcd", identifier="other", uid="0b0c3f5e-7a11-4c52-9d3e-5f6a7b8c9d0e")
+    other["labels"]["io.kubernetes.pod.name"] = pod
+    listed = [other, container("etcd", identifier="static", uid="5f" * 16)]
+    runner = FakeRunner().on("crictl ps", Result(0, json.dumps({"containers": listed}))).on("crictl stop")
+    static_pods.Containers(runner).stop(["etcd"], 30)
+    assert ended(runner) == [["30", "static"]]

@@ -188,6 +188,11 @@ def test_stale_data_is_detected_from_the_crash_log(
     assert data_guard.data_problem(host.disk, "x") == (data_guard.STALE_DATA if outdated else "")
 
 
+def test_the_crash_of_another_etcd_pod_is_not_data_loss(tmp_path: Path) -> None:
+    log = f"{data_guard.POD_LOGS}/kube-system_etcd-0_0b0c3f5e-7a11-4c52-9d3e-5f6a7b8c9d0e/etcd/0.log"
+    assert data_guard.data_problem(Host(tmp_path).write(f"{WAL}/0.wal").write(log, PANIC).disk, "x") == ""
+
+
 def test_missing_data_is_reported_with_its_path(tmp_path: Path) -> None:
     assert data_guard.data_problem(Host(tmp_path).disk, "x") == "has no data in /var/lib/etcd/member/wal"
 
