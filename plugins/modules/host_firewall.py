@@ -100,8 +100,9 @@ def converge(module: AnsibleModule, runner: Runner, disk: Disk) -> Result:
     )
     warnings = []
     if params["state"] == "present":
+        previous = firewall.last_request(disk)
         steps = firewall.allow(known, disk, request, module.check_mode)
-        if steps and not module.check_mode and (blocked := firewall.still_blocked(runner, request)):
+        if steps and not module.check_mode and (blocked := firewall.still_blocked(runner, request, previous)):
             warnings.append(
                 f"W2953 other firewall rules still block cluster traffic, such as {', '.join(blocked[:3])}."
                 " Fix: remove or narrow the rules that deny it."

@@ -100,12 +100,21 @@ def prune(known: Sequence[Firewall], disk: Disk, request: Request | None, check_
     return steps
 
 
-def still_blocked(runner: Runner, request: Request) -> list[str]:
-    """The traffic from single hosts that the kernel's rules refuse, as with a deny rule that takes precedence."""
+def last_request(disk: Disk) -> Request | None:
+    record = _load(disk)
+    return record.request if record else None
+
+
+def still_blocked(runner: Runner, request: Request, previous: Request | None = None) -> list[str]:
+    """The traffic from single hosts that the kernel's rules refuse, as with a deny rule that takes precedence.
+
+    Each test reads the whole ruleset, so if the request has changed, only its new rules are tested.
+    """
+    tested = rules(previous) if previous and rules(previous) != rules(request) else set()
     chains = packet_filter.chains(runner)
     local = [one for one in network.addresses(runner) if one["interface"] in request["interfaces"]]
     blocked = []
-    for protocol, port, source in sorted(rule for rule in rules(request) if "/" not in rule.source):
+    for protocol, port, source in sorted(rule for rule in rules(request) - tested if "/" not in rule.source):
         packets = [
             packet_filter.Packet(protocol, port, source, one["address"], one["interface"])
             for one in local

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
 from ansible_collections.quorum.kubernetes.plugins.module_utils._host import network
-from ansible_collections.quorum.kubernetes.plugins.module_utils._network import ufw
+from ansible_collections.quorum.kubernetes.plugins.module_utils._network import firewall, packet_filter, ufw
 from ansible_collections.quorum.kubernetes.plugins.modules.host_firewall import converge
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import Host
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeModule, FakeRunner
@@ -34,3 +34,10 @@ def test_blocked_traffic_is_reported(
     runner = FakeRunner().on("ufw status", Result(0, "Status: active\n")).on("nft", Result(0, chains))
     result = converge(FakeModule({**request("10.0.0.2"), "state": "present"}), runner, host.disk)
     assert [line.split()[0] for line in result["warnings"]] == codes
+
+
+def test_adding_a_node_tests_only_its_traffic(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(network, "addresses", lambda _runner: [{"interface": "eth0", "address": "10.0.0.9"}])
+    monkeypatch.setattr(packet_filter, "refused_by", lambda _chains, _packet: "INPUT")
+    blocked = firewall.still_blocked(FakeRunner(), request("10.0.0.1", "10.0.0.2"), request("10.0.0.1"))
+    assert {one.split()[-1] for one in blocked} == {"10.0.0.2"}
