@@ -15,6 +15,7 @@ from typing import Callable
 
 from ...module_utils._core.addresses import canonical
 from ...module_utils._facts.model import HostFacts
+from ...module_utils._kubeadm.drift import flag_value
 from .._inventory.model import Inventory, parse_address
 from . import hardening
 from .endpoint import extra_sans
@@ -73,12 +74,16 @@ def _needs_tools_play(inventory: Inventory, host: str, host_facts: HostFacts | N
 
 
 def allowed_kubelet_ips(
-    inventory: Inventory, first_cp: HostFacts | None, node_ips_of: Callable[[str], list[str]]
+    inventory: Inventory,
+    facts: Mapping[str, HostFacts],
+    first_cp: HostFacts | None,
+    node_ips_of: Callable[[str], list[str]],
 ) -> dict[str, list[str]]:
     """The IPs allowed in each kubelet's serving certificate, by node name; {} if kubelets request none.
 
     `node_ips_of` returns a host's node IPs. For a node that is unreachable or not in the inventory, its InternalIP is
     used. A kubelet can forge that field, so an IP of another host, a Service or the API endpoint is rejected.
+    A kubelet without --node-ip selects its InternalIP itself, which is allowed too if the host has that address.
     """
     if not requests_certificates(inventory):
         return {}
@@ -95,6 +100,10 @@ def allowed_kubelet_ips(
         and _is_safe_address(inventory, address, reserved)
         and (name in inventory_ips or _is_safe_name(inventory, name, reserved))
     }
+    for host in facts.keys() & inventory.nodes:
+        name = inventory.node_name(host)
+        if not flag_value(facts[host].running_config.kubelet_flags, "node-ip"):
+            inventory_ips[name] = [*inventory_ips[name], *filter(facts[host].interface_of, trusted_ips.get(name, ()))]
     return trusted_ips | {name: ips for name, ips in inventory_ips.items() if ips}
 
 

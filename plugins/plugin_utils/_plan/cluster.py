@@ -395,7 +395,7 @@ class _Planner:
             "nodes": nodes,
             "runtime_classes": runtimes.classes(inventory, first) if self.is_build and not self.repair_only else None,
             "left_to_hand_over": final_steps if self.is_build else {},
-            "kubelets": addons.allowed_kubelet_ips(inventory, first, self._node_ips),
+            "kubelets": addons.allowed_kubelet_ips(inventory, facts, first, self._node_ips),
             "control_planes_take_pods": any(map(inventory.takes_pods, inventory.control_planes)),
             "hosts": {host: self._host_plan(host) for host in inventory.hosts},
             "rollout_order": self.rollout.order(),
