@@ -32,7 +32,7 @@ options:
     type: str
     default: ''
   pins:
-    description: Version patterns by package name. V(plan) fails if an update does not match its pattern.
+    description: Version patterns by package name. V(plan) and V(update) fail if an update does not match.
     type: dict
     default: {}
   repositories:
@@ -118,7 +118,7 @@ from ..module_utils._host_setup import patch_progress, probes
 from ..module_utils._host_setup.patching import REBOOT_POLICIES, Patch
 from ..module_utils._host_setup.rollout import Rollout
 from ..module_utils._host_setup.setup import Setup
-from ..module_utils._kubeadm import disk_facts
+from ..module_utils._kubeadm import disk_facts, node_name
 from ..module_utils._network import failover
 
 
@@ -182,11 +182,13 @@ def update(params: Params, patch: Patch, runner: Runner) -> Result:
         held = failover.held_endpoints(runner, patch.disk)
         failover.leave(runner, patch.disk, held, partial(probes.api_ready, params["virtual_endpoint"]))
     try:
-        changes = patch.update(partial(install_runtime, params, runner))
+        changes = patch.update(partial(install_runtime, params, runner), params["pins"])
     finally:
         if params["virtual_endpoint"]:
             failover.rejoin(runner)
     reboot = bool(patch.reboot_reason(bool(changes))) and not patch.no_reboot_reason()
+    if reboot:
+        node_name.pin(patch.disk)
     if reboot and params["probes"]["api_server_peers"]:
         Containers(runner).drain_api_server()
     return {**changed(changes), "reboot": reboot}

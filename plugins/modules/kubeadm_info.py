@@ -230,6 +230,10 @@ host:
       description: The arguments in C(KUBELET_EXTRA_ARGS) in the kubelet's environment file, without credentials.
       type: list
       elements: str
+    manager_policies:
+      description: The policies in the checkpoints of the kubelet's C(cpu) and C(memory) managers.
+      type: dict
+      version_added: 1.1.0
     missing_baseline:
       description: The steps of M(quorum.kubernetes.host_baseline) that would change this host.
       type: list

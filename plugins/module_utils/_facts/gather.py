@@ -38,6 +38,7 @@ from .._kubeadm import (
     disk_facts,
     host_state,
     kubelet_environment,
+    resource_managers,
 )
 from .._kubeadm.disk_facts import OnDisk
 from .._kubeadm.drift import Running
@@ -141,6 +142,7 @@ def host(runner: Runner, disk: Disk, options: Options) -> HostFacts:
                 "kubelet_extra_args",
                 lambda: kubelet_environment.extra_args(disk.read(os_family.of_host(disk).kubelet_environment)),
             ),
+            manager_policies=probe("manager_policies", lambda: resource_managers.recorded_policies(disk)),
             snapshot_timer=probe("snapshot_timer", lambda: disk.exists(paths.SNAPSHOT_TIMER)),
             timers=probe("timers", lambda: timers.fingerprints(runner, disk)),
             tools=probe("tools", lambda: disk.exists(paths.TOOLS)),

@@ -231,6 +231,7 @@ class HostFacts(KubeadmState):
     configuration: Running | Unknown | None = NOT_REPORTED  # None if the kubelet is not configured
     etcd_data: DataFacts | Unknown = NOT_REPORTED
     kubelet_extra_args: Sequence[str] | Unknown = NOT_REPORTED
+    manager_policies: Mapping[str, str] | Unknown = NOT_REPORTED
     snapshot_timer: bool | Unknown = NOT_REPORTED
     timers: Mapping[str, str] | Unknown = NOT_REPORTED
     tools: bool | Unknown = NOT_REPORTED

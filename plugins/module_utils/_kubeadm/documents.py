@@ -238,11 +238,13 @@ def _unless_overridden(generated: Sequence[ExtraArg], user_args: Sequence[ExtraA
 
 def _node_registration(settings: Settings, node: NodeSettings) -> Document:
     node_ip = [ExtraArg(name="node-ip", value=",".join(node.get("ips") or [node["ip"]]))] if node.get("ip") else []
+    # kubeadm omits this flag if the host name is the same, but the host name may change later.
+    own = [ExtraArg(name="hostname-override", value=node["name"]), *node_ip]
     registration: Document = {
         "name": node["name"],
         "criSocket": node.get("cri_socket") or CRI_SOCKET,
         "imagePullPolicy": "IfNotPresent",
-        "kubeletExtraArgs": [*_unless_overridden(node_ip, settings.kubelet_extra_args), *settings.kubelet_extra_args],
+        "kubeletExtraArgs": [*_unless_overridden(own, settings.kubelet_extra_args), *settings.kubelet_extra_args],
     }
     if (taints := node.get("taints")) is not None:
         registration["taints"] = list(taints)

@@ -30,6 +30,7 @@ MEMBER_UNSTARTED = "unstarted"  # etcd lists it with an empty name
 MEMBER_VOTER = "voter"
 
 MAX_LISTED_FILES = 4
+EMBEDDED_CERTIFICATE = f"{paths.KUBELET_CONF} embeds a client certificate instead of referring to the rotated one"
 
 
 def static_pods(has_content: Callable[[str], bool]) -> list[str]:
@@ -122,6 +123,8 @@ def _role(observed: Observed) -> str | None:
         f"{paths.PKI}/apiserver.crt",
         f"{paths.PKI}/sa.key",
     }
+    if observed.files.issuperset(paths.WORKER_FILES):
+        control_plane_files.remove(paths.ADMIN_CONF)  # administrators copy it to workers to run kubectl there
     if known_manifests(observed.manifests) or observed.files & control_plane_files or observed.etcd_data:
         return CONTROL_PLANE
     worker_files = {paths.KUBELET_CONF, paths.BOOTSTRAP_CONF, paths.CA_CERTIFICATE}
@@ -149,7 +152,7 @@ def _missing_file_reasons(observed: Observed, role: str | None) -> list[str]:
 def _unfinished_init_reasons(observed: Observed) -> list[str]:
     """Detect an unfinished kubeadm init, whose last phase replaces the embedded kubelet certificate with a path."""
     if observed.kubelet_conf_embedded and observed.rotates_certificates:
-        return [f"{paths.KUBELET_CONF} still embeds its initial certificate: kubeadm init did not finish"]
+        return [EMBEDDED_CERTIFICATE]
     return []
 
 

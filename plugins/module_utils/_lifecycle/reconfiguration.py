@@ -40,6 +40,7 @@ from .._kubeadm import (
     drift,
     kubelet_patch,
     manual_changes,
+    node_name,
     pod_manifest,
 )
 from .._kubeadm.control_plane_files import RELOAD, RESTART, WRITE, File
@@ -177,6 +178,7 @@ class Host:
             kubelet_patch.write(self._disk, desired.kubelet_patch)
         elif part == drift.KUBELET_FLAGS:
             # kubeadm writes this file during a join, and has no phase for it.
+            node_name.pin(self._disk)
             flags = drift.flags_text(self._disk.read(paths.KUBELET_FLAGS), desired.kubelet_args)
             self._update_kubelet(part, [["cp", self._command.config_path, paths.KUBELET_FLAGS]], flags)
         else:
@@ -370,6 +372,7 @@ class Host:
         new file and not know that the kubelet has not read it.
         """
         was_ready = self._verifier.node_is_ready()
+        node_name.pin(self._disk)
         with self._transaction(part, KUBELET_FILES[part]):
             self._run_script([*write, ["systemctl", "restart", KUBELET_UNIT]], config)
             self._verifier.kubelet(ready=was_ready)

@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from ...module_utils._kubeadm import drift
 from ...module_utils._kubeadm.host_state import COMPLETE
 from .._inventory.model import Inventory, Source
-from .._plan import bootstrap
+from .._plan import addons, bootstrap
 from . import unrendered
 from .common import Rule, about
 from .context import BUILD, Context
@@ -35,6 +35,14 @@ def check_unrendered_manifests(inventory: Inventory) -> Iterator[Finding]:
                 yield about(inventory, "W1152", name, *found, observed=path)
 
 
+def check_cloud_addresses(inventory: Inventory) -> Iterator[Finding]:
+    """Warn that kubelets request all addresses of their Node, including those that only the cloud provider knows."""
+    if bootstrap.cloud_flags(inventory) and addons.requests_certificates(inventory):
+        problem = "may give Nodes further addresses or DNS names, for which no kubelet serving certificate is approved"
+        fix = "check kubectl get csr; verify pending requests, and approve them with kubectl certificate approve"
+        yield about(inventory, "W1393", "kube_cloud_provider", problem, fix)
+
+
 def check_registered_nodes(context: Context) -> Iterator[Finding]:
     """Warn of nodes that joined without a cloud provider, because the kubelet sets the taint only at registration."""
     if context.purpose != BUILD or not bootstrap.cloud_flags(context.inventory):
@@ -47,5 +55,9 @@ def check_registered_nodes(context: Context) -> Iterator[Finding]:
             yield Finding("W1151", "node", "", problem, fix, host)
 
 
-RULES = (Rule("E1150", check_manifests), Rule("W1152", check_unrendered_manifests))
+RULES = (
+    Rule("E1150", check_manifests),
+    Rule("W1152", check_unrendered_manifests),
+    Rule("W1393", check_cloud_addresses),
+)
 HOST_RULES = (Rule("W1151", check_registered_nodes),)

@@ -27,6 +27,7 @@ from .context import BUILD, MAINTAIN, RESTORE, Context
 from .findings import Finding
 from .restore import rebuild
 
+_MAX_LISTED_NODES = 10
 _REBUILD_FIX = "build a new cluster and migrate the workloads"
 
 
@@ -262,7 +263,11 @@ def check_unknown_nodes(context: Context) -> Iterator[Finding]:
             yield Finding(
                 "E1361", "etcd", "", f"has unhealthy members that are not in the inventory: {', '.join(down)}", fix
             )
-        yield Finding("W1027", "cluster", "", f"has nodes that are not in the inventory: {', '.join(extra)}", fix)
+        listed = ", ".join(extra[:_MAX_LISTED_NODES])
+        if len(extra) > _MAX_LISTED_NODES:
+            listed += f" and {len(extra) - _MAX_LISTED_NODES} more (kubectl get nodes)"
+            fix = advise(Route(HostAction.ADD_TO_INVENTORY.of("these nodes"), when="to manage or to remove them"))
+        yield Finding("W1027", "cluster", "", f"has nodes that are not in the inventory: {listed}", fix)
 
 
 def check_image_repository(context: Context) -> Iterator[Finding]:

@@ -42,6 +42,7 @@
     - name: Host | Install the updates
       quorum.kubernetes.host_patch:
         step: update
+        pins: "{{ patch_pins }}"
         containerd_version: "{{ __patch_containerd_version }}"
         reboot: "{{ patch_reboot }}"
         controller_boot_id: "{{ __patch_controller_boot_id }}"

@@ -13,6 +13,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors imp
 from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm import documents
 
 NODE = {"name": "cp1", "ip": "10.0.0.11", "control_plane": True, "taints": []}
+PINNED_NAME = {"name": "hostname-override", "value": NODE["name"]}
 SETTINGS: dict[str, Any] = {"version": "1.37.1", "endpoint": "10.0.0.100:6443", "node": NODE}
 
 
@@ -24,7 +25,10 @@ def by_kind(settings: dict[str, Any], kind: str = "init") -> dict[str, Any]:
 def test_the_kubelet_has_every_address_of_its_node_and_the_api_server_the_first(kind: str) -> None:
     node = NODE | {"ips": ["10.0.0.11", "fd00::11"]}
     document = by_kind(SETTINGS | {"node": node}, kind)[f"{kind.capitalize()}Configuration"]
-    assert document["nodeRegistration"]["kubeletExtraArgs"] == [{"name": "node-ip", "value": "10.0.0.11,fd00::11"}]
+    assert document["nodeRegistration"]["kubeletExtraArgs"] == [
+        PINNED_NAME,
+        {"name": "node-ip", "value": "10.0.0.11,fd00::11"},
+    ]
     endpoint = document.get("localAPIEndpoint") or document["controlPlane"]["localAPIEndpoint"]
     assert endpoint["advertiseAddress"] == "10.0.0.11"
 
@@ -38,7 +42,7 @@ def test_init_with_defaults() -> None:
                 "name": "cp1",
                 "criSocket": "unix:///run/containerd/containerd.sock",
                 "imagePullPolicy": "IfNotPresent",
-                "kubeletExtraArgs": [{"name": "node-ip", "value": "10.0.0.11"}],
+                "kubeletExtraArgs": [PINNED_NAME, {"name": "node-ip", "value": "10.0.0.11"}],
                 "taints": [],
             },
             "localAPIEndpoint": {"advertiseAddress": "10.0.0.11", "bindPort": 6443},
@@ -135,7 +139,7 @@ def test_merge_does_not_copy_the_template_engine_that_ansibles_containers_hold()
 def test_the_users_kubelet_arguments_win_over_node_ip_and_keep_their_order() -> None:
     user = [{"name": "v", "value": "4"}, {"name": "node-ip", "value": "10.0.0.11,fd00::11"}]
     found = by_kind(dict(SETTINGS, kubelet_extra_args=user))
-    assert found["InitConfiguration"]["nodeRegistration"]["kubeletExtraArgs"] == user
+    assert found["InitConfiguration"]["nodeRegistration"]["kubeletExtraArgs"] == [PINNED_NAME, *user]
 
 
 @pytest.mark.parametrize(

@@ -81,7 +81,7 @@ def test_the_ca_keys_may_be_external() -> None:
 def test_an_init_that_did_not_reach_its_last_phase_is_partial() -> None:
     current = classify(replace(CONTROL_PLANE, kubelet_conf_embedded=True))
     assert current.state == host_state.PARTIAL
-    assert "kubeadm init did not finish" in current.reasons[0]
+    assert current.reasons == (host_state.EMBEDDED_CERTIFICATE,)
 
 
 def test_a_kubelet_that_does_not_rotate_keeps_its_first_certificate() -> None:
@@ -143,3 +143,8 @@ def test_manifests_are_distinguished() -> None:
     names = ("etcd.yaml", "kube-apiserver.yaml.bak", ".hidden", "my-proxy.yaml")
     assert host_state.known_manifests(names) == ("etcd.yaml",)
     assert host_state.unknown_manifests(names) == ("kube-apiserver.yaml.bak", "my-proxy.yaml")
+
+
+def test_a_copy_of_admin_conf_does_not_make_a_worker_a_partial_control_plane() -> None:
+    current = classify(replace(WORKER, files=WORKER.files | {paths.ADMIN_CONF}))
+    assert (current.state, current.role) == (host_state.COMPLETE, host_state.WORKER)

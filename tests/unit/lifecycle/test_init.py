@@ -48,7 +48,7 @@ def test_a_complete_host_is_left_alone() -> None:
 
 
 def test_resuming_must_be_allowed() -> None:
-    with pytest.raises(QuorumError, match=r"E2110 .*kubeadm init did not finish"):
+    with pytest.raises(QuorumError, match=r"E2110 .*embeds a client certificate"):
         plan(UNFINISHED, clean=False)
 
 

@@ -30,5 +30,5 @@ def test_a_node_has_its_own_settings() -> None:
     (join,) = made.plan()["hosts"]["w1"]["documents"]
     registration = join["nodeRegistration"]
     assert registration["name"] == "w1"
-    assert [one["name"] for one in registration["kubeletExtraArgs"]] == ["node-ip", "v"]
+    assert [one["name"] for one in registration["kubeletExtraArgs"]] == ["hostname-override", "node-ip", "v"]
     assert "controlPlane" not in join

@@ -50,6 +50,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.cases import (
     renewal,
     restore,
     rotation,
+    running_nodes,
     secrets,
     security,
     sources,
@@ -118,6 +119,7 @@ FILES = (
     control_plane_files,
     encryption,
     security,
+    running_nodes,
 )
 
 BY_FILE = {module.__name__.rpartition(".")[2]: module for module in FILES}

@@ -40,6 +40,13 @@ spec: {token: "ENC[AES256_GCM,data:eA==]"}
 WRONG = [
     Case("E1150", helm_values, MANIFESTS, "/site/values.yaml", fix=unset(MANIFESTS)),
     Case("W1151", value(CLOUD, "external"), "cp1", "providerID", deployed, unset(CLOUD)),
+    Case(
+        "W1393",
+        both(value(CLOUD, "external"), value("kube_addons", ["metrics-server"])),
+        CLOUD,
+        "csr",
+        fix=unset("kube_addons"),
+    ),
     unrendered("cloud.yaml.j2", "kind: ConfigMap\ndata: {a: '{{ zone }}'}", "template"),
     unrendered("cloud.yaml", "kind: Secret\nstringData: {a: '{{ token | trim }}'}", "template"),
     unrendered("issuer.yaml", "kind: Issuer\nspec: {a: '{{ vault_token }}'}", "template"),
