@@ -69,6 +69,7 @@ from . import (
     sources,
     stale_keys,
     takeover,
+    unapplied,
     unfinished,
     unknown_facts,
     upgrade,
@@ -130,6 +131,7 @@ _CHANGE_RULES: tuple[Rule[Context], ...] = (
     *dns.HOST_RULES,
     *bootstrap.HOST_RULES,
     *takeover.CHANGE_RULES,
+    *unapplied.HOST_RULES,
     *control_plane_files.HOST_RULES,
     *encryption.CHANGE_RULES,
 )
