@@ -10,6 +10,7 @@ from typing import cast
 
 from ...module_utils._core import versions
 from ...module_utils._core.addresses import etcd_client_url, etcd_peer_url
+from ...module_utils._drain.batches import ZONE
 from ...module_utils._etcd.release import default_version
 from ...module_utils._facts.model import HostFacts
 from ...module_utils._kubeadm import drift
@@ -350,6 +351,7 @@ class _Planner:
         can_query = first is not None and first.state != PARTIAL and not repair.is_locked_out(first)
         intact_nodes = set(map(inventory.node_name, self.intact))
         to_label = [node for node in nodes if node["name"] not in intact_nodes]
+        zones = {node["name"]: node["labels"].get(ZONE) for node in (first.cluster_nodes if first else ())}
         final_steps = handover.final_steps(to_label, changed_nodes, first, facts.get(admin_host), self.is_new)
         return {
             "first_control_plane": self.first_host,
@@ -360,6 +362,7 @@ class _Planner:
             "restore_keep_etcd": inventory.flag("kube_restore_keep_etcd"),
             "unreachable": [],  # only the action plugin can tell them from the hosts that were not queried
             "upgrade_batch": inventory.text("kube_upgrade_batch"),
+            "zones": {host: zone for host in inventory.nodes if (zone := zones.get(inventory.node_name(host)))},
             "own_variables": sorted(
                 {name for host in inventory.values for name in inventory.strings("kube_own_variables", host)}
             ),

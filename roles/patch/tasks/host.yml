@@ -15,8 +15,10 @@
     state: drained
     empty_dir: "{{ patch_empty_dir }}"
     unmanaged: "{{ patch_unmanaged }}"
+    allow_downtime: "{{ patch_allow_downtime }}"
     timeout: "{{ patch_drain_timeout }}"
   delegate_to: "{{ quorum_plan.first_control_plane }}"
+  throttle: 4  # limits the memory used on the control plane
   when: __patch_step.drain
 
 - name: Host | Run the after_drain hooks
