@@ -30,6 +30,7 @@ MEMBER_UNSTARTED = "unstarted"  # etcd lists it with an empty name
 MEMBER_VOTER = "voter"
 
 MAX_LISTED_FILES = 4
+MISSING_FILES = "missing files"
 EMBEDDED_CERTIFICATE = f"{paths.KUBELET_CONF} embeds a client certificate instead of referring to the rotated one"
 
 
@@ -146,7 +147,7 @@ def _missing_file_reasons(observed: Observed, role: str | None) -> list[str]:
         return []
     listed = ", ".join(missing[:MAX_LISTED_FILES])
     more = f" and {len(missing) - MAX_LISTED_FILES} more" if len(missing) > MAX_LISTED_FILES else ""
-    return [f"missing files: {listed}{more}"]
+    return [f"{MISSING_FILES}: {listed}{more}"]
 
 
 def _unfinished_init_reasons(observed: Observed) -> list[str]:

@@ -12,7 +12,7 @@ from ...module_utils._core.advice import Route, Run, advise
 from ...module_utils._facts.model import HostFacts
 from ...module_utils._facts.records import Unknown
 from ...module_utils._kubeadm import drift, kubelet_environment, node_name, resource_managers
-from ...module_utils._kubeadm.host_state import COMPLETE, EMBEDDED_CERTIFICATE, PARTIAL
+from ...module_utils._kubeadm.host_state import COMPLETE, EMBEDDED_CERTIFICATE, MISSING_FILES
 from .._inventory.model import split_list
 from .._inventory.values import show
 from .._plan import bootstrap, node_settings
@@ -23,7 +23,7 @@ from .scope import AFTER_RESTORE
 
 CONFIRM_REJOIN = "kube_confirm_rejoin"
 _USE_ROTATED_CERTIFICATE = (
-    "in kubelet.conf, replace client-certificate-data and client-key-data with client-certificate and client-key, "
+    "replace client-certificate-data and client-key-data in kubelet.conf with client-certificate and client-key, "
     f"both set to {paths.KUBELET_CERTIFICATE}, and restart the kubelet"
 )
 
@@ -36,13 +36,15 @@ def check_ready_nodes_stay(context: Context) -> Iterator[Finding]:
     confirmed = split_list(context.inventory.text(CONFIRM_REJOIN))
     for host, facts in context.joining():
         name = facts.node_name or context.inventory.node_name(host)
-        is_reset = facts.state == PARTIAL and not facts.leftovers and host not in context.delegates
+        # The other reasons for a reset are a missing Node and a broken etcd member.
+        has_wrong_files = any(reason.startswith((MISSING_FILES, EMBEDDED_CERTIFICATE)) for reason in facts.reasons)
+        is_reset = has_wrong_files and host not in context.delegates
         is_in_service = name in ready and not _kubelet_is_stopped(facts)
         if is_reset and is_in_service and host not in confirmed and not _needs_new_member(context, host, name):
             problem = f"is Ready, but would be reset without a drain to join again ({'; '.join(facts.reasons)})"
             repair = _USE_ROTATED_CERTIFICATE if EMBEDDED_CERTIFICATE in facts.reasons else "restore the missing files"
             fix = advise(
-                Route(when=repair),
+                Route(Run("cluster"), when=f"after you {repair}"),
                 Route(Run("cluster", {CONFIRM_REJOIN: host}), when="to reset it after kubectl drain"),
                 Route(Run("cluster", limit=f"!{host}"), when="to leave it as it is"),
             )

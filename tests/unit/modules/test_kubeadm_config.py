@@ -33,7 +33,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils._lifecycle impor
 from ansible_collections.quorum.kubernetes.plugins.module_utils._lifecycle.kube_proxy import RESTARTED_AT
 from ansible_collections.quorum.kubernetes.plugins.module_utils._pki import kubeconfigs
 from ansible_collections.quorum.kubernetes.plugins.modules import kubeadm_config as module
-from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import KUBELET_CONF, Host
+from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import FIRST_KUBELET_CONF, KUBELET_CONF, Host
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeClock, FakeRunner, read_yaml
 from ansible_collections.quorum.kubernetes.tests.unit.pki.test_x509 import WITH_NAMES
 
@@ -333,6 +333,16 @@ def test_kubelet_flags_are_written_idempotently(fake: Fake) -> None:
     assert fake.change(flags={"v": "4"})["changed"] is False
     assert fake.change()["changes"] == {"kubeadm-flags.env": ["- --v=4"]}
     assert fake.host.disk.read(paths.KUBELET_FLAGS) == FLAGS
+
+
+@pytest.mark.parametrize(
+    ("change", "pinned"), [({}, False), ({"flags": {"v": "4"}}, True), ({"node": {"maxPods": 50}}, True)]
+)
+def test_the_node_name_is_pinned_only_if_the_kubelet_restarts(fake: Fake, change: dict, pinned: bool) -> None:
+    fake.host.write(paths.KUBELET_CONF, FIRST_KUBELET_CONF)
+    fake.change(**change)
+    assert ("--hostname-override=cp1" in fake.host.disk.read(paths.KUBELET_FLAGS)) == pinned
+    assert fake.change(**change)["changed"] is False
 
 
 def test_invalid_kubelet_flag_is_rolled_back(fake: Fake) -> None:

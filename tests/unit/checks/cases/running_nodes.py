@@ -37,6 +37,10 @@ def last_member(**status: object) -> Change:
     return lambda made: next(clusters(made))["etcd"]["members"][-1].update(status)
 
 
+def after_restore(made: World) -> None:
+    made.raw.deferred = {"operation": "after_restore"}
+
+
 def confirm(host: str) -> Change:
     return value("kube_confirm_rejoin", host)
 
@@ -75,6 +79,7 @@ RIGHT = {
     "a killed join that left its bootstrap kubeconfig": lambda: changed(
         deployed, fact("w1", "kubeadm", "state", "partial"), fact("w1", "kubeadm", "leftovers", [paths.BOOTSTRAP_CONF])
     ),
+    "a damaged node after a restore": lambda: changed(deployed, EMBEDDED, after_restore),
     "a damaged node that is NotReady": lambda: changed(deployed, EMBEDDED, not_ready),
     "a new host name on a node whose name is pinned": lambda: changed(
         deployed, RENAMED, fact("w1", "configuration", "kubelet_flags", ["--hostname-override=w1"])
