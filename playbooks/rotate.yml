@@ -54,6 +54,19 @@
   vars:
     __stage: trust
 
+- name: Pause until external verifiers have the new service account key
+  hosts: "{{ groups['quorum_first'] if __next_stage | default('') == 'jwks' else [] }}"
+  gather_facts: false
+  become: true
+  any_errors_fatal: true
+  vars:
+    __next_stage: *next_stage
+  tasks:
+    - name: Explain the pause
+      ansible.builtin.include_role:
+        name: quorum.kubernetes.rotate
+        tasks_from: jwks
+
 - name: Sign, encrypt and authenticate with the new keys
   ansible.builtin.import_playbook: steps/rotation_stage.yml
   vars:

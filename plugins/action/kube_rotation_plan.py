@@ -27,6 +27,7 @@ class ActionModule(ControllerAction):
         "names": {"type": "str", "default": ""},
         "confirmed": {"type": "bool", "default": False},
         "abandon": {"type": "bool", "default": False},
+        "jwks_pause": {"type": "str", "choices": ["auto", "always", "never"], "default": "never"},
     }
 
     def execute(self, task_vars: TaskVars) -> Result:
@@ -49,16 +50,22 @@ class ActionModule(ControllerAction):
             entries = inventory.mapping(authority.VARIABLE).items()
             supplied = {name: fingerprint(authority.normalize(entry).certificate) for name, entry in entries}
             order = planner.Order(
-                split_list(arguments["names"]), arguments["confirmed"], arguments["abandon"], supplied
+                split_list(arguments["names"]),
+                arguments["confirmed"],
+                arguments["abandon"],
+                supplied,
+                arguments["jwks_pause"],
+                inventory.text("kube_backup_repository"),
             )
             plan = planner.next_step(cluster, order)
         except QuorumError as error:
             return {"failed": True, "msg": str(error), "code": error.code}
         lines = planner.describe(cluster, order, plan)
         return {
-            "changed": self._task.check_mode and plan.stage != planner.PAUSE,
+            "changed": self._task.check_mode and plan.stage not in planner.PAUSES,
             "plan": records.to_json(plan),
             "lines": lines,
+            "warnings": planner.warnings(cluster, order, plan),
         }
 
 

@@ -59,6 +59,13 @@ options:
     description: The last stage that an abandoned rotation skips. Used with V(abandon).
     type: str
     choices: [trust, serve, verify]
+  scan_etcd:
+    description:
+      - Whether V(request), V(distrust) and V(verify) read all Secrets from etcd to check their encryption key.
+      - One control plane must do so in each of these steps.
+    type: bool
+    default: true
+    version_added: 1.1.0
   timeout:
     description: Seconds to wait for each component.
     type: int
@@ -180,6 +187,7 @@ def main() -> None:
             "is_etcd_host": {"type": "bool", "default": False},
             "journal": {"type": "dict"},
             "resume_after": {"type": "str", "choices": [stages.TRUST, stages.SERVE, stages.VERIFY]},
+            "scan_etcd": {"type": "bool", "default": True},
             "timeout": {"type": "int", "default": 300},
         },
         required_if=[
@@ -191,7 +199,8 @@ def main() -> None:
         supports_check_mode=True,
     )
     runner, disk = SubprocessRunner(), Disk()
-    host = Host(disk, OpenSsl(runner, paths.ROTATION), Components(runner, disk, module.params["timeout"]))
+    components = Components(runner, disk, module.params["timeout"])
+    host = Host(disk, OpenSsl(runner, paths.ROTATION), components, module.params["scan_etcd"])
     finish(module, lambda: run(module.params, module.check_mode, host))
 
 

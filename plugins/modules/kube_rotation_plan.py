@@ -28,6 +28,14 @@ options:
     description: Whether to return to the old keys.
     type: bool
     default: false
+  jwks_pause:
+    description:
+      - Whether to pause before a new service account key signs tokens, unless the rotation is O(confirmed).
+      - V(auto) pauses if the URL of the issuer or its JWKS is not one of the API server.
+    type: str
+    choices: [auto, always, never]
+    default: never
+    version_added: 1.1.0
 """
 
 EXAMPLES = r"""
@@ -48,11 +56,12 @@ plan:
   returned: success
   type: dict
   contains:
-    stage: {type: str, description: "A step of M(quorum.kubernetes.kube_rotation), or V(pause)."}
+    stage: {type: str, description: "A step of M(quorum.kubernetes.kube_rotation), or a pause: V(jwks) or V(pause)."}
     names: {type: list, elements: str, description: "The keys that are rotated."}
     hosts: {type: list, elements: str, description: "The hosts that have not finished the stage, in rollout order."}
     one_by_one: {type: int, description: "How many of these go one at a time. The others go in batches."}
     restarts: {type: dict, description: "The components that restart, by host."}
+    scanner: {type: str, description: "The control plane that checks the Secrets in etcd.", version_added: 1.1.0}
     started: {type: bool, description: "Whether a host has started the stage."}
     abandoned: {type: bool, description: "Whether the cluster returns to the old keys."}
     resume_after: {type: str, description: "The last stage that an abandoned rotation skips."}

@@ -15,6 +15,7 @@ description:
     connections is kept.
   - Updates the addresses of nodes that have moved. A new kubelet would otherwise report the old one as the IP of its
     host network pods.
+  - Lets all nodes renew their certificates again, if the data is from the middle of a CA rotation.
   - Runs on a control plane and uses its own API server, because the load balancers may not be set up yet.
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 options:
@@ -82,12 +83,14 @@ from ..module_utils._api.kubectl import Kubectl
 from ..module_utils._api.nodes import summary
 from ..module_utils._api.schema import Node, NodeAddress
 from ..module_utils._core.disk import Disk
-from ..module_utils._core.module import Result, finish
+from ..module_utils._core.errors import QuorumError
+from ..module_utils._core.module import Result, finish, warn
 from ..module_utils._core.runner import SubprocessRunner
 from ..module_utils._core.threads import parallel
 from ..module_utils._core.waiter import wait_until
 from ..module_utils._host import tcp
 from ..module_utils._kubeadm.cluster_facts import own_api_server
+from ..module_utils._rotation import renewals
 
 KUBELET_PORT = 10250
 REQUEST_SECONDS = 30
@@ -139,6 +142,16 @@ def unregistered(names: Sequence[str], nodes: Mapping[str, Node]) -> list[str]:
     ]
 
 
+def release_renewals(kubectl: Kubectl) -> list[str]:
+    """A restore ends a rotation. Admission webhooks may still be down, which must not stop it."""
+    try:
+        return renewals.release(kubectl)
+    except QuorumError as error:
+        fix = f"delete the ClusterRoleBinding {renewals.BINDING}, then run cluster.yml, which recreates it"
+        warn(f"W2923 new nodes may be unable to renew their certificates: {error.problem}. Fix: {fix}")
+        return []
+
+
 def run(params: Params, kubectl: Kubectl, check_mode: bool, connect: Connect = tcp.connect) -> Result:
     def read() -> dict[str, Node]:
         return {node["metadata"]["name"]: node for node in kubectl.nodes()}
@@ -146,6 +159,7 @@ def run(params: Params, kubectl: Kubectl, check_mode: bool, connect: Connect = t
     nodes = read()
     deleted = departed(nodes, params["nodes"], connect)
     moved = {name: new for name, node in nodes.items() if (new := new_addresses(node, params["nodes"].get(name, ())))}
+    released = [] if check_mode else release_renewals(kubectl)
     if not check_mode:
         kubectl.delete("node", deleted)
         for name, addresses in moved.items():
@@ -155,7 +169,7 @@ def run(params: Params, kubectl: Kubectl, check_mode: bool, connect: Connect = t
     nodes = wait_until(read, partial(unregistered, params["restarted"]), params["timeout"], "E2222", fix)
     stale = [name for name, node in nodes.items() if has_stale_bridge(node, params["bridges"].get(name, ()))]
     result: Result = {
-        "changed": bool(deleted or moved),
+        "changed": bool(deleted or moved or released),
         "deleted": deleted,
         "registered": list(nodes),
         "stale_bridges": stale,

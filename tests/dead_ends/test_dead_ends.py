@@ -3,10 +3,11 @@
 """From every state that three events can cause, the printed advice leads to a healthy cluster."""
 
 import pytest
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.advice import Run
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._plan import state
 
-from tests.support.recovery import preflight, printed, sequences
-from tests.support.recovery.model import EXTERNAL, LAYOUTS, STACKED
+from tests.support.recovery import events, preflight, printed, sequences
+from tests.support.recovery.model import EXTERNAL, LAYOUTS, STACKED, initial
 from tests.support.recovery.search import Search
 
 
@@ -42,8 +43,18 @@ def test_no_dead_end(search, layout):
 )
 def test_search_finds_the_dead_ends_of_a_cluster_yml_that_refuses_repairs(search, monkeypatch, layout, sequence):
     monkeypatch.setitem(state.TABLE, "cluster", (state.Permission.RUN, *[state.Permission.REFUSE] * 3))
-    cluster = next(cluster for cluster, events in search.states(layout, depth=2).items() if events == sequence)
+    cluster = next(cluster for cluster, names in search.states(layout, depth=2).items() if names == sequence)
     assert "circles" in search.dead_end(cluster)
+
+
+@pytest.mark.parametrize("layout", LAYOUTS)
+def test_no_dead_end_during_the_jwks_pause(search, layout):
+    run = Run("rotate", {"kube_rotate": "all", "kube_rotate_jwks_pause": "always"})
+    paused = search.simulate(initial(layout), run).state
+    assert paused["cp1"].journal.finished == "trust"
+    for event in events.possible(paused):
+        for name, cluster in search.outcomes(paused, event):
+            assert search.dead_end(cluster) == "", name
 
 
 def test_seed_repeats_its_sequence():

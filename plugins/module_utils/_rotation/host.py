@@ -32,6 +32,7 @@ class Inspection:
     fingerprints: Mapping[str, str] = field(default_factory=dict)
     has_private: Sequence[str] = ()
     obstacles: Mapping[str, str] = field(default_factory=dict)
+    external_issuer: str = ""
 
 
 @dataclass(frozen=True)
@@ -57,6 +58,7 @@ def inspect(disk: Disk) -> Inspection:
         fingerprints={name: fingerprint(pair.public) for name, pair in keys.items()},
         has_private=[name for name, pair in keys.items() if pair.private],
         obstacles=dict(layout.obstacles(disk)),
+        external_issuer=layout.external_issuer(disk),
     )
 
 
@@ -65,6 +67,7 @@ class Host:
     disk: Disk
     openssl: OpenSsl
     components: Components
+    scans_secrets: bool = True  # all control planes share one etcd, so one of them is enough
 
     @property
     def _store(self) -> Store:
@@ -76,7 +79,7 @@ class Host:
         if journal and journal.has_started(stages.TRUST):
             raise QuorumError("E2915", stages.status([journal]), "run rotate.yml to finish it")
         old = layout.read(self.disk, names)
-        if stages.ENCRYPTION in old:
+        if stages.ENCRYPTION in old and self.scans_secrets:
             proof.require_rewritten(self.disk, old[stages.ENCRYPTION], "run cluster.yml, which finishes the encryption")
         self._store.create()
         old = {name: pair for name, pair in old.items() if name not in ISSUERS or self._is_signed(name, pair, old)}
@@ -112,7 +115,7 @@ class Host:
         journal, kept, dropped = self._store.journal, self._store.kept, self._store.dropped
         if not _is_due(journal, stage):
             return []
-        if stage == stages.DISTRUST and stages.ENCRYPTION in kept and not journal.interrupted:
+        if stage == stages.DISTRUST and stages.ENCRYPTION in kept and self.scans_secrets and not journal.interrupted:
             proof.require_rewritten(self.disk, kept[stages.ENCRYPTION])
         if stage == stages.DISTRUST:
             authorities.retire(self.disk, [dropped[name].public for name in stages.AUTHORITIES if name in dropped])
@@ -133,8 +136,11 @@ class Host:
     def verify(self) -> list[str]:
         """Prove that the dropped keys are refused, and keep the encryption key, which older snapshots need."""
         _is_due(self._store.journal, stages.VERIFY)
-        dropped = self._store.dropped
-        proofs = proof.prove(self.disk, self.openssl, layout.read(self.disk, self._store.journal.names), dropped)
+        kept, dropped = layout.read(self.disk, self._store.journal.names), self._store.dropped
+        proofs = proof.prove(self.disk, self.openssl, kept, dropped)
+        if stages.ENCRYPTION in kept and self.scans_secrets:
+            proof.require_rewritten(self.disk, kept[stages.ENCRYPTION])
+            proofs.append(f"no Secret in etcd uses the retired {stages.ENCRYPTION}")
         if key := dropped.get(stages.ENCRYPTION):
             self._store.write(
                 {f"{secret_encryption.PATH}.{key.public}": secret_encryption.Config(key.private, True).text}

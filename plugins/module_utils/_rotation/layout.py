@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import base64
 import posixpath
+import re
 from collections.abc import Collection, Iterator, Mapping
 from typing import NamedTuple
 
@@ -33,6 +34,7 @@ _SERVING = ("apiserver", KUBELET_SERVER)
 SIGNER = f"{paths.ROTATION}/signer.crt"
 _SIGNER_FLAG = "--cluster-signing-cert-file="
 _CONTROLLER_MANAGER = paths.manifest(stages.CONTROLLER_MANAGER)
+_ISSUER_URL = re.compile(r"--service-account-(?:issuer|jwks-uri)=(https://(\[[^]]+\]|[\w.-]+)[^\s'\"]*)")
 
 # The flags that must point at the public or private file of a key or certificate.
 _FLAGS = (
@@ -123,6 +125,16 @@ def obstacles(disk: Disk) -> Iterator[tuple[str, str]]:
     for name in (SERVICE_ACCOUNT, *stages.AUTHORITIES):
         if name in found and len(x509.pem_blocks(disk.read(found[name].public))) != 1:
             yield name, f"{found[name].public} must contain exactly one PEM block"
+
+
+def external_issuer(disk: Disk) -> str:
+    """The URL of the service account issuer or its JWKS, unless the API server itself serves both."""
+    urls = _ISSUER_URL.findall(disk.read(paths.API_SERVER_MANIFEST))
+    certificate = disk.read(f"{paths.PKI}/apiserver.crt")
+    own = x509.alternative_names(certificate) if urls and certificate else []
+    return next(
+        (url for url, host in urls if not (host.strip("[]") in own or host.startswith("kubernetes.default"))), ""
+    )
 
 
 def desired_files(disk: Disk, stage: str, kept: Mapping[str, Pair], dropped: Mapping[str, Pair]) -> dict[str, str]:

@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
@@ -14,7 +15,7 @@ from .host import Inspection
 from .stages import ABANDON, CLEANUP, DISTRUST, PREPARE, SERVE, SWITCH, TRUST, VERIFY, Journal
 from .stale import Journals
 
-PAUSE = "pause"
+JWKS, PAUSE = PAUSES = ("jwks", "pause")  # before `switch`, and before `serve`
 THIRD_MEMBER = "a host for a third etcd member"  # stands for a host name in advice
 _REPAIR = Run("cluster")
 _FINISH = Route(Run("rotate"), when="to finish it")
@@ -34,6 +35,8 @@ class Order:
     confirmed: bool = False
     abandon: bool = False
     authorities: Mapping[str, str] = field(default_factory=dict)
+    jwks_pause: str = "auto"
+    repository: str = ""  # to which backups are uploaded
 
 
 @dataclass(frozen=True)
@@ -56,6 +59,13 @@ class Cluster:
         hosts = stages.participants(names, self.etcd_hosts, self.control_planes, self.workers)
         return [host for host in hosts if host not in self.hosts or self.hosts[host].components]
 
+    def first_control_plane(self, hosts: Iterable[str]) -> str:
+        return next((host for host in hosts if host in self.control_planes), "")
+
+    @property
+    def external_issuer(self) -> str:
+        return max((report.external_issuer for report in self.hosts.values()), default="")
+
 
 @dataclass(frozen=True)
 class Plan:
@@ -69,6 +79,7 @@ class Plan:
     one_by_one: int = 0
     started: bool = False
     restarts: Mapping[str, Sequence[str]] = field(default_factory=dict)
+    scanner: str = ""
 
 
 def next_step(cluster: Cluster, order: Order) -> Plan:
@@ -97,7 +108,17 @@ def next_step(cluster: Cluster, order: Order) -> Plan:
     stage = min((journals[host].next_stage for host in hosts), key=stages.STAGES.index)
     if stage == SERVE and not (order.confirmed or furthest.has_started(SERVE)):
         return Plan(PAUSE, names, [], abandoned)
-    return replace(_rollout(cluster, stage, names, {host: journals[host] for host in hosts}), abandoned=abandoned)
+    plan = replace(_rollout(cluster, stage, names, {host: journals[host] for host in hosts}), abandoned=abandoned)
+    if stage == SWITCH and _needs_jwks(cluster, order, plan) and not order.confirmed:
+        return Plan(JWKS, names, [])
+    return plan
+
+
+def _needs_jwks(cluster: Cluster, order: Order, plan: Plan) -> bool:
+    """Whether verifiers outside the cluster may lack a service account key that is yet to sign its first token."""
+    is_ahead = plan.stage in (PREPARE, TRUST, JWKS) or (plan.stage == SWITCH and not plan.started)
+    has_copies = order.jwks_pause == "always" or (order.jwks_pause == "auto" and bool(cluster.external_issuer))
+    return stages.SERVICE_ACCOUNT in plan.names and is_ahead and has_copies and not plan.abandoned
 
 
 def _rollout(cluster: Cluster, stage: str, names: Sequence[str], journals: Mapping[str, Journal]) -> Plan:
@@ -110,7 +131,8 @@ def _rollout(cluster: Cluster, stage: str, names: Sequence[str], journals: Mappi
     if _has_two_members(cluster) and any(stages.ETCD in components for components in restarts.values()):
         raise QuorumError("E2918", f"the stage '{stage}' cannot start: {_TWO_MEMBERS}", _add_member(cluster))
     started = any(journal.has_started(stage) for journal in journals.values())
-    return Plan(stage, names, hosts, one_by_one=one_by_one, started=started, restarts=restarts)
+    scanner = cluster.first_control_plane(hosts)
+    return Plan(stage, names, hosts, one_by_one=one_by_one, started=started, restarts=restarts, scanner=scanner)
 
 
 def _resume_after(journals: Sequence[Journal]) -> str:
@@ -141,7 +163,8 @@ def _start(cluster: Cluster, order: Order, asked: Sequence[str]) -> Plan:
             raise QuorumError("E2919", f"{name} cannot be rotated: {reason}", _do_without(cluster, names, name))
     if stages.ETCD_CA in names and _has_two_members(cluster):
         raise QuorumError("E2919", f"{stages.ETCD_CA} cannot be rotated: {_TWO_MEMBERS}", _add_member(cluster))
-    return Plan(PREPARE, names, cluster.participants(names))
+    hosts = cluster.participants(names)
+    return Plan(PREPARE, names, hosts, scanner=cluster.first_control_plane(hosts))
 
 
 def _present(cluster: Cluster) -> set[str]:
@@ -223,7 +246,7 @@ def _require_hosts(cluster: Cluster, names: Sequence[str]) -> None:
 
 def describe(cluster: Cluster, order: Order, plan: Plan) -> list[str]:
     """The remaining stages, and what each of them restarts."""
-    first = {PAUSE: SERVE, ABANDON: Journal("", plan.names, plan.resume_after or PREPARE).next_stage}
+    first = {JWKS: SWITCH, PAUSE: SERVE, ABANDON: Journal("", plan.names, plan.resume_after or PREPARE).next_stage}
     roles = dict(zip(("kept", "dropped"), ("old", "new") if plan.abandoned else ("new", "old")))
     lines = [f"{'Abandon the rotation of' if plan.abandoned else 'Rotate'} {', '.join(plan.names)}"]
     if plan.stage == PREPARE:
@@ -232,8 +255,17 @@ def describe(cluster: Cluster, order: Order, plan: Plan) -> list[str]:
         lines += [
             f"The new {name} is from kube_certificate_authorities" for name in plan.names if name in order.authorities
         ]
+    if order.repository and not plan.abandoned:
+        repository = re.sub(r"//.*@", "//", order.repository)
+        lines += [
+            f"Backups with the new keys are uploaded to {repository}",
+            "  After a leak, first replace this repository, its password and its credentials: see docs/leaked-key.md",
+        ]
     for stage in stages.stages_of(plan.names):
         if stages.is_at_least(stage, first.get(plan.stage, plan.stage)):
+            if stage == SWITCH and _needs_jwks(cluster, order, plan) and not order.confirmed:
+                place = cluster.external_issuer or "external verifiers"
+                lines.append(f"{PAUSE}: wait until you have published the new service account key to {place}")
             if stage == SERVE and not order.confirmed and plan.stage != SERVE:
                 lines.append(f"{PAUSE}: list what depends on the {roles['dropped']} keys, and wait for a confirmation")
             hosts = plan.hosts if stage == plan.stage else cluster.participants(plan.names)
@@ -242,6 +274,15 @@ def describe(cluster: Cluster, order: Order, plan: Plan) -> list[str]:
                 *_restart_lines(cluster, plan, stage, hosts),
             ]
     return lines
+
+
+def warnings(cluster: Cluster, order: Order, plan: Plan) -> list[str]:
+    if not (order.confirmed and _needs_jwks(cluster, order, plan)):
+        return []
+    return [
+        "W2922 kube_confirm_rotate skips the pause for publishing the new service account key, so verifiers with a "
+        "copy of the old one will reject new tokens. Fix: update their copy from kubectl get --raw /openid/v1/jwks"
+    ]
 
 
 def _restart_lines(cluster: Cluster, plan: Plan, stage: str, hosts: Iterable[str]) -> Iterable[str]:

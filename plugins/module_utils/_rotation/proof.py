@@ -68,9 +68,6 @@ def prove(disk: Disk, openssl: OpenSsl, kept: Mapping[str, Pair], dropped: Mappi
             problem = f"{server} must accept only the current {name} (retired: {outcomes[0]}; current: {outcomes[1]})"
             raise QuorumError("E2914", problem, f"check that {server} is running and which files it trusts; run again")
         proofs.append(f"{server} refuses the retired {name}")
-    if stages.ENCRYPTION in kept:
-        require_rewritten(disk, kept[stages.ENCRYPTION])
-        proofs.append(f"no Secret in etcd uses the retired {stages.ENCRYPTION}")
     return proofs
 
 

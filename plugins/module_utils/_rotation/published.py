@@ -5,10 +5,9 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import cast
+from itertools import islice
 
 from .._api.kubectl import Kubectl
-from .._api.schema import ConfigMap
 from .._core.waiter import wait_until
 from .._pki import kubeconfigs, x509
 from . import stages
@@ -16,7 +15,9 @@ from . import stages
 ROOT_CA = "kube-root-ca.crt"
 _AGGREGATION = "extension-apiserver-authentication"
 _AGGREGATION_FIELDS = {stages.CA: "client-ca-file", stages.FRONT_PROXY_CA: "requestheader-client-ca-file"}
-_FIX = "check that the controller manager has a leader (check.yml), and that no admission policy blocks it; run again"
+PUBLISH_FIX = (
+    "check that the controller manager has a leader (check.yml), and that no admission policy blocks it; run again"
+)
 
 
 def publish(kubectl: Kubectl, bundles: Mapping[str, str], retired: Mapping[str, str], timeout: float) -> list[str]:
@@ -38,7 +39,7 @@ def publish(kubectl: Kubectl, bundles: Mapping[str, str], retired: Mapping[str, 
                 problems.append(f"{_AGGREGATION} lacks a certificate of {name}")
         return problems
 
-    wait_until(pending, list, timeout, "E2920", _FIX, 2.0, summary="the cluster did not publish its CAs")
+    wait_until(pending, list, timeout, "E2920", PUBLISH_FIX, 2.0, summary="the cluster did not publish its CAs")
     return steps
 
 
@@ -54,12 +55,13 @@ def _update_cluster_info(kubectl: Kubectl, bundle: str) -> list[str]:
 
 
 def _outdated_namespaces(kubectl: Kubectl, bundle: str) -> list[str]:
-    copies: list[ConfigMap] = cast("list[ConfigMap]", kubectl.list("configmap", fields=f"metadata.name={ROOT_CA}"))
-    return [
+    desired = _certificates(bundle).keys()
+    outdated = (
         f"{ROOT_CA} in the namespace {copy['metadata']['namespace']} is outdated"
-        for copy in copies
-        if _certificates(copy.get("data", {}).get("ca.crt", "")).keys() != _certificates(bundle).keys()
-    ][:3]
+        for copy in kubectl.each("/api/v1/configmaps", fields=f"metadata.name={ROOT_CA}")
+        if _certificates(copy.get("data", {}).get("ca.crt", "")).keys() != desired
+    )
+    return list(islice(outdated, 3))
 
 
 def _certificates(bundle: str) -> dict[bytes, str]:

@@ -21,6 +21,13 @@ argument_specs:
       rotate_empty_dir:
         type: bool
         description: Whether this includes pods with emptyDir volumes.
+      rotate_jwks_pause:
+        type: str
+        choices: [auto, always, never]
+        description: Whether to pause before the new service account key signs tokens.
+      rotate_allow_downtime:
+        type: bool
+        description: Whether a workload whose new pods are rejected or not ready is skipped instead of stopping the run.
       rotate_pod_timeout:
         type: int
         description: Seconds to wait for progress in restarting pods.

@@ -12,6 +12,8 @@
     before: "{{ __rotate_stage }}"
     restart_workloads: "{{ rotate_restart_workloads }}"
     empty_dir: "{{ rotate_empty_dir }}"
+    allow_downtime: "{{ rotate_allow_downtime }}"
+    nodes: "{{ quorum_plan.hosts.values() | selectattr('state', 'equalto', 'complete') | map(attribute='node_name') }}"
     timeout: "{{ rotate_pod_timeout | int if __rotate_stage in ['pause', 'serve'] else rotate_timeout | int }}"
   register: __rotate_cluster
 

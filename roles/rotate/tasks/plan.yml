@@ -10,5 +10,6 @@
     names: "{{ rotate_keys }}"
     confirmed: "{{ rotate_confirm | string == rotate_cluster_name | string }}"
     abandon: "{{ rotate_abandon }}"
+    jwks_pause: "{{ rotate_jwks_pause }}"
   register: __rotate_next
   run_once: true

@@ -3,6 +3,7 @@
   quorum.kubernetes.kube_rotation:
     step: request
     names: "{{ __rotate_names }}"
+    scan_etcd: "{{ inventory_hostname == __rotate_next.plan.scanner }}"
   register: __rotate_request
 
 - name: Prepare | Generate the new keys, and sign the certificates

@@ -36,6 +36,7 @@
     - name: Rollout | Write the keys, restart their readers, and wait until the host is healthy
       quorum.kubernetes.kube_rotation:
         step: "{{ __rotate_stage }}"
+        scan_etcd: "{{ inventory_hostname == __rotate_next.plan.scanner }}"
         timeout: "{{ rotate_timeout }}"
   always:
     - name: Rollout | Return this control plane to service

@@ -2,6 +2,7 @@
 - name: Verify | Log in with the retired and with the current keys
   quorum.kubernetes.kube_rotation:
     step: verify
+    scan_etcd: "{{ inventory_hostname == __rotate_next.plan.scanner }}"
   register: __rotate_verified
 
 - name: Verify | Show the proofs

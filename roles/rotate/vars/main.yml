@@ -17,5 +17,5 @@ __rotate_pause_lines: >-
      + ['To restart the pods, run rotate.yml -e kube_rotate_restart_workloads=true',
         'To refuse the ' ~ __rotate_dropped ~ ' keys and finish, run rotate.yml -e kube_confirm_rotate=' ~ rotate_cluster_name] }}
 __rotate_dependent_lines: >-
-  {{ ['These may depend on the ' ~ __rotate_dropped ~ ' keys:'] + __rotate_cluster.dependents | map('regex_replace', '^', '  ') | list
+  {{ ['These may depend on the ' ~ __rotate_dropped ~ ' keys:'] + __rotate_cluster.summary | map('regex_replace', '^', '  ') | list
      if __rotate_cluster.dependents else [] }}

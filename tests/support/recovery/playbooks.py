@@ -184,6 +184,7 @@ class Simulation:
         given = self._run.variables
         names = [given["kube_rotate"]] if "kube_rotate" in given else []
         order = planner.Order(names, "kube_confirm_rotate" in given, "kube_rotate_abandon" in given)
+        order = replace(order, jwks_pause=given.get("kube_rotate_jwks_pause", "auto"))
         while True:
             hosts = {
                 one.name: facts.inspect(self.state, one) for one in self.state.listed("cp", "w", "etcd") if one.is_up
@@ -196,7 +197,7 @@ class Simulation:
                 self._back_up()
             for name in plan.hosts:
                 self._perform_stage(plan, name)
-            if plan.stage in (planner.PAUSE, stages.CLEANUP):
+            if plan.stage in (*planner.PAUSES, stages.CLEANUP):
                 return
 
     def _perform_stage(self, plan: planner.Plan, name: str) -> None:

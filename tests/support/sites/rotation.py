@@ -125,6 +125,11 @@ class RotationSite(Life):
         assert (seen.lost, [error for error in secrets.errors if error.startswith("HTTP")]) == ((), [])
         assert failed * 1000 <= sent
 
+    def renewing_nodes(self) -> set[str]:
+        """The users and groups whose requests for a new kubelet client certificate are approved."""
+        path = "/apis/rbac.authorization.k8s.io/v1/clusterrolebindings/kubeadm:node-autoapprove-certificate-rotation"
+        return {subject["name"] for subject in self.api.get(path)["subjects"]}
+
     def assert_all_replaced(self) -> None:
         keys = self.keys()
         assert [path for path, digest in self.old_keys.items() if keys[path] == digest] == []
@@ -138,6 +143,7 @@ class RotationSite(Life):
         assert published["client-ca-file"] == self.config.ca.decode()
         assert published["requestheader-client-ca-file"].count("BEGIN") == self.config.ca.count(b"BEGIN") == 1
         remote.on_all(list(self.inventory.hosts.values()), "test ! -e /etc/kubernetes/pki/rotation")
+        assert self.renewing_nodes() == {"system:nodes"}
         self.pod_requests()
         for name, text in self.log_texts().items():
             assert (name, [*leaks.in_text(text), *(one for one in self.secrets if one in text)]) == (name, [])

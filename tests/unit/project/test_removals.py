@@ -235,6 +235,7 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
         "module_utils/_host/configuration.py HostConfig.turn_swap_off: swapoff",
         "module_utils/_host/kernel.py KernelView.set_sysctl: open",
         "module_utils/_api/kubectl.py Kubectl.delete: delete",
+        "module_utils/_rotation/renewals.py release: delete",
     ),
     "Ended containers of kubeadm's scheduler or controller manager. They hold no data, and their log files stay.": (
         "module_utils/_components/static_pods.py Containers.reset_backoff: rmp",

@@ -11,7 +11,7 @@ import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core import paths
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils._pki import kubeconfigs
-from ansible_collections.quorum.kubernetes.plugins.module_utils._rotation import layout
+from ansible_collections.quorum.kubernetes.plugins.module_utils._rotation import layout, proof
 from ansible_collections.quorum.kubernetes.plugins.module_utils._rotation.host import inspect
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._actions import new_keys
 from ansible_collections.quorum.kubernetes.tests.unit.rotation.hosts import (
@@ -135,3 +135,29 @@ def test_abandoning_restores_the_serving_certificate_before_the_pause(host):
     host.abandon("trust")
     host.apply("switch")
     assert layout.read(host.disk, NAMES)["apiserver"] == before
+
+
+@pytest.mark.parametrize(("scans_secrets", "count"), [(True, 3), (False, 0)])
+def test_only_the_scanning_host_reads_all_secrets(host, monkeypatch, scans_secrets, count):
+    host, scans = replace(host, scans_secrets=scans_secrets), []
+    monkeypatch.setattr(proof, "require_rewritten", lambda *arguments: scans.append(arguments))
+    monkeypatch.setattr(proof, "prove", lambda *_arguments: [])
+    advance(host, *ROLLOUT)
+    host.verify()
+    assert len(scans) == count
+
+
+@pytest.mark.parametrize(
+    ("flags", "expected"),
+    [
+        (["issuer=https://kubernetes.default.svc.cluster.local"], ""),
+        (["issuer=https://api.example.com:6443", "jwks-uri=https://[fd00::1]:6443/openid/v1/jwks"], ""),
+        (["issuer=https://s3.example.com/a", "issuer=https://kubernetes.default.svc"], "https://s3.example.com/a"),
+        (["issuer=api", "jwks-uri=https://s3.example.com/keys"], "https://s3.example.com/keys"),
+    ],
+)
+def test_an_issuer_is_external_unless_it_is_the_api_server(host, monkeypatch, flags, expected):
+    monkeypatch.setattr(layout.x509, "alternative_names", lambda _pem: ["api.example.com", "fd00::1"])
+    with open(host.disk.path(paths.API_SERVER_MANIFEST), "w", encoding="utf-8") as manifest:
+        manifest.writelines(f"    - --service-account-{flag}\n" for flag in flags)
+    assert inspect(host.disk).external_issuer == expected

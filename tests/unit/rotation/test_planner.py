@@ -14,6 +14,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils._rotation.planne
     Order,
     describe,
     next_step,
+    warnings,
 )
 from ansible_collections.quorum.kubernetes.plugins.module_utils._rotation.stages import KEYS, Journal
 
@@ -143,3 +144,38 @@ def test_all_does_not_finish_a_rotation_that_keeps_old_keys(journal):
     with pytest.raises(QuorumError, match="E2915"):
         next_step(site, Order(["all"], confirmed=True))
     assert next_step(site, Order(confirmed=True)).stage == "serve"
+
+
+def with_issuer(site):
+    site.hosts["cp2"] = replace(site.hosts["cp2"], external_issuer="https://oidc.example.com")
+    return site
+
+
+@pytest.mark.parametrize(
+    ("site", "order", "stage", "warns"),
+    [
+        (with_issuer(after("trust")), ALL, "jwks", False),
+        (after("trust"), Order(jwks_pause="always"), "jwks", False),
+        (after("trust"), ALL, "switch", False),
+        (with_issuer(after("trust")), Order(jwks_pause="never"), "switch", False),
+        (with_issuer(after("trust")), Order(confirmed=True), "switch", True),
+        (with_issuer(cluster()), Order(["all"], confirmed=True), "prepare", True),
+        (with_issuer(cluster()), Order(["ca"], confirmed=True), "prepare", False),
+        (with_issuer(after("trust")), Order(abandon=True), "abandon", False),
+        (with_issuer(after("trust", cp1=Journal("1", KEYS, "trust", True))), ALL, "switch", False),
+    ],
+)
+def test_a_new_service_account_key_is_published_before_it_signs(site, order, stage, warns):
+    plan = next_step(site, order)
+    assert (plan.stage, bool(warnings(site, order, plan))) == (stage, warns)
+    assert describe(site, order, plan)[1].startswith("pause:") == (stage == "jwks")
+
+
+def test_the_plan_names_the_repository_that_gets_the_new_keys():
+    order = Order(["all"], repository="rest:https://user:secret@backup.example.com/k8s")
+    assert "rest:https://backup.example.com/k8s" in "".join(describe(cluster(), order, next_step(cluster(), order)))
+
+
+def test_one_pending_control_plane_scans_etcd():
+    sites = cluster(), after("serve"), after("distrust", cp1=Journal("1", KEYS, "verify"))
+    assert [next_step(site, ALL).scanner for site in sites] == ["cp1", "cp1", "cp2"]

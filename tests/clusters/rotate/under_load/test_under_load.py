@@ -42,11 +42,14 @@ def test_the_rotation_reaches_the_pause(site: RotationSite, figure: Figure) -> N
     with site.under_load("until the pause, killed 3 times", figure):
         kill(site, "cp2", "test -e /etc/kubernetes/pki/rotation/new.json", ALL)
         kill(site, "cp1", in_stage_after("prepare", 6), ALL)
+        site.rotate(ALL, "-ekube_rotate_jwks_pause=always")
+        assert "/openid/v1/jwks" in site.last_log()
         kill(site, "cp2", in_stage_after("trust"), ALL)
         site.refused("E1222", "cluster.yml")  # the hosts now sign with different CAs
         assert {code for code in parse_codes(site.last_log()) if code.startswith("E")} == {"E1222"}
         site.rotate(ALL)
     assert "rotation/client: 2 pods" in site.last_log()
+    assert site.renewing_nodes() == {f"system:node:{host.name}" for host in site.inventory.kubernetes_hosts}
     assert "Secret rotation/token" in site.last_log()
     assert site.statuses(site.old_config) == site.statuses(site.config, site.old_token) == {200}
 
