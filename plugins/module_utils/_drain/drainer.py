@@ -252,7 +252,7 @@ class Drainer:
         """Raise if another control plane is in maintenance, because it may be powered off at any moment."""
         purposes = {
             node["metadata"]["name"]: Cordon.of(node).purpose
-            for node in self.kubectl.nodes()
+            for node in cast("list[Node]", self.kubectl.list("nodes", selector=nodes.CONTROL_PLANE_LABEL))
             if nodes.CONTROL_PLANE_ROLE in nodes.summary(node)["roles"]
         }
         drained = [name for name, purpose in purposes.items() if purpose == eviction.MAINTENANCE and name != self.node]

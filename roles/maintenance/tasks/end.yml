@@ -3,6 +3,7 @@
 - name: End maintenance | Wait until the node is Ready
   quorum.kubernetes.kube_health:
     nodes_ready: ["{{ maintenance_node_name }}"]
+    all_nodes: false
     timeout: "{{ maintenance_timeout }}"
   delegate_to: "{{ maintenance_speaker }}"
 

@@ -23,6 +23,7 @@
     static_pods: "{{ __patch_is_control_plane }}"
     etcd: "{{ __patch_is_control_plane }}"
     nodes_ready: ["{{ quorum_host.node_name }}"]
+    all_nodes: false
     timeout: "{{ patch_gate_timeout }}"
   delegate_to: "{{ inventory_hostname if __patch_is_control_plane else quorum_plan.first_control_plane }}"
   register: __patch_health

@@ -57,6 +57,7 @@
     - name: Wait until the node is Ready with its new kubelet
       quorum.kubernetes.kube_health:
         nodes_ready: ["{{ upgrade_node_name }}"]
+        all_nodes: false
         node_versions: "{{ {upgrade_node_name: upgrade_version} }}"
         timeout: "{{ upgrade_gate_timeout }}"
       delegate_to: "{{ upgrade_speaker }}"

@@ -177,7 +177,8 @@ def test_nothing_is_awaited_if_it_cannot_be_taken_out_of_service(run: Run) -> No
 )
 def test_external_etcd_is_not_affected(run: Run, name: str, other: dict[str, Any]) -> None:
     calls, _ = run(name, **other)
-    assert calls == [call for call in expected(name, WORK[name][3]) if not call.startswith("etcd_")]
+    every = expected(name, WORK[name][3]) + ["kube_drain recovered"] * (name == "upgrade")
+    assert calls == [call for call in every if not call.startswith("etcd_")]
 
 
 def plan(**addresses: str) -> dict[str, Any]:

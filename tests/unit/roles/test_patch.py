@@ -50,7 +50,7 @@ def collections(tmp_path_factory: pytest.TempPathFactory) -> str:
     reboot = collection / "roles/patch/tasks/reboot.yml"
     reboot.write_text(reboot.read_text().replace("ansible.builtin.reboot", "quorum.kubernetes.reboot"))
     (collection / "plugins/action").mkdir(parents=True)
-    for directory in ("filter", "module_utils"):
+    for directory in ("filter", "module_utils", "plugin_utils"):
         (collection / "plugins" / directory).symlink_to(ROOT / "plugins" / directory)
     for module in (*MODULES.split(), "load_balancer_server", "reboot"):
         (collection / f"plugins/action/{module}.py").write_text(ACTION)
