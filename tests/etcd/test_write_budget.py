@@ -13,6 +13,7 @@ import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils._encryption import rewrite, stored_secrets
 from ansible_collections.quorum.kubernetes.plugins.module_utils._encryption.secret_encryption import Config
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd.client import STATUS
 from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd.defragmentation import Defragmenter
 from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd.membership import Membership
 from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd.write_budget import WriteBudget
@@ -20,7 +21,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd.write_budg
 from tests.etcd.cluster import RealEtcd
 from tests.etcd.test_members import PUT, coded
 
-QUOTA, SIZE, CONFIG = 8 << 20, 30_000, Config("key", True)
+QUOTA, SIZE, CONFIG = 4 << 20, 30_000, Config("key", True)
 
 
 class ApiServer:
@@ -32,7 +33,7 @@ class ApiServer:
     def fill(self, percent: int) -> None:
         names = [f"default/s{number}" for number in range(1000)]
         random.Random(0).shuffle(names)
-        while 100 * self.etcd.look().views[0].db_size < percent * QUOTA:
+        while 100 * int(self.etcd.gateway.call(self.etcd.endpoints[0], STATUS, {})["dbSize"]) < percent * QUOTA:
             self.patch([names.pop()], "k8s\0")
 
     def objects(self) -> Iterator[stored_secrets.Stored]:
@@ -65,7 +66,7 @@ def test_all_secrets_are_rewritten_within_the_quota(server: ApiServer, may_compa
 
 
 def test_without_space_the_rewrite_stops_before_the_alarm(server: ApiServer) -> None:
-    server.fill(97)
+    server.fill(95)
     with pytest.raises(QuorumError, match="E2595"):
         server.rewrite()
-    server.patch(["default/another"])
+    assert server.etcd.look().full_member_ids == []

@@ -20,7 +20,7 @@ from urllib.parse import urlsplit
 
 from .._api import admission
 from .._api.connection import FALLBACK_ERRORS, load_kubeconfig
-from .._api.kubectl import Kubectl, is_connection_error
+from .._api.kubectl import Kubectl, is_connection_error, is_not_found
 from .._core import log_lines, progress
 from .._core.errors import QuorumError
 from .._core.module import warn
@@ -82,7 +82,7 @@ class Patcher:
         start = time.monotonic()
         while True:
             result = self._kubectl.run_once(["patch", "-f", "-", "--type=merge", "--patch={}"], stubs)
-            if result.ok or not _HARMLESS.sub("", result.stderr).strip():
+            if result.ok or (is_not_found(result) and not _HARMLESS.sub("", result.stderr).strip()):
                 return
             if "database space exceeded" in result.stderr:
                 raise QuorumError("E2595", "etcd has reached its storage quota, and rejects writes", write_budget.FIX)
