@@ -71,17 +71,19 @@ stale_bridges:
   elements: str
 """
 
+import contextlib
 import ipaddress
 import json
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from functools import partial
-from typing import TypedDict
+from typing import TypedDict, cast
 
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils._api.kubectl import Kubectl
 from ..module_utils._api.nodes import summary
 from ..module_utils._api.schema import Node, NodeAddress
+from ..module_utils._core import progress
 from ..module_utils._core.disk import Disk
 from ..module_utils._core.errors import QuorumError
 from ..module_utils._core.module import Result, finish, warn
@@ -94,6 +96,7 @@ from ..module_utils._rotation import renewals
 
 KUBELET_PORT = 10250
 REQUEST_SECONDS = 30
+DELETE_BATCH = 50  # kubectl limits its request rate, and each call has a fixed timeout
 
 Connect = Callable[[str, int], str]
 
@@ -152,19 +155,42 @@ def release_renewals(kubectl: Kubectl) -> list[str]:
         return []
 
 
+@contextlib.contextmanager
+def unless_rejected(consequence: str) -> Iterator[None]:
+    """Only warn about a rejection by admission. A webhook's pods may be unable to start until the restore is over."""
+    try:
+        yield
+    except QuorumError as error:
+        if error.code != "E2015":
+            raise
+        warn(f"{consequence}: {error.problem}")
+
+
+def delete(kubectl: Kubectl, names: list[str]) -> list[str]:
+    """Return the deleted Nodes. The first goes alone, because each request may wait for a webhook's timeout."""
+    done = 0
+    with unless_rejected("Node objects of hosts that are gone remain; remove them later with kubectl delete node"):
+        while batch := names[done : done + (DELETE_BATCH if done else 1)]:
+            progress.report(f"Deleted {done} of {len(names)} Nodes of hosts that are gone")
+            kubectl.delete("node", batch)
+            done += len(batch)
+    return names[:done]
+
+
 def run(params: Params, kubectl: Kubectl, check_mode: bool, connect: Connect = tcp.connect) -> Result:
     def read() -> dict[str, Node]:
-        return {node["metadata"]["name"]: node for node in kubectl.nodes()}
+        return {node["metadata"]["name"]: cast("Node", node) for node in kubectl.list("nodes", follow=True)}
 
     nodes = read()
     deleted = departed(nodes, params["nodes"], connect)
     moved = {name: new for name, node in nodes.items() if (new := new_addresses(node, params["nodes"].get(name, ())))}
     released = [] if check_mode else release_renewals(kubectl)
     if not check_mode:
-        kubectl.delete("node", deleted)
+        deleted = delete(kubectl, deleted)
         for name, addresses in moved.items():
             patch = json.dumps({"status": {"addresses": addresses}})
-            kubectl.checked(["patch", "node", name, "--subresource=status", "--type=merge", f"--patch={patch}"])
+            with unless_rejected(f"the Node {name} keeps its old addresses until its kubelet updates them"):
+                kubectl.checked(["patch", "node", name, "--subresource=status", "--type=merge", f"--patch={patch}"])
     fix = "check the kubelet's log on that host (journalctl -u kubelet), then run restore.yml again"
     nodes = wait_until(read, partial(unregistered, params["restarted"]), params["timeout"], "E2222", fix)
     stale = [name for name, node in nodes.items() if has_stale_bridge(node, params["bridges"].get(name, ()))]
@@ -175,7 +201,8 @@ def run(params: Params, kubectl: Kubectl, check_mode: bool, connect: Connect = t
         "stale_bridges": stale,
     }
     if deleted:
-        result["warnings"] = [f"deleted the restored Node objects of hosts that are gone: {', '.join(deleted)}"]
+        names = ", ".join(progress.summarize(deleted, "deleted-nodes"))
+        result["warnings"] = [f"deleted the restored Node objects of hosts that are gone: {names}"]
     return result
 
 

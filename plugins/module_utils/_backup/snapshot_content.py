@@ -62,7 +62,7 @@ def _unmapping(data: mmap.mmap, entries: Iterator[tuple[bytes, int, int]]) -> It
         regions.add(start // _REGION_BYTES)
         if len(regions) > _MAX_REGIONS:
             data.madvise(mmap.MADV_DONTNEED)
-            regions.clear()
+            regions = set()
 
 
 def _entries(data: mmap.mmap, page: int, page_size: int) -> Iterator[tuple[bytes, int, int]]:

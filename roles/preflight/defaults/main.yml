@@ -9,4 +9,4 @@ preflight_resolver_file: "{{ kube_kubelet_config.resolvConf | default('', true) 
 preflight_control_planes: []
 preflight_paths: [/var/lib/etcd, /var/lib/containerd, /var/lib/kubelet]
 preflight_downloads_directory: "{{ quorum_settings.kube_downloads_directory }}"
-preflight_snapshot_paths: "{{ [kube_backup_directory] if kube_etcd_snapshot_schedule | default('') else [] }}"
+preflight_snapshot_paths: "{{ [kube_backup_directory] if kube_etcd_snapshot_schedule else [] }}"

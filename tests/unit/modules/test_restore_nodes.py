@@ -5,11 +5,15 @@
 
 from __future__ import annotations
 
+from pathlib import Path
 from typing import Any
 
 import pytest
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core import progress
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
 from ansible_collections.quorum.kubernetes.plugins.module_utils._host.tcp import REFUSED
 from ansible_collections.quorum.kubernetes.plugins.modules import restore_nodes
+from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner, kubectl_of, listing
 
 
 def node(address: str = "", cidr: str = "") -> Any:
@@ -50,3 +54,19 @@ def test_only_a_node_that_has_moved_gets_new_addresses() -> None:
     assert restore_nodes.new_addresses(node("10.0.0.1"), ["10.1.0.1"]) == node("10.1.0.1")["status"]["addresses"]
     assert restore_nodes.new_addresses(node("10.0.0.1"), ["fd00::1", "10.0.0.1"]) == []
     assert restore_nodes.new_addresses(node("10.0.0.1"), []) == []
+
+
+@pytest.mark.parametrize(
+    ("answer", "deleted"), [(Result(0), 499), (Result(1, "", 'failed calling webhook "w": connection refused'), 0)]
+)
+def test_neither_many_nodes_nor_a_webhook_stop_a_restore(
+    answer: Result, deleted: int, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
+) -> None:
+    monkeypatch.setattr(restore_nodes, "release_renewals", lambda _kubectl: [])
+    monkeypatch.setattr(progress, "DIRECTORY", str(tmp_path))
+    nodes = ({**node("10.0.0.1"), "kind": "Node", "metadata": {"name": f"n{number}"}} for number in range(500))
+    runner = FakeRunner().on("get", listing(*nodes)).on("delete", answer).on("patch", answer)
+    params = restore_nodes.Params(nodes={"n0": ["10.1.0.1"]}, restarted=[], bridges={}, timeout=0)
+    result: Any = restore_nodes.run(params, kubectl_of(runner), False, lambda _address, _port: REFUSED)
+    assert len(result["deleted"]) == deleted
+    assert max(map(len, [*runner.lines(), *result.get("warnings", ())])) < 500
