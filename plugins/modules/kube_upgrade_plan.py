@@ -14,6 +14,7 @@ description:
     that a drain would evict, and what would block the drain. Changes nothing.
   - After an interrupted upgrade, the plan contains only the remaining work.
   - Names the workloads that will have downtime. Fails if admission would reject a sample of the replacement pods.
+  - Fails if admission control would reject a pod that C(kubeadm upgrade) needs, unless O(allow_downtime) is set.
 extends_documentation_fragment:
   - quorum.kubernetes.kube_api
   - quorum.kubernetes.kube_api.eviction
@@ -35,6 +36,19 @@ options:
     description: How many workers are upgraded at once, as a number or a percentage. Only affects the predictions.
     type: str
     default: '1'
+  disabled_addons:
+    description: Add-ons that the upgrade skips.
+    type: list
+    elements: str
+    choices: [dns, proxy]
+    default: []
+    version_added: 1.1.0
+  ignore_preflight_errors:
+    description: The preflight errors that kubeadm will ignore. With V(CreateJob), its Job is not tested.
+    type: list
+    elements: str
+    default: []
+    version_added: 1.1.0
 attributes:
   check_mode:
     support: full
@@ -73,6 +87,7 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils._api.kubectl import Kubectl
 from ..module_utils._api.schema import Workload, of_kind
+from ..module_utils._core.disk import Disk
 from ..module_utils._core.errors import QuorumError
 from ..module_utils._core.module import Result, finish
 from ..module_utils._core.runner import SubprocessRunner
@@ -80,8 +95,8 @@ from ..module_utils._drain import batches
 from ..module_utils._drain.drain_preview import preview_drains
 from ..module_utils._drain.eviction import Policy
 from ..module_utils._kubeadm import cluster_facts
-from ..module_utils._kubeadm.host_state import WORKER
-from ..module_utils._lifecycle import upgrade_plan
+from ..module_utils._kubeadm.host_state import CONTROL_PLANE, WORKER
+from ..module_utils._lifecycle import upgrade_admission, upgrade_plan
 from ..module_utils._lifecycle.upgrade import proxy_version
 
 NAMESPACE = "kube-system"
@@ -92,6 +107,8 @@ class Params(TypedDict):
     images: list[str]
     hosts: dict[str, str]
     batch: str
+    disabled_addons: list[str]
+    ignore_preflight_errors: list[str]
     empty_dir: bool
     unmanaged: bool
     allow_downtime: bool
@@ -106,7 +123,7 @@ def configured_version(kubectl: Kubectl) -> str:
     return version
 
 
-def plan(params: Params, kubectl: Kubectl) -> Result:
+def plan(params: Params, kubectl: Kubectl, disk: Disk) -> Result:
     """The plan as the module's result. Raises QuorumError E2551 if the policy forbids a drain."""
     target = upgrade_plan.Target.of(params["version"], params["images"])
     objects = kubectl.list("deployments.apps,daemonsets.apps", NAMESPACE)
@@ -121,7 +138,14 @@ def plan(params: Params, kubectl: Kubectl) -> Result:
     together = [[node] for node in drained.values() if node not in workers]
     together += batches.split(workers, batches.zones_of(nodes), params["batch"])
     preview = preview_drains(kubectl, drained, policy, nodes, together)
-    workloads = of_kind(objects, Workload, "Deployment", "DaemonSet")
+    skipped: dict[str, str] = {}
+    if any(step.kind == CONTROL_PLANE for step in planned):
+        disabled, ignored = params["disabled_addons"], params["ignore_preflight_errors"]
+        skipped = upgrade_admission.check(kubectl, disk, params["images"], disabled, ignored, params["allow_downtime"])
+    workloads = of_kind(
+        (one for one in objects if one["metadata"]["name"] not in skipped), Workload, "Deployment", "DaemonSet"
+    )
+    notes = [f"{name} is not upgraded, because {reason}" for name, reason in skipped.items()]
     return {
         "changed": False,
         "hosts": {step.host: {**asdict(step), "changes": list(step.changes)} for step in planned},
@@ -129,7 +153,7 @@ def plan(params: Params, kubectl: Kubectl) -> Result:
             planned,
             preview.pods,
             preview.blocked,
-            upgrade_plan.addon_changes(workloads, target),
+            notes + upgrade_plan.addon_changes(workloads, target),
             params["batch"],
         )
         + preview.lines,
@@ -144,6 +168,8 @@ def main() -> None:
             "images": {"type": "list", "elements": "str", "default": []},
             "hosts": {"type": "dict", "required": True},
             "batch": {"type": "str", "default": "1"},
+            "disabled_addons": {"type": "list", "elements": "str", "choices": ["dns", "proxy"], "default": []},
+            "ignore_preflight_errors": {"type": "list", "elements": "str", "default": []},
             "empty_dir": {"type": "bool", "default": True},
             "unmanaged": {"type": "bool", "default": False},
             "allow_downtime": {"type": "bool", "default": False},
@@ -152,7 +178,7 @@ def main() -> None:
         supports_check_mode=True,
     )
     kubectl = Kubectl(SubprocessRunner(), module.params["kubeconfig"])
-    finish(module, lambda: plan(module.params, kubectl))
+    finish(module, lambda: plan(module.params, kubectl, Disk()))
 
 
 if __name__ == "__main__":

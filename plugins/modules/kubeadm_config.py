@@ -130,7 +130,7 @@ from ..module_utils._core.runner import SubprocessRunner
 from ..module_utils._kubeadm import config_facts, drift, manual_changes
 from ..module_utils._kubeadm.control_plane_files import RELOAD, RESTART, File
 from ..module_utils._kubeadm.drift import Configuration
-from ..module_utils._lifecycle import kube_proxy
+from ..module_utils._lifecycle import kube_proxy, token_expiration
 from ..module_utils._lifecycle.reconfiguration import Host
 from ..module_utils._pki import kubeconfigs
 
@@ -296,6 +296,9 @@ def main() -> None:
                 if file["path"] == paths.AUTHENTICATION_CONFIG:
                     for problem in oidc_discovery.problems(file["content"]):
                         module.warn(problem)
+            if module.params["part"] == HOST:
+                for warning in token_expiration.warnings(runner, disk, module.params["documents"]):
+                    module.warn(warning)
             result = run(module.params, module.check_mode, Kubectl(runner) if is_control_plane else None, host)
         if not module.check_mode:
             report_mirror_pods(Kubectl(runner, retry_seconds=0), disk, cast("Json", result["changes"]))

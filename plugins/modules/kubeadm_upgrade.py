@@ -100,6 +100,7 @@ from ..module_utils._kubeadm import (
     drift,
     host_state,
     manual_changes,
+    node_name,
 )
 from ..module_utils._kubeadm.command import CommonParams, common_options, run_module
 from ..module_utils._kubeadm.journal import Journal
@@ -225,6 +226,7 @@ def run(
         if params["drained"] and len(versions.control_planes) > 1:  # kubeadm needs an API server
             Containers(runner).drain_api_server()
     text = documents.to_text(data_guard.with_existing_patches(disk, config))
+    node_name.pin(disk)  # the kubelet restarts after the upgrade
     journal = Journal(disk)
     for part in set(journal.unverified()) - {drift.PROXY_MAP}:
         journal.end(part)  # a later rollback must not restore a file of the old version

@@ -7,12 +7,12 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterable, Mapping, Sequence
-from typing import TypedDict
+from typing import TypedDict, cast
 
 from .._api import health, nodes, ownership
 from .._api.kubectl import Kubectl
 from .._api.objects import NEVER_DELETED, Reference, existing, is_unmanaged, reference
-from .._api.schema import ConfigMap
+from .._api.schema import ConfigMap, Node
 from .._core.module import Json
 
 RECORD, NAMESPACE = "quorum-addons", "kube-system"
@@ -111,7 +111,7 @@ def missing(
     If it serves a metrics API, that API must list the nodes in `metrics_nodes` (default: all Ready nodes).
     """
     workloads = sorted(one for one in references if one.kind in ("Deployment", "DaemonSet"))
-    all_nodes = kubectl.nodes()
+    all_nodes = cast("list[Node]", kubectl.list("nodes", follow=True))
     ready_nodes = {node["metadata"]["name"] for node in all_nodes if nodes.is_ready(node)}
     live = {
         reference(item): item

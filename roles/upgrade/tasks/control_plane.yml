@@ -22,7 +22,8 @@
     - name: Control plane | Run kubeadm upgrade
       quorum.kubernetes.kubeadm_upgrade:
         version: "{{ upgrade_version }}"
-        ignore_preflight_errors: "{{ __upgrade_ignored_with_dns if __upgrade_skips_dns_checks else __upgrade_ignored }}"
+        ignore_preflight_errors: "{{ __upgrade_ignored }}"
+        disabled_addons: "{{ __upgrade_disabled_addons }}"
         timeouts: "{{ upgrade_timeouts }}"
         drained: "{{ upgrade_load_balancers | length > 0 }}"
         timeout: "{{ upgrade_timeout }}"

@@ -5,6 +5,8 @@
     images: "{{ upgrade_images }}"
     hosts: "{{ upgrade_hosts }}"
     batch: "{{ upgrade_batch }}"
+    disabled_addons: "{{ __upgrade_disabled_addons }}"
+    ignore_preflight_errors: "{{ __upgrade_ignored }}"
     empty_dir: "{{ upgrade_empty_dir }}"
     unmanaged: "{{ upgrade_unmanaged }}"
     allow_downtime: "{{ upgrade_allow_downtime }}"

@@ -7,13 +7,16 @@ from typing import Any
 
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils._api.kubectl import Kubectl
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.disk import Disk
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
 from ansible_collections.quorum.kubernetes.plugins.modules.kube_upgrade_plan import plan
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.objects import budget, node, pod
+from ansible_collections.quorum.kubernetes.tests.unit.fakes.owners import DENIED
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
 
 Json = dict[str, Any]
+EMPTY_HOST = Disk("/nonexistent")
 
 
 def kubectl(workload: Json, configuration: str = "kubernetesVersion: v1.36.3\n") -> Kubectl:
@@ -31,6 +34,8 @@ def kubectl(workload: Json, configuration: str = "kubernetesVersion: v1.36.3\n")
     return Kubectl(
         FakeRunner()
         .on("get daemonset", Result(1, "", "(NotFound)"))
+        .on("get deployment", Result(1, "", "(NotFound)"))
+        .on("create", Result(1, "", DENIED))
         .on("get replicasets", Result(1, "", "(NotFound)"))
         .on("kubectl get pods", Result(0, '{"items": []}'))
         .on("kubectl get nodes", Result(0, json.dumps({"items": nodes})))
@@ -51,6 +56,8 @@ def params() -> Json:
         "images": ["registry.k8s.io/coredns/coredns:v1.14.6"],
         "hosts": {"cp1": "cp1", "w1": "w1", "w2": "w2"},
         "batch": "1",
+        "disabled_addons": [],
+        "ignore_preflight_errors": [],
         "empty_dir": True,
         "allow_downtime": False,
         "unmanaged": False,
@@ -58,7 +65,7 @@ def params() -> Json:
 
 
 def test_complete_plan() -> None:
-    result = plan(params(), kubectl(pod("web", labels={"app": "web"})))
+    result = plan(params(), kubectl(pod("web", labels={"app": "web"})), EMPTY_HOST)
     assert (result["changed"], [one["kind"] for one in result["hosts"].values()]) == (
         False,
         ["control_plane", "worker", "worker"],
@@ -72,9 +79,19 @@ def test_complete_plan() -> None:
 
 def test_forbidden_evictions_are_reported_for_all_hosts() -> None:
     with pytest.raises(QuorumError, match=r"E2551 .*: cp1: default/alone.*; w1: default/alone"):
-        plan(params(), kubectl(pod("alone", controller="")))
+        plan(params(), kubectl(pod("alone", controller="")), EMPTY_HOST)
 
 
 def test_missing_cluster_configuration_is_an_error() -> None:
     with pytest.raises(QuorumError, match="E2550"):
-        plan(params(), kubectl(pod("web"), configuration=""))
+        plan(params(), kubectl(pod("web"), configuration=""), EMPTY_HOST)
+
+
+def test_a_rejected_job_stops_the_plan() -> None:
+    with pytest.raises(QuorumError, match=r"E2507 .*CreateJob"):
+        plan({**params(), "images": ["registry.k8s.io/pause:3.10"]}, kubectl(pod("web")), EMPTY_HOST)
+
+
+def test_a_skipped_addon_is_named_without_a_new_version() -> None:
+    lines = plan({**params(), "disabled_addons": ["dns"]}, kubectl(pod("web")), EMPTY_HOST)["lines"]
+    assert [line for line in lines if "coredns" in line] == ["cluster  coredns is not upgraded, because it is disabled"]
