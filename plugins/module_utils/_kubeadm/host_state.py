@@ -125,7 +125,7 @@ def _role(observed: Observed) -> str | None:
         f"{paths.PKI}/sa.key",
     }
     if observed.files.issuperset(paths.WORKER_FILES):
-        control_plane_files.remove(paths.ADMIN_CONF)  # administrators copy it to workers to run kubectl there
+        control_plane_files -= {paths.ADMIN_CONF}  # administrators copy it to workers to run kubectl there
     if known_manifests(observed.manifests) or observed.files & control_plane_files or observed.etcd_data:
         return CONTROL_PLANE
     worker_files = {paths.KUBELET_CONF, paths.BOOTSTRAP_CONF, paths.CA_CERTIFICATE}
