@@ -24,15 +24,13 @@ from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
 
 from ...module_utils._core import progress
-from .._output.status_line import CLEAR
+from .._output.status_line import StatusLine
 from .._sources.ansible_types import TaskVars
 from . import forks
 
 INTERVAL_SECONDS, READ_SECONDS = 30.0, 10.0
 #: These start a process for each command. Others may have a socket, which two processes cannot share.
 TRANSPORTS = ("ssh", "local")
-# Erases the timeline's status line. Workers have no terminal, but ansible-playbook imports this file before it forks.
-_PREFIX = CLEAR if os.isatty(2) and os.environ.get("TERM", "dumb") != "dumb" else ""
 
 
 @contextlib.contextmanager
@@ -66,7 +64,7 @@ def _printing(line: Callable[[], str]) -> Iterator[None]:
             with sending:
                 if not finished.is_set():
                     # Standard output may be JSON, and Ansible does not flush it.
-                    Display().display(f"{_PREFIX}{' ' * 10}{text}", stderr=True, screen_only=True)
+                    Display().display(f"{StatusLine.eraser}{' ' * 10}{text}", stderr=True, screen_only=True)
 
     with contextlib.suppress(RuntimeError):  # the limit of threads is reached
         threading.Thread(target=contextvars.copy_context().run, args=(repeat,), daemon=True).start()

@@ -28,6 +28,9 @@ class StatusLine:
     inherit a locked stream.
     """
 
+    #: What a worker, which cannot call `pause`, puts before a line on standard error.
+    eraser = ""
+
     def __init__(self, text: Callable[[], str], interval: float = 1.0, stream: Terminal | None = None) -> None:
         self._text = text
         self._stream: Terminal = stream or sys.stdout
@@ -41,6 +44,7 @@ class StatusLine:
     def start(self) -> None:
         """Start the thread that redraws the line, unless it is running."""
         if self.enabled and self._thread is None:
+            StatusLine.eraser = CLEAR if os.isatty(2) else ""
             self._thread = threading.Thread(target=self._run, name="status-line", daemon=True)
             self._thread.start()
 
