@@ -60,7 +60,7 @@ def check_omitted_fields(context: Context) -> Iterator[Finding]:
     first, inventory = context.first_control_plane(), context.inventory
     if first is None or context.purpose != BUILD:
         return
-    empty_values = {
+    empty_values: dict[tuple[str, ...], str] = {
         **{(*section, drift.ENVIRONMENT): "[]" for section in drift.COMPONENTS.values()},
         **{(section, "disabled"): "false" for section in cluster_objects.ADDONS.values()},
     }

@@ -165,6 +165,7 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
         "module_utils/_kubeadm/journal.py Journal.end: remove",
         "module_utils/_lifecycle/reconfiguration.py Host._generate: remove",
         "module_utils/_addons/charts.py _extract: open, os.fchmod",
+        "module_utils/_addons/charts.py executable: os.chmod, shutil.copy",
         "module_utils/_addons/charts.py obtain: os.replace",
         "module_utils/_addons/charts.py patched: open, shutil.copyfile",
         "module_utils/_backup/backup_file.py read: os.unlink",
