@@ -81,7 +81,7 @@ def pages(read: Callable[[str], tuple[Json, int] | None], query: Query) -> Itera
 
 def take_items(page: Json) -> Iterator[Json]:
     """Empty a page, and add apiVersion and kind to each object. The API states them only on the list."""
-    kind = {key: page[key].removesuffix("List") for key in ("apiVersion", "kind") if key in page}
+    kind: Json = {key: page[key].removesuffix("List") for key in ("apiVersion", "kind") if key in page}
     return (_trimmed({**kind, **item}) for item in page.pop("items", None) or ())
 
 
