@@ -80,6 +80,7 @@ class Host:
             raise QuorumError("E2915", stages.status([journal]), "run rotate.yml to finish it")
         old = layout.read(self.disk, names)
         if stages.ENCRYPTION in old and self.scans_secrets:
+            proof.require_space(self.disk)
             proof.require_rewritten(self.disk, old[stages.ENCRYPTION], "run cluster.yml, which finishes the encryption")
         self._store.create()
         old = {name: pair for name, pair in old.items() if name not in ISSUERS or self._is_signed(name, pair, old)}

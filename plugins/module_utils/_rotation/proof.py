@@ -18,6 +18,7 @@ from .._core.errors import QuorumError
 from .._core.temporary import private_file
 from .._encryption import secret_encryption
 from .._encryption.secret_store import SecretStore
+from .._etcd import write_budget
 from .._etcd.client import split_endpoint
 from .._etcd.options import LOCAL_ENDPOINT
 from .._host import tls, web
@@ -69,6 +70,11 @@ def prove(disk: Disk, openssl: OpenSsl, kept: Mapping[str, Pair], dropped: Mappi
             raise QuorumError("E2914", problem, f"check that {server} is running and which files it trusts; run again")
         proofs.append(f"{server} refuses the retired {name}")
     return proofs
+
+
+def require_space(disk: Disk) -> None:
+    """Raise QuorumError if etcd is too full to rewrite Secrets. Its quota cannot be raised during a rotation."""
+    write_budget.require_space(SecretStore(disk, TIMEOUT_SECONDS).membership.observe())
 
 
 def require_rewritten(disk: Disk, key: Pair, fix: str = _FOREIGN_WRITER_FIX) -> None:

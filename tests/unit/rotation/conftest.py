@@ -26,6 +26,7 @@ from tests.support.servers.registry_pki import issue
 @pytest.fixture
 def host(tmp_path, monkeypatch):
     monkeypatch.setattr(proof, "require_rewritten", lambda *_arguments: None)
+    monkeypatch.setattr(proof, "require_space", lambda _disk: None)
     ca, disk = issue("kubernetes"), Disk(str(tmp_path))
     fields = ("certificate-authority-data", "client-certificate-data", "client-key-data")
     embedded = zip(fields, (pems(ca)[0], *pems(issue("admin", ca))))

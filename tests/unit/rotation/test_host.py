@@ -161,3 +161,13 @@ def test_an_issuer_is_external_unless_it_is_the_api_server(host, monkeypatch, fl
     with open(host.disk.path(paths.API_SERVER_MANIFEST), "w", encoding="utf-8") as manifest:
         manifest.writelines(f"    - --service-account-{flag}\n" for flag in flags)
     assert inspect(host.disk).external_issuer == expected
+
+
+def test_no_rotation_starts_while_etcd_is_too_full(host, monkeypatch):
+    def refuse(_disk):
+        raise QuorumError("E2595", "full")
+
+    monkeypatch.setattr(proof, "require_space", refuse)
+    with pytest.raises(QuorumError, match="E2595"):
+        host.request(NAMES)
+    assert not host.disk.exists(paths.ROTATION)
