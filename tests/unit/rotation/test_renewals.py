@@ -31,7 +31,7 @@ class Api:
     def checked(self, arguments):
         self.deleted.append(arguments[-1])
 
-    def nodes(self):
+    def list(self, _resource, **_options):
         return []
 
     def delete(self, _resource, names):
