@@ -21,7 +21,13 @@ CALLS = {
 }
 #: Of Disk, HostConfig, pathlib and the like.
 METHODS = {"clear", "empty", "create_for", "remove", "remove_files", "remove_leftovers", "unlink", "write_text"}
-NO_FILES = {"self._membership.remove", "required.remove", "obsolete.remove", "grants.remove"}
+NO_FILES = {
+    "self._membership.remove",
+    "required.remove",
+    "obsolete.remove",
+    "grants.remove",
+    "_deferred_warnings.clear",
+}
 COMMANDS = {"delete", "purge", "reset", "rmp", "swapoff", "umount", "useradd"}
 ACTIONS = re.compile(
     r"ansible\.builtin\.(apt|blockinfile|command|copy|fetch|file|get_url|lineinfile|replace|template|unarchive)"
