@@ -1086,7 +1086,7 @@ DNS settings, manifests and cloud provider:
   W1145:
     title: Another tool manages CoreDNS
     explanation: >-
-      Its Deployment has the label `app.kubernetes.io/managed-by`, or does not have kubeadm's layout.
+      Helm, Argo CD or Flux manages it, or its Deployment has the label `app.kubernetes.io/managed-by` or lacks kubeadm's layout.
   W1146:
     title: The upgrade resets the upstream server of CoreDNS
     explanation: >-
@@ -1310,6 +1310,31 @@ Before and after a restore:
   E1362:
     title: The data of external etcd cannot be kept
     explanation: "`kube_restore_keep_etcd` needs a running majority of the members, with the CA that the backup has."
+  W1380:
+    title: A defragmentation may outlast etcd's liveness probe
+    explanation: On slow disks, [relax the probes](defrag.md#large-databases) first.
+  W1381:
+    title: The scheduled snapshots do not fit on their file system
+    explanation: The timer deletes the oldest ones early. See [disk space](backup.md#disk-space).
+
+Running nodes and their kubelets:
+  E1390:
+    title: A Ready node would be reset
+    explanation: >-
+      Its kubeadm files look like those of an interrupted join, but it is in service, and a reset would kill its pods.
+      See [Repair a running node](nodes.md#repair-a-running-node).
+  W1391:
+    title: The host name of a node has changed
+    explanation: >-
+      Without `--hostname-override`, the kubelet takes the host name as its node name, which its certificate does not allow.
+  E1392:
+    title: A CPU or memory manager policy would change on a running node
+    explanation: >-
+      The kubelet would not start. See [Change the CPU or memory manager policy](nodes.md#change-the-cpu-or-memory-manager-policy).
+  W1393:
+    title: A cloud provider can leave kubelet serving certificates pending
+    explanation: >-
+      A kubelet requests all addresses and DNS names of its Node. One that is not in the inventory leaves the whole request pending.
 
 The API server and kubectl:
   E2011:
@@ -1324,6 +1349,16 @@ The API server and kubectl:
   E2014:
     title: A module is missing required arguments
     explanation: The chosen state or action needs them. Add them to the task.
+  E2015:
+    title: Admission control rejected a request
+    explanation: >-
+      The message names the admission webhook, admission policy, ResourceQuota, LimitRange or Pod Security level. Restore a
+      webhook that is unavailable, or exempt the object, then run again.
+  W2016:
+    title: The API server returned a warning
+    explanation: >-
+      Admission webhooks, admission policies and Pod Security can warn about a request without rejecting it.
+      A task shows at most ten such warnings.
 
 kubeadm on a host:
   E2101:
@@ -1819,6 +1854,19 @@ Drains and maintenance:
       While the drain waited, nothing renewed the Lease `kube-system/kube-controller-manager`, or no leader kept it for 10
       seconds, as in a crash loop. Without a leader, evicted pods stay in their Services' endpoints and are not replaced.
       `check.yml` shows the cause. If you have disabled leader election, delete that Lease.
+  E2507:
+    title: Replacement pods would be rejected
+    explanation: >-
+      A server-side dry run showed that a webhook, policy or quota would reject the pod that replaces a running one, so that
+      pod was not removed. Resolve the rejection, or set `kube_allow_workload_downtime`.
+  E2508:
+    title: Workloads did not recover from a drain
+    explanation: >-
+      They have fewer ready pods than before. No other node is drained, even by a later run, until they recover, are scaled
+      down or are deleted. Raise `kube_drain_timeout` if they start slowly, or set `kube_allow_workload_downtime`.
+  W2509:
+    title: The run continues although a workload loses pods
+    explanation: Either `kube_allow_workload_downtime` is set, or the pods cannot be scheduled while their node is cordoned.
   E2510:
     title: No hosts were given for maintenance
     explanation: Name them with `-e kube_maintenance_hosts=HOST`.
@@ -1828,6 +1876,12 @@ Drains and maintenance:
   E2512:
     title: Several control plane nodes were given for maintenance
     explanation: Only one may be out of service at a time. Take them one after another.
+  W2514:
+    title: Volumes are still attached to a drained node
+    explanation: Their pods may be unable to start on another node. Check the VolumeAttachments and the CSI driver.
+  W2515:
+    title: kured may reboot nodes during the run
+    explanation: kured does not respect the cluster lock, so two control planes could be down at once. Pause it during the run.
 
 Removing nodes:
   E2520:
@@ -1948,7 +2002,7 @@ Changing settings:
 Encryption at rest and Pod Security:
   E2590:
     title: A changed EncryptionConfiguration lacks a key that is in use
-    explanation: The Secrets that are stored with that key would become unreadable. Rewrite them before you remove or change the key.
+    explanation: The objects that are stored with that key would become unreadable. Rewrite them before you remove or change the key.
   E2591:
     title: The EncryptionConfiguration is missing or was edited
     explanation: >-
@@ -1967,6 +2021,11 @@ Encryption at rest and Pod Security:
     explanation: >-
       They would keep running, but their replacements would be rejected, for example after a drain. See
       [hardening](hardening.md#pod-security).
+  E2595:
+    title: etcd has too little space to rewrite Secrets
+    explanation: >-
+      Every rewritten Secret needs space until its old value is compacted. All Secrets remain readable, and the next run
+      continues. See [large clusters](encryption.md#large-clusters).
 
 Personal kubeconfigs:
   E2650:
@@ -2017,7 +2076,7 @@ Helm charts and tools:
       Its URL, such as `kube_helm_archive_url`, must point to a release archive of that tool.
   E2754:
     title: helm template failed
-    explanation: Correct the chart's values in the inventory.
+    explanation: Correct the chart's values in the inventory, or the mount options that the message names.
 
 Rollouts of DaemonSets and Deployments:
   E2760:
@@ -2054,6 +2113,9 @@ Rollouts of DaemonSets and Deployments:
     explanation: >-
       The DaemonSet's new pod became ready on the first node, but a test pod there got no IP address or was unreachable from the
       control plane. The change is rolled back (E2763). Correct the CNI setting and run again.
+  E2770:
+    title: Another tool manages kube-proxy, which must switch to the new API endpoint
+    explanation: Change the server in its ConfigMap with that tool, restart its pods, and run again. The old endpoint still works.
 
 Patching and hooks:
   E2800:
@@ -2099,6 +2161,14 @@ Patching and hooks:
     title: A hook failed
     explanation: >-
       The run stops, and a drained node stays cordoned. The error of the hook's task is printed before this one.
+  W2811:
+    title: apt keeps back a kernel update
+    explanation: >-
+      The package is held, or its update would remove another package. `patch.yml` installs the other updates.
+  W2812:
+    title: Clients rely on the extended lifetime of service account tokens
+    explanation: >-
+      They fail an hour after their pod next starts. The audit annotation `authentication.k8s.io/stale-token` identifies them.
 
 Defragmenting etcd:
   E2840:
@@ -2139,9 +2209,9 @@ Applying DNS settings and manifests:
     explanation: >-
       Another field manager has set a different value. That object was not changed.
   W2867:
-    title: Objects that Argo CD or Flux manages were skipped
+    title: Objects that Helm, Argo CD or Flux manages were skipped
     explanation: >-
-      The controller would revert the change, so make it in the Git repository.
+      That tool would revert the change, so make it in the release or the Git repository.
   E2870:
     title: No cloud-controller-manager has initialized the nodes
     explanation: >-
@@ -2221,15 +2291,29 @@ Rotating keys:
       A CA or key pair must be at kubeadm's default path, be the same on all hosts, and include its private key.
       The message names what differs.
   E2920:
-    title: The cluster did not publish its CAs
+    title: The cluster did not publish its CAs or tokens
     explanation: >-
       The controller manager copies the CA into the ConfigMap kube-root-ca.crt of every namespace, and the API servers copy it
-      into extension-apiserver-authentication. The next stage would break pods that lack it.
+      into extension-apiserver-authentication. The next stage would break pods that lack it. The controller manager also
+      reissues token Secrets.
   E2921:
     title: Pods could not be restarted
     explanation: >-
-      A PodDisruptionBudget blocks their eviction, or their replacements do not become ready. The cluster still accepts the old
-      keys.
+      System pods cannot be evicted, or replacement pods do not become ready. The cluster still accepts the old keys.
+  W2922:
+    title: The new service account key signs before it is published
+    explanation: >-
+      The confirmation skips all pauses. External verifiers reject new tokens until their copy of the JWKS has the new key.
+  W2923:
+    title: The permission to renew node certificates could not be changed
+    explanation: >-
+      While the CA is rotated, only the nodes in the inventory may renew their client certificate. A restore lifts that
+      restriction. An admission webhook or policy can prevent either change to the ClusterRoleBinding.
+  W2924:
+    title: Pods must be restarted manually
+    explanation: >-
+      The rotation skipped them. If they read the CA or their token only at startup, they lose access to the API when the
+      rotation is confirmed.
 
 Docker Engine and cri-dockerd:
   E2930:

@@ -59,3 +59,6 @@ plugin_routing:
     restore_nodes: *needs_lock
     restore_pod_network: *needs_lock
     static_pods: *needs_lock
+    # These change nothing, but can be slow on a large cluster, and the same plugin shows progress.
+    kube_patch_plan: *needs_lock
+    kube_upgrade_plan: *needs_lock

@@ -27,8 +27,8 @@ class ActionModule(ActionBase):
         super().run(tmp, task_vars)
         with slow_tasks.show_progress(self, task_vars or {}):
             result: Result = self._execute_module(module_name="quorum.kubernetes.kube_health", task_vars=task_vars)
-        # E2870 already names the cause. The diagnosis would only find the Pending pods that result from it.
-        needs_diagnosis = result.get("failed") and result.get("code") not in (None, "", "E2870")
+        # E2015 and E2870 already name the cause. The diagnosis would only find its effects.
+        needs_diagnosis = result.get("failed") and result.get("code") not in (None, "", "E2015", "E2870")
         cause = self._cause(task_vars or {}) if needs_diagnosis else ""
         if cause:
             # The diagnosis has a more specific fix than the module.

@@ -71,6 +71,7 @@ plan:
     unreachable: {type: list, elements: str, description: "Hosts that were queried, but reported no facts. No task is
       delegated to them."}
     upgrade_batch: {type: str, description: "C(kube_upgrade_batch), for play keywords."}
+    zones: {type: dict, description: "The zone of each host whose Node has one."}
     own_variables: {type: list, elements: str, description: "The names that C(kube_own_variables) lists on any host."}
     repair:
       type: dict

@@ -327,7 +327,7 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "kube_confirm_rejoin",
             "str",
             "",
-            "Comma-separated control planes that may discard their etcd data and rejoin (E1038). Pass it with `-e`.",
+            "Comma-separated nodes that may be reset in order to rejoin (E1038, E1390). Pass it with `-e`.",
             needed_by=None,
         ),
         Variable(
@@ -711,9 +711,15 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
         Variable("kube_check_metrics", "str", "", "File on the controller for the Prometheus metrics of check.yml."),
     ),
     "Drains, upgrades and removals": (
-        Variable("kube_drain_timeout", "int", 300, "Timeout for draining a node, in seconds.", minimum=1),
+        Variable("kube_drain_timeout", "int", 300, "Seconds without progress after which a drain fails.", minimum=1),
         Variable("kube_drain_empty_dir", "bool", True, "Also evict pods with emptyDir volumes, whose data is lost."),
         Variable("kube_drain_unmanaged", "bool", False, "Also evict pods that no controller would recreate."),
+        Variable(
+            "kube_allow_workload_downtime",
+            "bool",
+            False,
+            "Only warn if a replacement pod would be rejected, or if a workload does not recover from a drain.",
+        ),
         Variable(
             "kube_drain_policy",
             "str",
@@ -949,6 +955,14 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "bool",
             False,
             "Restart the pods that may depend on the old keys, within their PodDisruptionBudgets.",
+        ),
+        Variable(
+            "kube_rotate_jwks_pause",
+            "str",
+            "auto",
+            "Pause before a new service account key signs tokens, so that you can publish it. `auto`: if the issuer "
+            "or its JWKS is outside the cluster.",
+            choices=("auto", "always", "never"),
         ),
         Variable("kube_rotate_abandon", "bool", False, "Return to the old keys. Pass it with `-e`.", needed_by=None),
     ),

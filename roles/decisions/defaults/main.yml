@@ -133,6 +133,7 @@ kube_check_metrics: ''
 kube_drain_timeout: 300
 kube_drain_empty_dir: true
 kube_drain_unmanaged: false
+kube_allow_workload_downtime: false
 kube_drain_policy: stop
 kube_upgrade_batch: '1'
 kube_upgrade_snapshot: true
@@ -178,6 +179,7 @@ kube_confirm_lost: ''
 kube_rotate: ''
 kube_confirm_rotate: ''
 kube_rotate_restart_workloads: false
+kube_rotate_jwks_pause: auto
 kube_rotate_abandon: false
 kube_user: ''
 kube_user_role: ''
@@ -268,6 +270,7 @@ quorum_settings:
   kube_control_plane_files: "{{ [] if 'kube_control_plane_files' in __quorum_own_variables else kube_control_plane_files }}"
   kube_metrics: "{{ False if 'kube_metrics' in __quorum_own_variables else kube_metrics }}"
   kube_check_metrics: "{{ '' if 'kube_check_metrics' in __quorum_own_variables else kube_check_metrics }}"
+  kube_allow_workload_downtime: "{{ False if 'kube_allow_workload_downtime' in __quorum_own_variables else kube_allow_workload_downtime }}"
   kube_reboot: "{{ 'needed' if 'kube_reboot' in __quorum_own_variables else kube_reboot }}"
   kube_reboot_timeout: "{{ 900 if 'kube_reboot_timeout' in __quorum_own_variables else kube_reboot_timeout }}"
   kube_hooks: "{{ {} if 'kube_hooks' in __quorum_own_variables else kube_hooks }}"
@@ -294,6 +297,7 @@ quorum_settings:
   kube_rotate: "{{ '' if 'kube_rotate' in __quorum_own_variables else kube_rotate }}"
   kube_confirm_rotate: "{{ '' if 'kube_confirm_rotate' in __quorum_own_variables else kube_confirm_rotate }}"
   kube_rotate_restart_workloads: "{{ False if 'kube_rotate_restart_workloads' in __quorum_own_variables else kube_rotate_restart_workloads }}"
+  kube_rotate_jwks_pause: "{{ 'auto' if 'kube_rotate_jwks_pause' in __quorum_own_variables else kube_rotate_jwks_pause }}"
   kube_rotate_abandon: "{{ False if 'kube_rotate_abandon' in __quorum_own_variables else kube_rotate_abandon }}"
   kube_user: "{{ '' if 'kube_user' in __quorum_own_variables else kube_user }}"
   kube_user_role: "{{ '' if 'kube_user_role' in __quorum_own_variables else kube_user_role }}"

@@ -98,4 +98,5 @@ def test_every_module_that_changes_something_needs_the_lock() -> None:
     modules, actions = ({path.stem for path in ROOT.glob(f"plugins/{kind}/*.py")} for kind in ("modules", "action"))
     routes = load(ROOT / "meta/runtime.yml")["plugin_routing"]["modules"]
     routed = {name for name, route in routes.items() if route.get("action_plugin") == "quorum.kubernetes.kube_lock"}
-    assert routed == {name for name in modules - actions if not name.endswith(("_info", "_plan"))}
+    slow = {"kube_patch_plan", "kube_upgrade_plan"}
+    assert routed == slow | {name for name in modules - actions if not name.endswith(("_info", "_plan"))}
