@@ -33,7 +33,7 @@
       quorum.kubernetes.kube_health:
         kube_proxy: true
         timeout: 60
-      failed_when: false  # it takes longer in a large cluster; the final health check requires it
+      failed_when: false  # a node that is down stalls it; the final health check requires it
       when: __upgrade_step.drain
 
     - name: Control plane | Drain the node

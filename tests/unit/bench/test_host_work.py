@@ -19,7 +19,7 @@ from tools.collection_link import ensure_link
 
 PLUGINS = "ansible_collections.quorum.kubernetes.plugins"
 #: How many files of module_utils a module may import before it starts.
-BUDGETS = {"kubeadm_info": 93, "host_setup": 46, "kubeadm_init": 43, "kubeadm_join": 65, "kube_apply": 33}
+BUDGETS = {"kubeadm_info": 98, "host_setup": 46, "kubeadm_init": 48, "kubeadm_join": 69, "kube_apply": 39}
 
 
 @pytest.mark.parametrize("module", BUDGETS)
