@@ -41,12 +41,16 @@ class Space(NamedTuple):
             if free >= (desired if 100 * used > NEGLIGIBLE_PERCENT * self.total else needed):
                 break
             free, used, count = free + size, used - size, count + 1
-        return count if free >= needed else 0
+        stays_refused = self._causes_pressure(db_size) and self._replace(free=free)._causes_pressure(db_size)
+        return count if free >= needed and not stays_refused else 0
+
+    def _causes_pressure(self, db_size: int) -> bool:
+        return 0 < self.eviction <= self.free < self.eviction + snapshots.COPIES * db_size
 
     def require_no_pressure(self, db_size: int) -> None:
         """Raise QuorumError if a snapshot and its test restore would cause DiskPressure."""
         needed = snapshots.COPIES * db_size
-        if 0 < self.eviction <= self.free < self.eviction + needed:
+        if self._causes_pressure(db_size):
             raise QuorumError(
                 "E2346",
                 f"writing {needed // MIB} MiB to {self.directory} would cause DiskPressure: {self.free // MIB} MiB are"

@@ -49,3 +49,8 @@ def test_the_threshold_is_that_of_the_kubelet(tmp_path: Path) -> None:
     assert measure(host.disk, str(tmp_path)).eviction == 0
     host.write(paths.KUBELET_CONFIG, "evictionHard:\n  nodefs.available: 2Gi\n")
     assert measure(host.disk, str(tmp_path)).eviction == 2 * GIB
+
+
+@pytest.mark.parametrize(("free", "deleted"), [(15, 0), (14, 3)], ids=["in vain", "it ends the DiskPressure"])
+def test_deletion_before_a_snapshot_that_will_be_refused(free: int, deleted: int) -> None:
+    assert space(free * GIB).surplus([GIB] * 4, 2 * GIB, 2) == deleted
