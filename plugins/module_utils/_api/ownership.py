@@ -79,7 +79,10 @@ def owner_after_adoption(live: Json) -> str:
 
 def owner_before_deletion(live: Json) -> str:
     """Like `owner`, but also detects an object that somebody else has recreated under the same name."""
-    return owner(live) or (ANOTHER_TOOL if _entries(live) and objects.is_unmanaged(live) else "")
+    managers = {one.get("manager") for one in _entries(live)}
+    # Applying only a name leaves no entry. The next apply then assigns the object's fields to before-first-apply.
+    is_recreated = managers and managers.isdisjoint((FIELD_MANAGER, "before-first-apply"))
+    return owner(live) or (ANOTHER_TOOL if is_recreated else "")
 
 
 def has_other_writer(live: Json) -> bool:

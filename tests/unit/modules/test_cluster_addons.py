@@ -301,3 +301,10 @@ def test_newer_shared_objects_stay(
     runner = cluster(recorded(gateway={"objects": ours})).on("get -f -", listing(*live))
     result = converge(runner, tmp_path, gateway={**with_manifest(runner, tmp_path, *ours), "shared": True})
     assert (result["shared"], result["removed"]) == (shared, [])
+
+
+def test_a_secret_that_was_applied_empty_is_removed_with_its_addon(tmp_path: Path) -> None:
+    live = resource("Secret", "webhook-cert")
+    live["metadata"]["managedFields"] = [{"manager": "before-first-apply"}, {"manager": "controller"}]
+    runner = cluster(recorded(metallb={"objects": [live]})).on("get -f -", listing(live))
+    assert len(converge(runner, tmp_path)["removed"]) == 1
