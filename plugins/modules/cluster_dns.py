@@ -107,10 +107,14 @@ def describe(settings: Settings, budget: bool) -> str:
     return "".join(lines) + (f"PodDisruptionBudget {NAMESPACE}/{dns_budget.NAME}\n" if budget else "")
 
 
+def has_ready_pod(kubectl: Kubectl) -> bool:
+    return any(map(pods.is_ready, kubectl.pods(NAMESPACE, dns_budget.POD_SELECTOR)))
+
+
 def roll_out(kubectl: Kubectl, current: Snapshot, new: Settings, timeout: int) -> None:
     """Write the settings. If CoreDNS is serving, wait for its new pods, and roll back if they fail."""
     previous = {name: current.settings[name] for name in new}
-    is_serving = any(map(pods.is_ready, kubectl.pods(NAMESPACE, dns_budget.POD_SELECTOR)))
+    is_serving = has_ready_pod(kubectl)
 
     def switch_to(settings: Settings) -> None:
         coredns.write(kubectl, settings)
@@ -146,7 +150,7 @@ def converge(params: Params, check_mode: bool, kubectl: Kubectl) -> Result:
         coredns.write(kubectl, current.previous)
         coredns.save_record(kubectl, state.applied, {})
         current = coredns.read(kubectl)
-    if new.keys() - {coredns.REPLICAS}:
+    if new.keys() - {coredns.REPLICAS} and has_ready_pod(kubectl):
         resources = {**current.settings, **new}[coredns.RESOURCES]
         new_pods.require_admission(kubectl, [coredns.deployment_with(current.template, resources)])
     if params["canary"] and new.keys() - {coredns.REPLICAS}:

@@ -36,9 +36,11 @@ def test_check_mode_predicts_the_budget_of_a_new_cluster(tmp_path):
     assert converge(params, True, kubectl_of(FakeRunner()))["changed"]
 
 
-def change_corefile(owned_resource=""):
+def change_corefile(owned_resource="", ready="True"):
     template = {"metadata": {}, "spec": {"containers": [{"name": "coredns"}]}}
     runner = FakeRunner().on("get poddisruptionbudgets", items()).on("create", Result(1, "", DENIED))
+    pod = {"metadata": {}, "status": {"phase": "Running", "conditions": [{"type": "Ready", "status": ready}]}}
+    runner.on("get pods", items(pod)).on("patch").on("apply")
     for words, item in {
         "deployments.apps": {"metadata": {}, "spec": {"replicas": 2, "template": template}},
         "configmap coredns": {"data": {"Corefile": "old"}},
@@ -57,3 +59,7 @@ def test_what_another_tool_owns_is_not_overwritten(resource):
 def test_nothing_changes_if_new_pods_would_be_rejected():
     with pytest.raises(QuorumError, match="E2507"):
         change_corefile()
+
+
+def test_admission_does_not_block_a_change_while_no_pod_is_ready():
+    assert change_corefile(ready="False")["changed"]
