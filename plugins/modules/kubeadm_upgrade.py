@@ -125,7 +125,7 @@ class Params(CommonParams):
     disabled_addons: list[str]
 
 
-def read_versions(runner: Runner, disk: Disk) -> kubeadm_upgrade.Versions:
+def read_versions(runner: Runner, disk: Disk, disabled_addons: list[str]) -> kubeadm_upgrade.Versions:
     manifests = {
         name: kubeadm_upgrade.manifest_tag(disk.read(paths.manifest(name)))
         for name in host_state.static_pods(disk.has_content)
@@ -142,7 +142,7 @@ def read_versions(runner: Runner, disk: Disk) -> kubeadm_upgrade.Versions:
         kubelet_version,
         cluster_facts.configured_version(kubectl),
         kubelet_versions,
-        kubeadm_upgrade.proxy_version(kubectl),
+        kubeadm_upgrade.proxy_version(kubectl, disabled_addons),
     )
 
 
@@ -186,7 +186,7 @@ def upgrade(
     """Run ``kubeadm upgrade`` if this host needs it; return the module's result."""
     version = params["version"]
     waited = command.wait_for_running(params["timeout"])
-    versions = read_versions(runner, disk)
+    versions = read_versions(runner, disk, params["disabled_addons"])
     reasons = kubeadm_upgrade.reasons(versions, version)
     result: Result = {"changed": waited or bool(reasons), "reasons": reasons}
     if reasons:
@@ -240,7 +240,7 @@ def run(
             return
         if attempt == ATTEMPTS or not kubeadm_upgrade.is_transient(long_command.reason(outcome)):
             raise long_command.failure(" ".join(argv[:3]), outcome, command.log_path, "E2561")
-        versions = read_versions(runner, disk)
+        versions = read_versions(runner, disk, params["disabled_addons"])
 
 
 def upgrade_watcher(runner: Runner, disk: Disk) -> UpgradeWatcher:

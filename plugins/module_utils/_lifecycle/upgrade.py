@@ -62,8 +62,8 @@ def manifest_tag(text: str) -> str:
     return next(map(tag, pod_manifest.images(text)), "")
 
 
-def proxy_version(kubectl: Kubectl) -> str:
-    image = cluster_facts.proxy_image(kubectl)
+def proxy_version(kubectl: Kubectl, disabled: Collection[str] = ()) -> str:
+    image = "" if "proxy" in disabled else cluster_facts.proxy_image(kubectl)
     return image and managed_proxy_version(image, config_facts.stored(kubectl))
 
 

@@ -345,3 +345,16 @@ def test_a_removed_kube_proxy_does_not_return(tmp_path: Path) -> None:
     command = FakeCommand(FakeHost(tmp_path))
     command.host.run(command)
     assert json.loads(command.configs[0])["apply"].get("skipPhases") == ["addon/kube-proxy"]
+
+
+@pytest.mark.parametrize("disabled", [[], ["proxy"]])
+def test_a_skipped_kube_proxy_is_no_reason_to_upgrade_again(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, disabled: list[str]
+) -> None:
+    host = FakeHost(tmp_path)
+    host.run(FakeCommand(host))
+    host.disabled, host.kubelet, host.other_kubelet = disabled, "1.37.1", "1.37.1"
+    host.runner.on("get daemonset -o", Result(0, json.dumps(daemon_set("kube-proxy:v1.36.3"))))
+    stored = kubeadm_upgrade.Configuration(proxy={"mode": "iptables"})
+    monkeypatch.setattr(kubeadm_upgrade.config_facts, "stored", lambda _kubectl: stored)
+    assert host.run(FakeCommand(host))["changed"] == (not disabled)
