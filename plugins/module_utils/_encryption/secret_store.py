@@ -52,9 +52,8 @@ class SecretStore:
     def _follower(self) -> str:
         """The endpoint for a scan, which should not slow the leader down."""
         members = self.membership.query().members
-        return max(members, key=lambda one: (one.responds and not one.learner, one.healthy, not one.leads)).client_urls[
-            0
-        ]
+        best = max(members, key=lambda one: (one.responds and not one.learner, one.healthy, not one.leads))
+        return best.client_urls[0]
 
 
 def require_keys_in_use(store: SecretStore, kubectl: Kubectl, old_config: str, new_config: str) -> None:
