@@ -86,7 +86,7 @@
         name: quorum.kubernetes.upgrade
         tasks_from: control_plane
 
-# Workers are upgraded in batches, so that the pods of drained workers fit on the others.
+# Workers are upgraded in batches, so that the pods of drained workers fit on the others. Those still cordoned go first.
 - name: Upgrade the workers
   hosts: "{{ __batches | flatten }}"
   gather_facts: false
@@ -95,7 +95,9 @@
   vars:
     __plan: "{{ hostvars[(groups['quorum_planned'] | default(['localhost']))[0]].quorum_plan | default({}) }}"
     __workers: "{{ groups['kube_node'] | default([]) | select('in', groups['quorum_upgrade_worker'] | default([])) }}"
-    __batches: "{{ __workers | quorum.kubernetes.worker_batches(__plan) }}"
+    __resumed: "{{ __workers | select('in', groups['quorum_upgrade_resumed'] | default([])) }}"
+    __batches: >-
+      {{ (__resumed + __workers) | unique(case_sensitive=true) | quorum.kubernetes.worker_batches(__plan, __resumed | length) }}
   roles:
     - role: quorum.kubernetes.upgrade
 
@@ -117,6 +119,18 @@
   ansible.builtin.import_playbook: steps/addons.yml
   vars:
     __has_cluster: true
+
+# The previous run may have stopped because the workloads of its last node did not recover.
+- name: Check the workloads of earlier drains
+  hosts: "{{ [] if groups['quorum_upgrade_worker'] | default([]) else groups['quorum_first'] | default([]) }}"
+  gather_facts: false
+  become: true
+  any_errors_fatal: true
+  tasks:
+    - name: Wait for the workloads
+      ansible.builtin.import_role:
+        name: quorum.kubernetes.upgrade
+        tasks_from: workloads
 
 - name: Release the cluster lock
   ansible.builtin.import_playbook: steps/unlock.yml

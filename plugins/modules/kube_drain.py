@@ -159,6 +159,7 @@ def main() -> None:
         timeout=params["timeout"],
         check_mode=module.check_mode,
         purpose=params["purpose"],
+        lock_path=params["kubeconfig"],
     )
     finish(module, lambda: run(drainer, params["state"], params["own_only"], params["wait_for_workloads"]))
 

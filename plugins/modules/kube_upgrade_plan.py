@@ -70,7 +70,8 @@ RETURN = r"""
 hosts:
   description:
     - The remaining work by host. C(kind) is V(control_plane), V(worker) or V(done). C(drain) says whether its pods can
-      move to another node. C(changes) lists components with their old and new versions.
+      move to another node. C(changes) lists components with their old and new versions. C(resumed) marks a worker that
+      an interrupted run left cordoned.
   returned: success
   type: dict
 lines:
@@ -134,7 +135,7 @@ def plan(params: Params, kubectl: Kubectl, disk: Disk) -> Result:
     )
     policy = Policy(params["empty_dir"], params["unmanaged"], params["allow_downtime"])
     drained = {step.host: step.node for step in planned if step.drain}
-    workers = [step.node for step in planned if step.drain and step.kind == WORKER]
+    workers = [step.node for step in planned if step.drain and step.kind == WORKER and not step.resumed]
     together = [[node] for node in drained.values() if node not in workers]
     together += batches.split(workers, batches.zones_of(nodes), params["batch"])
     preview = preview_drains(kubectl, drained, policy, nodes, together)

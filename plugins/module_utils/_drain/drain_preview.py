@@ -4,7 +4,6 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple, cast
 
@@ -33,21 +32,6 @@ class Preview(NamedTuple):
     warnings: list[str]
 
 
-class _Budgets:
-    """The budgets by namespace and one label that they require, so that a pod is compared with few of them."""
-
-    def __init__(self, budgets: Iterable[PodDisruptionBudget]) -> None:
-        self._index: dict[tuple[str, object], list[PodDisruptionBudget]] = defaultdict(list)
-        for budget in budgets:
-            required = (budget["spec"].get("selector") or {}).get("matchLabels") or {}
-            keys = [(budget["metadata"]["namespace"], label) for label in required.items() or [None]]
-            min((self._index[key] for key in keys), key=len).append(budget)
-
-    def of(self, pod: Pod) -> list[PodDisruptionBudget]:
-        namespace, labels = pod["metadata"]["namespace"], [None, *(pod["metadata"].get("labels") or {}).items()]
-        return eviction.budgets_of(pod, (one for label in labels for one in self._index.get((namespace, label), ())))
-
-
 def preview_drains(
     kubectl: Kubectl,
     nodes: Mapping[str, str],
@@ -63,7 +47,7 @@ def preview_drains(
     if not batches:
         return preview
     host_of, forecast = {node: host for host, node in nodes.items()}, Forecast(kubectl, node_objects, batches)
-    budgets = _Budgets(cast("Iterator[PodDisruptionBudget]", kubectl.each(eviction.BUDGETS)))
+    budgets = eviction.BudgetIndex(cast("Iterator[PodDisruptionBudget]", kubectl.each(eviction.BUDGETS)))
     forbidden: dict[str, list[Blocker]] = {host: [] for host in nodes}
     samples: dict[str, Pod] = {}
     stuck, rebooters = [], set()

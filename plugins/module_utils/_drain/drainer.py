@@ -12,11 +12,14 @@ annotation. When a later drain overwrites it, the earlier drain stops and leaves
 
 from __future__ import annotations
 
+import contextlib
+import fcntl
 import json
 import math
+import os
 import time
 import uuid
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, field
 from typing import cast
@@ -50,6 +53,7 @@ class Drainer:
     clock: Callable[[], float] = time.monotonic
     sleep: Callable[[float], None] = time.sleep
     name: str = field(default_factory=lambda: uuid.uuid4().hex)
+    lock_path: str = ""  # an existing file that all drains of a batch share
     steps: list[str] = field(default_factory=list)
     warnings: list[str] = field(default_factory=list)
     _eviction_errors: dict[str, str] = field(default_factory=dict)
@@ -99,22 +103,26 @@ class Drainer:
         the node is uncordoned unless it was cordoned for another purpose.
         """
         pods = eviction.to_evict(self._pods())
+        node = self._read_node()
+        is_up = nodes.is_ready(node)
         try:
             self._enforce_policy(pods)
-            is_up = nodes.is_ready(self._read_node())
             backends = self._protect_workloads(pods) if is_up else []
             self.cordon()
             names = [full_name(pod) for pod in pods]
             if not self.check_mode:
                 if pods:
                     self._wait_for_controller_manager()
-                names = self._evict_all(backends, is_up)
+                with self._exclusive() if backends and self.lock_path else contextlib.nullcontext():
+                    names = self._evict_all(backends, is_up)
             if is_up and not self.check_mode:
                 self._wait_for_volumes()
                 if wait_for_workloads:
                     self._gate.wait(leaving=self.node)
-        except QuorumError:
-            self.uncordon(own_cordon_only=True)
+        except QuorumError as error:
+            # The workload gate must not end an earlier maintenance: the host may be powered off at any moment.
+            if error.code not in ("E2507", "E2508") or Cordon.of(node).purpose != eviction.MAINTENANCE:
+                self.uncordon(own_cordon_only=True)
             raise
         self.steps += [f"evict {name}" for name in names]
         return names
@@ -149,6 +157,22 @@ class Drainer:
         )
         return backends
 
+    @contextlib.contextmanager
+    def _exclusive(self) -> Iterator[None]:
+        """Take turns with other drains. If all pods of a webhook stop together, none admits their replacements."""
+        descriptor = os.open(self.lock_path, os.O_RDONLY)
+        try:
+            has_waited = False
+            while not _try_lock(descriptor):
+                progress.report(f"Draining {self.node}: waiting for another node with an admission webhook")
+                self.sleep(LONGEST_PAUSE)
+                has_waited = True
+            if has_waited:
+                self._require_admission(eviction.to_evict(self._pods()))
+            yield
+        finally:
+            os.close(descriptor)
+
     def _require_admission(self, pods: Sequence[Pod]) -> None:
         pods, timeout = self._not_rejected(pods), min(replacements.SETTLE_SECONDS, self.timeout)
         self._reject(replacements.lasting_rejections(self.kubectl, pods, timeout, self.clock, self.sleep))
@@ -166,7 +190,7 @@ class Drainer:
 
     def _wait_for_volumes(self) -> None:
         """Only warns after the timeout, because a reboot is the usual cure for a hung mount."""
-        if not volumes.attached(self.kubectl, self.node):
+        if not volumes.attached(self.kubectl, self.node) or not nodes.is_ready(self._read_node()):
             return
         staying = set(volumes.used_by(self.kubectl, (pod for pod in self._pods() if not is_finished(pod))))
         deadline = self.clock() + self.timeout
@@ -298,6 +322,14 @@ class Drainer:
                 "spec": {"unschedulable": unschedulable or None},
             }
             self.kubectl.patch("node", self.node, patch, kind="merge")
+
+
+def _try_lock(descriptor: int) -> bool:
+    try:
+        fcntl.flock(descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB)
+    except BlockingIOError:
+        return False
+    return True
 
 
 def evict(kubectl: Kubectl, pod: Pod) -> str:

@@ -9,6 +9,7 @@ controller and pods with an emptyDir volume are evicted only if the policy allow
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 
@@ -61,6 +62,21 @@ class Blocker:
     def __str__(self) -> str:
         more = f" and {len(self.pods) - MAX_LISTED_PODS} more" if len(self.pods) > MAX_LISTED_PODS else ""
         return f"{', '.join(self.pods[:MAX_LISTED_PODS])}{more}: {self.why}"
+
+
+class BudgetIndex:
+    """The budgets by namespace and one label that they require, so that a pod is compared with few of them."""
+
+    def __init__(self, budgets: Iterable[PodDisruptionBudget]) -> None:
+        self._index: dict[tuple[str, object], list[PodDisruptionBudget]] = defaultdict(list)
+        for budget in budgets:
+            required = (budget["spec"].get("selector") or {}).get("matchLabels") or {}
+            keys = [(budget["metadata"]["namespace"], label) for label in required.items() or [None]]
+            min((self._index[key] for key in keys), key=len).append(budget)
+
+    def of(self, pod: Pod) -> list[PodDisruptionBudget]:
+        namespace, labels = pod["metadata"]["namespace"], [None, *(pod["metadata"].get("labels") or {}).items()]
+        return budgets_of(pod, (one for label in labels for one in self._index.get((namespace, label), ())))
 
 
 def full_name(item: Object) -> str:

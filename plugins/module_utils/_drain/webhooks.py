@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Finds the fail-closed pod webhooks that a drain takes down, which a dry run before the eviction cannot show."""
+"""Finds the fail-closed pod webhooks that a drain may take down, which a dry run before the eviction cannot show."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from .eviction import selects, uid
 
 
 class Backend(NamedTuple):
-    """All ready pods of a webhook. With `deadlocks` there is only one, which would have to admit its replacement."""
+    """A webhook's ready pods on one node. With `deadlocks`, its only pod would have to admit its own replacement."""
 
     webhook: str
     pods: list[Pod]
@@ -25,7 +25,7 @@ class Backend(NamedTuple):
 
 
 def backends(kubectl: Kubectl, evicted: Sequence[Pod]) -> Iterator[Backend]:
-    """The webhooks that have no ready pod apart from these."""
+    """The webhooks that have a ready pod among these."""
     uids, namespaces = set(map(uid, evicted)), {pod["metadata"]["namespace"] for pod in evicted}
     for webhook in _pod_webhooks(kubectl):
         reference = webhook["clientConfig"].get("service") or {}
@@ -37,8 +37,7 @@ def backends(kubectl: Kubectl, evicted: Sequence[Pod]) -> Iterator[Backend]:
         selector = ",".join(map("=".join, service["spec"]["selector"].items()))
         listed = cast("Iterator[Pod]", kubectl.each(f"/api/v1/namespaces/{reference['namespace']}/pods", selector))
         pods = [pod for pod in listed if not is_terminating(pod) and not is_finished(pod)]
-        ready = list(filter(is_serving, pods))
-        if ready and uids.issuperset(map(uid, ready)):
+        if ready := [pod for pod in pods if is_serving(pod) and uid(pod) in uids]:
             yield Backend(webhook["name"], ready, len(pods) == 1 and _intercepts(kubectl, webhook, pods[0]))
 
 

@@ -11,7 +11,7 @@ from __future__ import annotations
 
 import math
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from .._api import nodes
 from .._api.schema import Node, Pod, Workload
@@ -44,7 +44,8 @@ class Target:
 class HostStep:
     """One host's remaining work.
 
-    `kind` is DONE, CONTROL_PLANE or WORKER. `drain` is true if another node can take the host's pods.
+    `kind` is DONE, CONTROL_PLANE or WORKER. `drain` is true if another node can take the host's pods. A worker is
+    `resumed` if an interrupted run left it cordoned.
     """
 
     host: str
@@ -52,6 +53,7 @@ class HostStep:
     kind: str
     drain: bool
     changes: tuple[str, ...]
+    resumed: bool = False
 
 
 def tag(image: str) -> str:
@@ -87,7 +89,7 @@ def steps(
     target: Target,
     proxy: str = "",
 ) -> list[HostStep]:
-    """The steps in order: control planes, then workers, each in the order of `hosts` (host to node name).
+    """The steps in order: control planes, resumed workers, other workers, each as in `hosts` (host to node name).
 
     `configured` is the version in kubeadm's ClusterConfiguration. If it or the version of kube-`proxy` is outdated,
     the first control plane gets a step even if all of its components are up to date.
@@ -102,11 +104,12 @@ def steps(
         changes = _changes(summary["version"], components.get(name, {}) if control_plane else {}, target)
         if Cordon.of(by_name[name]).purpose == RUN:
             changes += ("uncordon",)  # left cordoned by an interrupted run
-        can_drain = any(
-            nodes.is_schedulable(uncordoned(node)) for other_name, node in by_name.items() if other_name != name
-        )
-        planned.append(HostStep(host, name, CONTROL_PLANE if control_plane else WORKER, can_drain, changes))
-    planned.sort(key=lambda step: step.kind != CONTROL_PLANE)
+        resumed = "uncordon" in changes and not control_plane
+        planned.append(HostStep(host, name, CONTROL_PLANE if control_plane else WORKER, False, changes, resumed))
+    planned.sort(key=lambda step: (step.kind != CONTROL_PLANE, not step.resumed))
+    for index, step in enumerate(planned):
+        can_drain = any(nodes.is_schedulable(node) for name, node in by_name.items() if name != step.node)
+        planned[index], by_name[step.node] = replace(step, drain=can_drain), uncordoned(by_name[step.node])
     kubelets = (one["version"] for one in map(nodes.summary, node_objects) if nodes.CONTROL_PLANE_ROLE in one["roles"])
     is_current = configured == target.version and not has_outdated_addons(proxy, kubelets, target.version)
     config_covered = is_current or any(step.changes for step in planned if step.kind == CONTROL_PLANE)

@@ -8,7 +8,7 @@ is older than their last change counts.
 
 from __future__ import annotations
 
-from collections import Counter, defaultdict
+from collections import Counter
 from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass
 from typing import cast
@@ -73,12 +73,13 @@ class Dependents:
 
     def lines(self, skipped: Mapping[Owner, str]) -> list[str]:
         """A line for each dependent workload and Secret. What would stop the confirmed run comes first."""
-        budgets = _Budgets(self.kubectl)
+        budgets = eviction.BudgetIndex(cast("Iterator[PodDisruptionBudget]", self.kubectl.each(eviction.BUDGETS)))
         counts: Counter[tuple[int, str, str]] = Counter()
         for pod in self._pods("/api/v1/pods"):
             if self.is_outdated(pod) or any(token.is_retired for token in self._tokens_of(pod)):
                 owner, metadata = workloads.of(pod), pod["metadata"]
-                obstacle = self.protection(pod) or budgets.obstacle(pod)
+                blockers = eviction.blocked_by_budgets([pod], budgets.of(pod))
+                obstacle = self.protection(pod) or "".join(one.why for one in blockers)
                 note = self._note(pod, obstacle or (skipped.get(owner, "") if owner else ""))
                 rank = -1 - is_system(pod) if note.startswith(_MANUAL) else 1 + is_system(pod)
                 counts[rank, f"{metadata['namespace']}/{owner.name if owner else metadata['name']}", note] += 1
@@ -108,23 +109,6 @@ class Dependents:
                 progress.report(f"Inspected {count} pods")
             if not pods.is_terminating(pod):
                 yield pod
-
-
-class _Budgets:
-    """Each budget is filed under one label that it requires, so that a pod is compared with only a few."""
-
-    def __init__(self, kubectl: Kubectl) -> None:
-        self._by_label: defaultdict[tuple[str, ...], list[PodDisruptionBudget]] = defaultdict(list)
-        for budget in cast("Iterator[PodDisruptionBudget]", kubectl.each(eviction.BUDGETS)):
-            labels = (budget["spec"].get("selector") or {}).get("matchLabels") or {"": ""}
-            namespace = budget["metadata"]["namespace"]
-            min((self._by_label[(namespace, *label)] for label in labels.items()), key=len).append(budget)
-
-    def obstacle(self, pod: Pod) -> str:
-        """Why the pod cannot be evicted now, "" if it can."""
-        namespace, labels = pod["metadata"]["namespace"], {"": "", **pod["metadata"].get("labels", {})}
-        candidates = [one for label in labels.items() for one in self._by_label.get((namespace, *label), ())]
-        return "".join(one.why for one in eviction.blocked_by_budgets([pod], candidates))
 
 
 def is_system(pod: Pod) -> bool:

@@ -1,4 +1,9 @@
 ---
+# The previous run may have stopped because the workloads of its last node did not recover.
+- name: End | Wait for the workloads of earlier drains
+  ansible.builtin.import_tasks: workloads.yml
+  when: __patch_plan.steps | default(none) == []
+
 - name: End | Forget which hosts this run has rebooted
   quorum.kubernetes.host_patch:
     step: end

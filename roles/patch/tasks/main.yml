@@ -21,13 +21,6 @@
       Fix: resolve the error reported for that host, and run again
     quiet: true
 
-# One call covers the batch. If it fails, all its hosts fail, which ends the run.
-- name: Wait until the evicted workloads are ready
-  quorum.kubernetes.kube_drain:
-    node: "{{ quorum_host.node_name }}"
-    state: recovered
-    allow_downtime: "{{ patch_allow_downtime }}"
-    timeout: "{{ patch_drain_timeout }}"
-  delegate_to: "{{ quorum_plan.first_control_plane }}"
-  run_once: true
+- name: Wait for the workloads
+  ansible.builtin.import_tasks: workloads.yml
   when: quorum_host.is_node and not ansible_check_mode

@@ -100,6 +100,10 @@ argument_specs:
   control_plane:
     short_description: Upgrade one control plane
     options: *options
+  workloads:
+    short_description: Wait until the evicted workloads are ready
+    version_added: 1.1.0
+    options: *options
   fetch:
     short_description: Download packages and images in advance
     options: *options

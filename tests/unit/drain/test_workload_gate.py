@@ -3,9 +3,11 @@
 """A drain removes no pod that cannot be replaced, and the next drain waits for the replacements."""
 
 import time
+from unittest.mock import Mock
 
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils._drain import drainer as drainer_module
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.drained_cluster import Cluster
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.objects import pod
 
@@ -89,6 +91,44 @@ def test_the_pods_of_a_webhook_go_last_and_one_at_a_time():
     cluster = with_webhook("w1", "w1")
     cluster.drainer().drain()
     assert cluster.evicted["web-0"] < cluster.evicted["policy-0"] < cluster.evicted["policy-1"]
+
+
+def test_the_drains_of_a_batch_take_turns_with_the_pods_of_a_webhook(tmp_path, monkeypatch):
+    cluster = with_webhook("w1", "w2")
+    del cluster.pods[2:]
+    first, other, evict = cluster.drainer(), cluster.drainer("w2"), drainer_module.evict
+    first.lock_path = other.lock_path = str(tmp_path)
+    other.sleep = Mock(side_effect=InterruptedError)
+
+    def evict_during_the_other_drain(kubectl, evicted):
+        monkeypatch.setattr(drainer_module, "evict", evict)
+        with pytest.raises(InterruptedError):
+            other.drain()
+        assert not cluster.evicted
+        return evict(kubectl, evicted)
+
+    monkeypatch.setattr(drainer_module, "evict", evict_during_the_other_drain)
+    first.drain()
+    other.sleep = cluster.clock.sleep
+    assert "default/policy-1" in other.drain()
+
+
+def test_a_node_stays_in_maintenance_when_the_workloads_of_another_do_not_recover():
+    cluster = broken_by_a_drain()
+    drainer = cluster.drainer("w2")
+    drainer.purpose = "maintenance"
+    drainer.cordon()
+    with pytest.raises(QuorumError, match="E2508"):
+        drainer.drain(wait_for_workloads=True)
+    assert cluster.nodes["w2"]["spec"]["unschedulable"]
+
+
+def test_the_volumes_of_a_node_that_goes_down_during_its_drain_are_not_waited_for():
+    cluster = Cluster().deploy("db", "w1")
+    status = cluster.nodes["w1"]["status"]
+    status["volumesInUse"] = ["kubernetes.io/csi/disk^1"]
+    during_sleeps(cluster, lambda _now: status["conditions"][1].update(status="Unknown")).drain()
+    assert sum(cluster.clock.slept) < 10
 
 
 def test_the_only_pod_of_a_webhook_stays_if_it_must_admit_its_replacement():

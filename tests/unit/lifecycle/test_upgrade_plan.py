@@ -153,6 +153,17 @@ def test_a_node_that_an_interrupted_run_left_cordoned_takes_the_pods_of_the_next
     assert drained(MAINTENANCE) == [False, False]
 
 
+def test_a_cordoned_worker_goes_first_and_takes_no_pods_before_its_turn() -> None:
+    left = node("w2", unschedulable=True, annotations={CORDONED: RUN})
+
+    def drains(hosts: dict[str, str]) -> list[tuple[str, bool]]:
+        planned = upgrade_plan.steps(hosts, [node("w1", version="v1.36.3"), left], {}, "1.37.1", TARGET)
+        return [(step.host, step.drain) for step in planned]
+
+    assert drains({"w1": "w1"}) == [("w1", False)]
+    assert drains(HOSTS) == [("w2", True), ("w1", True)]
+
+
 def test_addons_are_part_of_the_plan() -> None:
     def workload(name: str, image: str) -> Json:
         return {"metadata": {"name": name}, "spec": {"template": {"spec": {"containers": [{"image": image}]}}}}

@@ -30,7 +30,7 @@ class ActionModule(ActionBase):
             print(json.dumps([call, {**args, "on": self._task.delegate_to or host}]), file=log)
         steps = [
             {"host": one["name"], "resumed": False, "drain": bool(one["node"]), "in_batch": one["roles"] == ["worker"]}
-            for one in args.get("hosts", ())
+            for one in args.get("hosts", ()) if not task_vars.get("up_to_date")
         ]
         failed = call == task_vars["fails"]
         return dict(failed=failed, changed=not failed, msg="", pending={}, reboot=True, steps=steps, lines=[], nodes=[])
@@ -110,6 +110,11 @@ def test_the_next_zone_waits_for_the_workloads_of_a_batch(run: Run) -> None:
     calls, _output = run(cluster, "w*", fails="w1 kube_drain recovered", quorum_plan=plan)
     assert sorted(call.split()[0] for call, _args in calls if call.endswith("kube_drain drained")) == ["w1", "w3"]
     assert calls[-1][0] == "w1 kube_drain recovered"
+
+
+def test_a_run_without_work_fails_until_the_workloads_of_the_last_drain_recover(run: Run) -> None:
+    calls, _output = run(deployed(), "w1", fails="w1 kube_drain recovered", up_to_date=True)
+    assert [call for call, _args in calls[2:]] == ["w1 kube_drain recovered"]
 
 
 @pytest.mark.parametrize("fails", ["cp1 etcd_info", "cp1 kube_drain drained"])

@@ -1,0 +1,29 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Which hosts the plays of a resumed upgrade.yml select, and in which batches."""
+
+import re
+
+import pytest
+from ansible_collections.quorum.kubernetes.tests.unit.project.project import load
+from ansible_collections.quorum.kubernetes.tests.unit.roles.playing import run_plays
+
+from tools.collection_link import ROOT
+
+
+@pytest.mark.parametrize(("kind", "expected"), [("worker", ["w3", "w1,w2"]), ("done", ["cp1"])])
+def test_cordoned_workers_go_first_and_workloads_are_always_checked(tmp_path, kind, expected):
+    steps = {name: {"kind": kind, "resumed": name == "w3" and kind != "done"} for name in ("w1", "w2", "w3")}
+    inventory = {
+        "kube_node": {"hosts": {name: {"__upgrade_step": step} for name, step in steps.items()}},
+        "quorum_first": {"hosts": {"cp1": {}}},
+        "quorum_planned": {"hosts": {"cp1": {"quorum_plan": {"upgrade_batch": "3"}}}},
+    }
+    show = {"ansible.builtin.debug": {"msg": "batch={{ ansible_play_batch | join(',') }}"}, "run_once": True}
+    plays = [{"hosts": "kube_node", "gather_facts": False, "tasks": load(ROOT / "roles/upgrade/tasks/group.yml")}] + [
+        {**play, "roles": [], "tasks": [show]}
+        for play in load(ROOT / "playbooks/upgrade.yml")
+        if play["name"] in ("Upgrade the workers", "Check the workloads of earlier drains")
+    ]
+    done = run_plays(plays, inventory, tmp_path)
+    assert re.findall(r"batch=([\w,]+)", done.stdout) == expected, done.stdout + done.stderr
