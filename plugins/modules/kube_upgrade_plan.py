@@ -130,9 +130,8 @@ def plan(params: Params, kubectl: Kubectl, disk: Disk) -> Result:
     objects = kubectl.list("deployments.apps,daemonsets.apps", NAMESPACE)
     nodes = kubectl.nodes()
     components = upgrade_plan.running_tags(kubectl.pods(NAMESPACE, "component"))
-    planned = upgrade_plan.steps(
-        params["hosts"], nodes, components, configured_version(kubectl), target, proxy_version(kubectl)
-    )
+    proxy = proxy_version(kubectl, params["disabled_addons"])
+    planned = upgrade_plan.steps(params["hosts"], nodes, components, configured_version(kubectl), target, proxy)
     policy = Policy(params["empty_dir"], params["unmanaged"], params["allow_downtime"])
     drained = {step.host: step.node for step in planned if step.drain}
     workers = [step.node for step in planned if step.drain and step.kind == WORKER and not step.resumed]
