@@ -45,7 +45,7 @@ def problems(record: Mapping[str, object], fields: Mapping[str, Field]) -> Itera
     """The problem and the fix for each unknown, invalid or missing key."""
     intended = {key: key if key in fields else closest(key, fields) for key in record}
     for key, name in intended.items():
-        if name != key:
+        if key not in fields:
             yield f"has the unknown key {key}", f"rename it to {name}" if name else f"use only {', '.join(fields)}"
         elif not (fields[key].nullable if record[key] is None else fields[key].accepts(record[key])):
             yield f"has an invalid value for {key}", f"set {key} to {fields[key].expected}"

@@ -56,6 +56,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.cases import (
     sources,
     stale_keys,
     takeover,
+    unapplied,
     unfinished,
     unknown_facts,
     upgrade,
@@ -120,6 +121,7 @@ FILES = (
     encryption,
     security,
     running_nodes,
+    unapplied,
 )
 
 BY_FILE = {module.__name__.rpartition(".")[2]: module for module in FILES}

@@ -54,6 +54,7 @@ WRONG = [
     rule("group", resources=[{"group": "apps/v1"}]),
     rule("nonResourceURLs", nonResourceURLs=["/healthz"], namespaces=["a"]),
     Case("E0752", value(POLICY, {"rules": []}), POLICY, "rules", hardened, value(POLICY, RULES)),
+    Case("E0752", value(POLICY, {**RULES, "": None}), POLICY, "unknown key", hardened, value(POLICY, RULES)),
     conflict("admission-control-config-file=/etc/kubernetes/pki/a", "pod-security", "event-rate-limit"),
     conflict("anonymous-auth=true", "anonymous-auth"),
     Case(
