@@ -45,10 +45,12 @@ options:
       - V(now) compacts and defragments etcd.
       - V(defer) returns RV(needs_purge) if there are such values. Run the role C(defrag) then, which drains each API
         server from the load balancers, and repeat the step.
+      - V(always_defer) also returns it if no such value is found, because an interrupted run may have left fragments.
+        Run the role C(defrag), and repeat the step with V(now). Added in version 1.1.0.
       - V(never) leaves them there, with a warning. If etcd needs space, the step waits for the API servers to
         compact it.
     type: str
-    choices: [now, defer, never]
+    choices: [now, defer, always_defer, never]
     default: now
   timeout:
     description: Seconds to wait for the API server, which checks the file once a minute, and for etcd.
@@ -176,7 +178,7 @@ class Steps:
         steps = [f"rewrite {count} Secrets"]
         purge = self.params["purge"] if config.encrypts else ""
         # A search would miss the rest of an old value whose first page etcd has reused during the rewrite.
-        if purge == "defer" and (count or store.has_plaintext()):
+        if purge == "always_defer" or (purge == "defer" and (count or store.has_plaintext())):
             return {**changed(steps), "needs_purge": True}
         if purge == "now":
             steps += store.purge_plaintext(force=count > 0)
@@ -229,7 +231,7 @@ def main() -> None:
             "step": {"type": "str", "choices": list(STEPS), "required": True},
             "encrypt": {"type": "bool", "default": False},
             "content": {"type": "str", "default": "", "no_log": True},
-            "purge": {"type": "str", "choices": ["now", "defer", "never"], "default": "now"},
+            "purge": {"type": "str", "choices": ["now", "defer", "always_defer", "never"], "default": "now"},
             "timeout": {"type": "int", "default": 300},
         },
         supports_check_mode=True,

@@ -18,7 +18,7 @@
     step: "{{ 'record' if security_new_cluster | bool else 'rewrite' }}"
     encrypt: "{{ security_encrypt }}"
     timeout: "{{ security_timeout }}"
-    purge: "{{ 'defer' if security_purge_etcd | bool else 'never' }}"
+    purge: "{{ 'always_defer' if security_purge_etcd | bool else 'never' }}"
   register: __security_rewrite
   run_once: true
 

@@ -128,3 +128,13 @@ def test_the_provider_is_not_switched_while_etcd_is_full(server):
     with pytest.raises(QuorumError, match="E2595"):
         server.step("switch", True)
     assert server.disk.read(PATH) == before
+
+
+def test_a_run_that_is_killed_before_the_purge_leaves_it_to_the_next(server, monkeypatch):
+    monkeypatch.setattr(module.SecretStore, "has_plaintext", lambda _self: False)  # only fragments are left
+    key_name = parse(server.step("generate", True)["content"]).key_name
+    for _run in range(2):
+        assert (server.step("rewrite", True, purge="always_defer").get("needs_purge"), server.record) == (True, "")
+    assert "purge" not in server.step("rewrite", True)["diff"]["prepared"]
+    assert server.record == key_name
+    assert not server.step("rewrite", True, purge="always_defer")["changed"]
