@@ -118,7 +118,7 @@ def run(drainer: Drainer, state: str, own_only: bool, wait_for_workloads: bool =
     if state == "schedulable":
         drainer.uncordon(own_only)
     elif state == "cordoned":
-        drainer.cordon()
+        drainer.cordon(ahead_of_drain=True)
     elif state == "recovered":
         drainer.wait_for_workloads()
     elif state == "absent":

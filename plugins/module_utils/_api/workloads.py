@@ -77,10 +77,11 @@ def counts(kubectl: Kubectl, owner: Owner, trust_status: bool = True) -> Counts:
     """A deleted workload desires no pods. Those of an operator are counted, because its status has no common form."""
     try:
         found = read(kubectl, owner)
-    except QuorumError:
+    except QuorumError as error:
         if owner.group in BUILT_IN_GROUPS:
             raise
-        found = {}  # its conversion webhook may be down, or its definition deleted
+        is_crd_deleted = "the server doesn't have a resource type" in error.problem
+        found = None if is_crd_deleted else {}  # its conversion webhook may be down
     if found is None:
         return Counts(0, 0)
     spec, status = found.get("spec") or {}, found.get("status") or {}

@@ -38,6 +38,8 @@ from .workload_gate import WorkloadGate
 PARALLEL_EVICTIONS = 2
 FIRST_PAUSE = 1.0
 LONGEST_PAUSE = 5.0
+#: The holder of a new maintenance cordon until its drain starts.
+PENDING = "pending"
 
 
 @dataclass
@@ -66,7 +68,7 @@ class Drainer:
             self.kubectl, self.timeout, self.policy.allow_downtime, self.warnings, self.clock, self.sleep
         )
 
-    def cordon(self) -> None:
+    def cordon(self, ahead_of_drain: bool = False) -> None:
         """Cordon the node and record this drain as the owner of the cordon.
 
         An existing cordon is taken over only if it has the same purpose, or if an interrupted run left it.
@@ -78,8 +80,10 @@ class Drainer:
             return
         if not self._expected_cordon.unschedulable:
             self.steps.append(f"cordon {self.node}")
-        self._expected_cordon = Cordon(True, self.purpose, self.name)
-        self._patch(True, f"{self.purpose} {self.name}")
+        starts_maintenance = self.purpose == eviction.MAINTENANCE and self._expected_cordon.purpose != self.purpose
+        holder = PENDING if ahead_of_drain and starts_maintenance else self.name
+        self._expected_cordon = Cordon(True, self.purpose, holder)
+        self._patch(True, f"{self.purpose} {holder}")
 
     def uncordon(self, own_cordon_only: bool) -> None:
         """Uncordon the node. With `own_cordon_only`, keep a cordon set for another purpose or by another drain."""
@@ -121,7 +125,9 @@ class Drainer:
                     self._gate.wait(leaving=self.node)
         except QuorumError as error:
             # The workload gate must not end an earlier maintenance: the host may be powered off at any moment.
-            if error.code not in ("E2507", "E2508") or Cordon.of(node).purpose != eviction.MAINTENANCE:
+            before = Cordon.of(node)
+            was_in_maintenance = before.purpose == eviction.MAINTENANCE and before.holder != PENDING
+            if error.code not in ("E2507", "E2508") or not was_in_maintenance:
                 self.uncordon(own_cordon_only=True)
             raise
         self.steps += [f"evict {name}" for name in names]

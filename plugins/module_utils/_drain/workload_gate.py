@@ -69,7 +69,11 @@ class WorkloadGate:
         if missing := self._poll(needed, is_node_out, bool(leaving)):
             self._stop(", ".join(node["metadata"]["name"] for node in due), missing)
         for node in due:
-            self._store(node, {})
+            try:
+                self._store(node, {})
+            except QuorumError:
+                if self.kubectl.node(node["metadata"]["name"]):  # else it was deleted during the wait
+                    raise
 
     def _poll(self, needed: dict[Owner, int], is_node_out: bool, needs_capacity: bool) -> dict[Owner, str]:
         """The workloads that did not recover in time, with their counts."""

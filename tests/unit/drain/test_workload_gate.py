@@ -7,7 +7,9 @@ from unittest.mock import Mock
 
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
 from ansible_collections.quorum.kubernetes.plugins.module_utils._drain import drainer as drainer_module
+from ansible_collections.quorum.kubernetes.plugins.modules import kube_drain
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.drained_cluster import Cluster
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.objects import pod
 
@@ -207,3 +209,43 @@ def test_volumes_detach_except_those_of_daemon_sets(seconds, warnings):
     drainer = during_sleeps(cluster, lambda now: now >= seconds and attached.clear())
     drainer.drain()
     assert (codes(drainer), sum(cluster.clock.slept)) == (warnings, pytest.approx(min(seconds, 300), abs=5))
+
+
+def maintain(cluster, state):
+    """One task of the maintenance role, which cordons all its nodes before it drains the first."""
+    drainer = cluster.drainer()
+    drainer.purpose = "maintenance"
+    kube_drain.run(drainer, state, own_only=False, wait_for_workloads=True)
+
+
+@pytest.mark.parametrize("earlier_states", [[], ["cordoned", "drained"]])
+@pytest.mark.parametrize(("rejection", "code"), [(DOWN, "E2507"), ("", "E2508")])
+def test_a_refused_maintenance_keeps_only_an_earlier_cordon(earlier_states, rejection, code):
+    cluster = Cluster()
+    for state in [*earlier_states, "cordoned"]:
+        maintain(cluster, state)
+    cluster.deploy("web", "w1")
+    cluster.rejection, cluster.next_status = rejection, UNREADY
+    with pytest.raises(QuorumError, match=code):
+        maintain(cluster, "drained")
+    assert bool(cluster.nodes["w1"]["spec"]["unschedulable"]) == bool(earlier_states)
+
+
+def test_a_record_that_cannot_be_removed_is_an_error_unless_its_node_was_deleted():
+    cluster = broken_by_a_drain()
+    cluster.pods[0]["status"] = READY
+    cluster.runner.on("patch node", Result(1, "", "(InternalError)"), Result(1, "", "(NotFound)"))
+    with pytest.raises(QuorumError, match="E2012"):
+        cluster.drainer().wait_for_workloads()
+    cluster.runner.on("get node w1", Result(1, "", "(NotFound)"))
+    cluster.drainer().wait_for_workloads()
+
+
+def test_an_unreadable_workload_is_waited_for_until_its_crd_is_deleted():
+    cluster, error = broken_by_a_drain(kind="Database"), "conversion webhook for example.com/v1 failed"
+    cluster.runner.on("get database.example.com", lambda *_call: Result(1, "", error))
+    with pytest.raises(QuorumError, match="E2508"):
+        cluster.drainer().wait_for_workloads()
+    error = """error: the server doesn't have a resource type "database"\n"""
+    cluster.drainer().wait_for_workloads()
+    assert cluster.nodes["w1"]["metadata"] == Cluster().nodes["w1"]["metadata"]
