@@ -10,6 +10,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils._api.kubectl imp
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.disk import Disk
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
+from ansible_collections.quorum.kubernetes.plugins.module_utils._lifecycle import upgrade
 from ansible_collections.quorum.kubernetes.plugins.modules.kube_upgrade_plan import plan
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.objects import budget, node, pod
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.owners import DENIED
@@ -95,3 +96,13 @@ def test_a_rejected_job_stops_the_plan() -> None:
 def test_a_skipped_addon_is_named_without_a_new_version() -> None:
     lines = plan({**params(), "disabled_addons": ["dns"]}, kubectl(pod("web")), EMPTY_HOST)["lines"]
     assert [line for line in lines if "coredns" in line] == ["cluster  coredns is not upgraded, because it is disabled"]
+
+
+@pytest.mark.parametrize(("disabled", "kind"), [([], "control_plane"), (["proxy"], "done")])
+def test_an_old_kube_proxy_needs_a_step_unless_it_is_disabled(
+    monkeypatch: pytest.MonkeyPatch, disabled: list[str], kind: str
+) -> None:
+    monkeypatch.setattr(upgrade.cluster_facts, "proxy_image", lambda _kubectl: "kube-proxy:v1.35.0")
+    monkeypatch.setattr(upgrade.config_facts, "stored", lambda _kubectl: upgrade.Configuration(proxy={"mode": "ipvs"}))
+    result = plan({**params(), "version": "1.36.3", "disabled_addons": disabled}, kubectl(pod("web")), EMPTY_HOST)
+    assert result["hosts"]["cp1"]["kind"] == kind

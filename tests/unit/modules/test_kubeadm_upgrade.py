@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core import paths
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.disk import Disk
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.long_command import LongCommand, Outcome
@@ -18,6 +19,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm.journal
 from ansible_collections.quorum.kubernetes.plugins.module_utils._lifecycle import upgrade as kubeadm_upgrade
 from ansible_collections.quorum.kubernetes.plugins.modules.kubeadm_upgrade import upgrade
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.etcd import FakeEtcd
+from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import FIRST_KUBELET_CONF, Host
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.long_command import FakeLongCommand
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.objects import container, items, node
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.owners import MARKS, owned
@@ -358,3 +360,12 @@ def test_a_skipped_kube_proxy_is_no_reason_to_upgrade_again(
     stored = kubeadm_upgrade.Configuration(proxy={"mode": "iptables"})
     monkeypatch.setattr(kubeadm_upgrade.config_facts, "stored", lambda _kubectl: stored)
     assert host.run(FakeCommand(host))["changed"] == (not disabled)
+
+
+@pytest.mark.parametrize("check_mode", [False, True])
+def test_the_node_name_is_pinned(tmp_path: Path, check_mode: bool) -> None:
+    files = Host(tmp_path).write(paths.KUBELET_CONF, FIRST_KUBELET_CONF)
+    files.write(paths.KUBELET_FLAGS, 'KUBELET_KUBEADM_ARGS=""')
+    host = FakeHost(tmp_path)
+    host.run(FakeCommand(host), check_mode=check_mode)
+    assert ("--hostname-override=cp1" in files.disk.read(paths.KUBELET_FLAGS)) is not check_mode
