@@ -111,7 +111,7 @@ def missing(
     If it serves a metrics API, that API must list the nodes in `metrics_nodes` (default: all Ready nodes).
     """
     workloads = sorted(one for one in references if one.kind in ("Deployment", "DaemonSet"))
-    all_nodes = cast("list[Node]", kubectl.list("nodes", follow=True))
+    all_nodes = cast(list[Node], kubectl.list("nodes", follow=True))
     ready_nodes = {node["metadata"]["name"] for node in all_nodes if nodes.is_ready(node)}
     live = {
         reference(item): item

@@ -125,7 +125,7 @@ def observe(kubectl: Kubectl, kind: str, namespace: str, name: str) -> State:
         for one in of_kind(items, Pod)
         if _is_owned(one, [workload, *revisions]) and not pods.is_finished(one)
     ]
-    all_nodes = cast("list[Node]", kubectl.list("nodes", follow=True))
+    all_nodes = cast(list[Node], kubectl.list("nodes", follow=True))
     down = frozenset(node["metadata"]["name"] for node in all_nodes if is_down(node))
     return State(workload, workload if workload["kind"] == DAEMON_SET else newest, replicas, down)
 
@@ -257,7 +257,7 @@ def require_admission(kubectl: Kubectl, workload: Workload) -> None:
     lacks_daemons = status.get("currentNumberScheduled", 0) < status.get("desiredNumberScheduled", 0)
     report = _last_event(kubectl, workload) if lacks_daemons else condition(status, "ReplicaFailure").get("message", "")
     rejection = admission.rejection_in(report)
-    if rejection and not rejection.unavailable and replacements.template_rejection(kubectl, cast("Json", workload)):
+    if rejection and not rejection.unavailable and replacements.template_rejection(kubectl, cast(Json, workload)):
         raise rejection.error(f"a pod of {workload['kind']} {metadata['namespace']}/{metadata['name']}")
 
 

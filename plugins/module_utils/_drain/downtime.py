@@ -45,7 +45,7 @@ class Forecast:
         batch = self._batch_of.get(node_name(pod))
         if batch and not self._ready[owner]:
             spec = {key: one for key, one in pod["spec"].items() if key in ("nodeSelector", "affinity", "tolerations")}
-            self._at_risk[owner] = _Placement(batch, cast("PodSpec", spec), tuple(volumes.claims(pod)), has_budget)
+            self._at_risk[owner] = _Placement(batch, cast(PodSpec, spec), tuple(volumes.claims(pod)), has_budget)
         elif owner in self._at_risk and self._at_risk[owner].batch is not batch:
             del self._at_risk[owner]
         self._ready[owner] += 1
@@ -86,7 +86,7 @@ def _tolerates(spec: PodSpec, node: Node) -> bool:
             one.get("key") in (None, taint["key"])
             and one.get("effect") in (None, taint["effect"])
             and (one.get("operator") == "Exists" or one.get("value") == taint.get("value"))
-            for one in cast("list[Json]", spec.get("tolerations") or [])
+            for one in cast(list[Json], spec.get("tolerations") or [])
         )
         for taint in node["spec"].get("taints") or ()
         if taint["effect"] != "PreferNoSchedule"

@@ -47,11 +47,11 @@ def preview_drains(
     if not batches:
         return preview
     host_of, forecast = {node: host for host, node in nodes.items()}, Forecast(kubectl, node_objects, batches)
-    budgets = eviction.BudgetIndex(cast("Iterator[PodDisruptionBudget]", kubectl.each(eviction.BUDGETS)))
+    budgets = eviction.BudgetIndex(cast(Iterator[PodDisruptionBudget], kubectl.each(eviction.BUDGETS)))
     forbidden: dict[str, list[Blocker]] = {host: [] for host in nodes}
     samples: dict[str, Pod] = {}
     stuck, rebooters = [], set()
-    for pod in cast("Iterator[Pod]", kubectl.each("/api/v1/pods")):
+    for pod in cast(Iterator[Pod], kubectl.each("/api/v1/pods")):
         host, owner = host_of.get(node_name(pod)), workloads.controller(pod)
         if owner and owner.kind == "DaemonSet" and "kured" in owner.name.split("-"):
             rebooters.add(owner)

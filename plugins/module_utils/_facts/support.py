@@ -127,7 +127,7 @@ def _container_log(disk: Disk, path: str) -> str:
 def _pods(kubectl: Kubectl, namespace: str) -> str:
     """One line for each pod. Unready pods come last, because a long item loses its beginning."""
     lines = []
-    for pod in cast("Iterator[Pod]", kubectl.each(f"/api/v1/namespaces/{namespace}/pods")):
+    for pod in cast(Iterator[Pod], kubectl.each(f"/api/v1/namespaces/{namespace}/pods")):
         metadata, status, ready = pod["metadata"], pod.get("status") or {}, pods.is_ready(pod)
         restarts = sum(one.get("restartCount", 0) for one in status.get("containerStatuses") or ())
         line = (

@@ -73,7 +73,7 @@ class Dependents:
 
     def lines(self, skipped: Mapping[Owner, str]) -> list[str]:
         """A line for each dependent workload and Secret. What would stop the confirmed run comes first."""
-        budgets = eviction.BudgetIndex(cast("Iterator[PodDisruptionBudget]", self.kubectl.each(eviction.BUDGETS)))
+        budgets = eviction.BudgetIndex(cast(Iterator[PodDisruptionBudget], self.kubectl.each(eviction.BUDGETS)))
         counts: Counter[tuple[int, str, str]] = Counter()
         for pod in self._pods("/api/v1/pods"):
             if self.is_outdated(pod) or any(token.is_retired for token in self._tokens_of(pod)):
@@ -104,7 +104,7 @@ class Dependents:
 
     def _pods(self, path: str) -> Iterator[Pod]:
         listed = self.kubectl.each(path, fields="status.phase!=Succeeded,status.phase!=Failed")
-        for count, pod in enumerate(cast("Iterator[Pod]", listed)):
+        for count, pod in enumerate(cast(Iterator[Pod], listed)):
             if count % _PROGRESS_PODS == 0:
                 progress.report(f"Inspected {count} pods")
             if not pods.is_terminating(pod):

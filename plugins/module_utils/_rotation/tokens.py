@@ -67,7 +67,7 @@ def reissue(kubectl: Kubectl, public_key: str, timeout: float) -> list[str]:
 
 def secrets_of(pod: Pod) -> Iterator[str]:
     """NAMESPACE/NAME of the Secrets in a pod's volumes and environment."""
-    spec, names = cast("Json", pod["spec"]), []
+    spec, names = cast(Json, pod["spec"]), []
     for volume in spec.get("volumes") or ():
         names.append(volume.get("secret", {}).get("secretName"))
         names += [one.get("secret", {}).get("name") for one in volume.get("projected", {}).get("sources") or ()]

@@ -9,7 +9,6 @@ from pathlib import Path
 
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core import progress
-from ansible_collections.quorum.kubernetes.plugins.plugin_utils._output import timeline_text
 
 LINES = [f"pod-{number}" for number in range(500)]
 
@@ -30,9 +29,3 @@ def test_a_symlink_is_neither_followed_nor_an_error(tmp_path: Path, monkeypatch:
     progress.report("text")
     assert progress.summarize(LINES, "pods", directory=str(tmp_path))[-1] == "and 490 more"
     assert not (tmp_path / "other").exists()
-
-
-def test_the_summary_of_a_large_cluster_starts_with_unready_nodes() -> None:
-    lines = timeline_text.cluster_summary({"nodes": [{"name": f"w{n}", "ready": n != 499} for n in range(500)]})
-    assert lines[2].split()[:2] == ["w499", "NotReady"]
-    assert (len(lines), lines[-1].split()[1]) == (23, "480")

@@ -117,3 +117,9 @@ def test_the_recap_has_the_standard_format() -> None:
 
 def test_a_connection_error_gets_a_code():
     assert text.failure_lines({"msg": "No route to host", "unreachable": True})[-1].startswith("E2981 ")
+
+
+def test_the_summary_of_a_large_cluster_starts_with_unready_nodes() -> None:
+    lines = text.cluster_summary({"nodes": [{"name": f"w{n}", "ready": n != 499} for n in range(500)]})
+    assert lines[2].split()[:2] == ["w499", "NotReady"]
+    assert (len(lines), lines[-1].split()[1]) == (23, "480")
