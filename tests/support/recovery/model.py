@@ -62,6 +62,9 @@ class Inventory(NamedTuple):
     version: str = OLD
     encrypts: bool = False
 
+    def __str__(self) -> str:
+        return f"use an inventory with {', '.join(sorted(self.hosts))} and {self.variables}"
+
     @property
     def variables(self) -> dict[str, object]:
         return {"kube_version": self.version, **({"kube_encrypt_secrets": True} if self.encrypts else {})}
