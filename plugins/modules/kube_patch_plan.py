@@ -68,6 +68,7 @@ from collections.abc import Sequence
 
 from ansible.module_utils.basic import AnsibleModule
 
+from ..module_utils._api.direct import DirectKubectl
 from ..module_utils._api.kubectl import Kubectl
 from ..module_utils._core.module import Result, finish
 from ..module_utils._core.runner import SubprocessRunner
@@ -107,7 +108,7 @@ def main() -> None:
     )
     params = module.params
     hosts = [patch_plan.Host(**host) for host in params["hosts"]]
-    kubectl = Kubectl(SubprocessRunner(), params["kubeconfig"])
+    kubectl = DirectKubectl(SubprocessRunner(), params["kubeconfig"])
     policy = Policy(params["empty_dir"], params["unmanaged"], params["allow_downtime"])
     finish(module, lambda: plan(hosts, policy, kubectl, params["batch"]))
 

@@ -86,6 +86,7 @@ from typing import TypedDict
 
 from ansible.module_utils.basic import AnsibleModule
 
+from ..module_utils._api.direct import DirectKubectl
 from ..module_utils._api.kubectl import Kubectl
 from ..module_utils._api.schema import Workload, of_kind
 from ..module_utils._core.disk import Disk
@@ -177,7 +178,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    kubectl = Kubectl(SubprocessRunner(), module.params["kubeconfig"])
+    kubectl = DirectKubectl(SubprocessRunner(), module.params["kubeconfig"])
     finish(module, lambda: plan(module.params, kubectl, Disk()))
 
 
