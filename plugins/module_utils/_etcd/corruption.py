@@ -25,9 +25,12 @@ _FATAL = _LINE + r'\{\\?"level\\?":\\?"(?:fatal|panic)\b.*'
 _CRASHES = (
     (_LINE + r"panic: (?:assertion failed: [Pp]age|freepages: failed|invalid freelist|page \d+ already)", DATABASE),
     (_LINE + r"\[signal SIGBUS", DATABASE),  # the memory-mapped file is truncated or unreadable
+    # An offset within a page is invalid. bbolt addresses pages as arrays of this length.
+    (_LINE + r"panic: runtime error: slice bounds out of range \S+ with length 2147483647\b", DATABASE),
     (_FATAL + r"(?:invalid database|checksum error|file size too small|failed to unmarshal mvccpb)", DATABASE),
     (_FATAL + r"failed to find database snapshot file", DATABASE),
     (_FATAL + r"(?:wal(?:pb)?: crc mismatch|wal: max entry size limit exceeded)", WAL),
+    (_LINE + r"panic: cannot use none as id", WAL),  # its first records, with the member ID, are lost
 )
 _FAILED_INITIAL_CHECK = _FATAL + "found data inconsistency with peers"
 _DIFFERING_PEER = r"found different hash values from remote peer.*?remote-peer-endpoints(.*?)\]"

@@ -19,6 +19,12 @@ INCONSISTENT = '{"level":"fatal","msg":"discovery failed","error":"c7 found data
     ("lines", "expected"),
     [
         ([PANIC], corruption.DATABASE),
+        (
+            ["panic: runtime error: slice bounds out of range [::5226649931] with length 2147483647"],
+            corruption.DATABASE,
+        ),
+        (["panic: runtime error: slice bounds out of range [::9] with length 8"], ""),
+        (["panic: cannot use none as id"], corruption.WAL),
         (['{"level":"fatal","error":"walpb: crc mismatch"}'], corruption.WAL),
         ([DIFFERS % "a", DIFFERS % "b", INCONSISTENT], corruption.DATABASE),
         ([DIFFERS % "a", INCONSISTENT] * 2, ""),
