@@ -7,7 +7,6 @@ from __future__ import annotations
 import contextlib
 import os
 import re
-import struct
 import tarfile
 import time
 from collections.abc import Mapping
@@ -52,7 +51,7 @@ def require_same_minor(disk: Disk, version: str) -> None:
 def revisions(disk: Disk, name: str, cluster: str, directory: str) -> dict[str, int]:
     """The revisions of the member's database and of the snapshots and backups in `directory`, if they are readable."""
     found = {}
-    with contextlib.suppress(QuorumError, OSError, ValueError, LookupError, RecursionError, struct.error):
+    with contextlib.suppress(QuorumError, *snapshot_content.READ_ERRORS):
         found[f"the etcd member {name}"] = snapshot_content.revision(locate(disk, name).database)
     for path in (os.path.join(directory, file) for file in disk.names(directory) if file.endswith(".tar")):
         with contextlib.suppress(QuorumError, OSError, ValueError, KeyError, tarfile.TarError):

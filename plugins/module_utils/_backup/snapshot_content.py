@@ -13,6 +13,9 @@ import mmap
 import struct
 from collections.abc import Iterator
 
+#: What reading a missing or corrupt database can raise.
+READ_ERRORS = (OSError, ValueError, LookupError, OverflowError, RecursionError, struct.error)
+
 _PAGE = struct.Struct("<8xHH4x")  # flags, number of elements
 _META = struct.Struct("<I4xI4xQ24xQ")  # magic, page size, root page, transaction
 _BRANCH = struct.Struct("<8xQ")  # child page

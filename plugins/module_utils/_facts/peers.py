@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-import struct
 from collections.abc import Callable
 from functools import partial
 from urllib.parse import urlsplit
@@ -35,5 +34,5 @@ def probe(disk: Disk, connect: Callable[[str, int], str] = tcp.connect) -> list[
 def _stored_members(disk: Disk) -> dict[str, str]:
     try:
         return snapshot_content.peer_urls(disk.path(f"{data_directory.of_host(disk)}/{data_directory.MEMBER}/snap/db"))
-    except (OSError, ValueError, LookupError, RecursionError, struct.error):
+    except snapshot_content.READ_ERRORS:
         return {}  # a missing or corrupt database is a common reason for a restore

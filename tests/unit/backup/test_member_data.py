@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import json
 import shutil
+import struct
 from pathlib import Path
 
 import pytest
@@ -14,6 +15,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils._backup import b
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.disk import Disk
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd import survivor
+from ansible_collections.quorum.kubernetes.plugins.module_utils._facts import peers
 
 MEMBER = {"etc/etcd/etcd.env": 'ETCD_DATA_DIR="/data"', "data/member/snap/db": "x", "data/member/wal/0.wal": "x"}
 
@@ -66,6 +68,14 @@ def test_a_newer_snapshot_is_reported_and_unreadable_files_are_skipped(tmp_path:
     assert found == {"/b/k.snapshot.tar on e1": 70}
     assert member_data.revisions(disk, "e1", "other", "/b") == {}
     assert [len(member_data.newer_data(revision, found)) for revision in (69, 70)] == [1, 0]
+
+
+def test_a_database_with_invalid_page_numbers_is_skipped(tmp_path: Path) -> None:
+    disk = disk_with(tmp_path, MEMBER)
+    meta = struct.pack("<16xI4xI4xQ", 0xED0CDAED, 4096, 2).ljust(4096, b"\0")  # magic, page size, root page
+    (tmp_path / "data/member/snap/db").write_bytes(meta * 2 + b"\xff" * 4096)
+    assert member_data.revisions(disk, "e1", "k", "/b") == {}
+    assert peers.probe(disk) == []
 
 
 def test_objects_are_decoded_unless_encrypted(monkeypatch: pytest.MonkeyPatch) -> None:
