@@ -29,6 +29,7 @@ from .._api.kubectl import Kubectl, is_not_found
 from .._api.pods import is_finished, is_terminating
 from .._api.schema import Node, Pod, PodDisruptionBudget, condition
 from .._core import progress
+from .._core.advice import Run, advise
 from .._core.errors import QuorumError
 from . import controller_manager, dns_budget, eviction, volumes, webhooks
 from .eviction import Blocker, Cordon, Policy, full_name
@@ -291,7 +292,9 @@ class Drainer:
                 f"cannot start maintenance on {self.node} while {', '.join(drained)} is in maintenance: "
                 "only one control plane may be down at a time"
             )
-            raise QuorumError("E2504", message, "finish that maintenance first: run maintenance.yml with --tags end")
+            raise QuorumError(
+                "E2504", message, advise(Run("maintenance", {"kube_maintenance_hosts": "HOST"}, tags="end"))
+            )
 
     def _enforce_policy(self, pods: Sequence[Pod]) -> None:
         violations = "; ".join(map(str, eviction.policy_violations(pods, self.policy)))

@@ -9,6 +9,7 @@ from typing import NamedTuple
 
 from .._api import nodes
 from .._api.schema import Node
+from .._core.advice import Run, advise
 from .._core.errors import QuorumError
 from .._drain.eviction import MAINTENANCE, RUN, Blocker, Cordon
 from .._host_setup.patching import Pending
@@ -74,7 +75,9 @@ def _refuse_second_control_plane(planned: Sequence[Step], node_objects: Sequence
         name, roles = node["metadata"]["name"], nodes.summary(node)["roles"]
         if Cordon.of(node).purpose == MAINTENANCE and nodes.CONTROL_PLANE_ROLE in roles and patched - {name}:
             problem = f"no host was patched, because {name} is in maintenance, and only one control plane may be down"
-            raise QuorumError("E2801", problem, "finish that maintenance first: run maintenance.yml with --tags end")
+            raise QuorumError(
+                "E2801", problem, advise(Run("maintenance", {"kube_maintenance_hosts": "HOST"}, tags="end"))
+            )
 
 
 def lines(hosts: Sequence[Host], planned: Sequence[Step], blockers: Mapping[str, Sequence[Blocker]]) -> list[str]:

@@ -149,7 +149,8 @@ CONDITIONS = (
     Condition(
         "NodesTakePods",  # no node is cordoned
         "No new pods are scheduled on this node, so the other nodes carry its load.",
-        "run maintenance.yml with --tags end when the maintenance is done; for a worker, kubectl uncordon is enough",
+        "run maintenance.yml -e kube_maintenance_hosts=HOST --tags end when the maintenance is done; "
+        "for a worker, kubectl uncordon is enough",
         cordoned_nodes,
     ),
     Condition(

@@ -267,7 +267,9 @@ def test_one_control_plane_at_a_time_is_in_maintenance(labels: Json, purpose: st
     host.others = [node("cp1", unschedulable=True, labels=CONTROL_PLANE, annotations={CORDONED: MAINTENANCE})]
     drainer = host.drainer(purpose=purpose)
     if refused:
-        with pytest.raises(QuorumError, match=r"E2504 .* cp1 is in maintenance"):
+        with pytest.raises(
+            QuorumError, match=r"E2504 .* cp1 is in maintenance.* kube_maintenance_hosts=HOST --tags end"
+        ):
             drainer.cordon()
     else:
         drainer.cordon()

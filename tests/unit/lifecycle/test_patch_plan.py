@@ -62,5 +62,5 @@ def test_a_not_ready_node_stops_the_run_unless_it_is_excluded() -> None:
 def test_only_the_control_plane_in_maintenance_may_be_patched() -> None:
     nodes = [node("cp1"), node("cp2", cordon="maintenance 1")]
     assert patch_plan.steps([host("cp2")], nodes)
-    with pytest.raises(QuorumError, match="E2801"):
+    with pytest.raises(QuorumError, match=r"E2801 .* kube_maintenance_hosts=HOST --tags end"):
         patch_plan.steps([host("cp1")], nodes)
