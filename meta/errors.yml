@@ -1844,7 +1844,8 @@ Drains and maintenance:
   E2504:
     title: Another control plane node is in maintenance
     explanation: >-
-      Only one may be out of service at a time. End its maintenance first: run maintenance.yml with `--tags end`.
+      Only one may be out of service at a time. End its maintenance first:
+      run `maintenance.yml -e kube_maintenance_hosts=HOST --tags end`.
   E2505:
     title: The drain was interrupted by someone else
     explanation: Another drain took over, or the node was uncordoned. Find out who else is working on the cluster, then run again.
@@ -2388,7 +2389,9 @@ Unavailable hosts:
       was drained before may stay drained there. cluster.yml repairs the load balancer and re-enables all servers.
   E2981:
     title: A host is unreachable
-    explanation: The preceding line has the error of the connection.
+    explanation: >-
+      The preceding line has the error of the connection. It is also printed for a host that the run can do without, such as
+      one in `kube_confirm_lost`; the exit status is then 0.
   W2982:
     title: The pods of an unreachable node stay in Terminating
     explanation: Only the kubelet can confirm that a pod has stopped, so maintenance.yml does not wait for these pods.

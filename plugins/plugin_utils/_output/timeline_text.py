@@ -15,7 +15,10 @@ STDERR_LINES = 5
 # The password prompt of Ubuntu's new sudo: https://github.com/ansible/ansible/issues/86441
 SUDO_TIMEOUT = re.compile("waiting for (privilege escalation|become success)")
 SUDO_FIX = "Fix: on Ubuntu 25.10 and later, set ansible_become_exe: sudo.ws. Otherwise check sudo on the host."
-UNREACHABLE = "E2981 the host is unreachable. Fix: restore its connection or replace it, then run the playbook again."
+UNREACHABLE = (
+    "E2981 the host is unreachable. Fix: restore its connection or replace it, then run the playbook again; "
+    "but do not repeat a restore that has finished: run cluster.yml."
+)
 CENSORED = "the output is hidden because the task handles a secret (no_log)"
 MAX_NODES = 20  # in the cluster summary
 RECAP = ("ok", "changed", "unreachable", "failed", "skipped", "rescued", "ignored")
