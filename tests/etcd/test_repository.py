@@ -71,6 +71,7 @@ class ControlPlane:
         params = dict.fromkeys(("snapshot", "ca_cert_hash", "etcd_ca", "encryption_config", "data_directory"), "")
         params |= {**self.common, "backup": str(backup), "passphrase": passphrase, "paths": [], "managed_files": True}
         params |= {"directory": str(self.directory / "opened"), "of_other_host": False, "related_ca_hashes": []}
+        params |= {"kubernetes_version": ""}
         return cluster_restore.run(FakeModule(params | given), self.runner)
 
     def restored_keys(self, opened: dict[str, Any]) -> list[str]:
