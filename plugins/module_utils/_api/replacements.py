@@ -134,17 +134,15 @@ def _copy(old: Json) -> Json:
     }
 
 
+def dry_run_arguments(path: str) -> list[str]:
+    """kubectl's arguments to create the object on standard input at an API path, as a server-side dry run."""
+    # A webhook may take 30 s to time out, and only then is it named.
+    return ["create", "--raw", f"{path}?dryRun=All", "-f", "-", "--request-timeout=40s"]
+
+
 def _dry_run(kubectl: Kubectl, namespace: str, pod: Json, kind: str) -> str:
     """A webhook that does not support dry runs gives no verdict, and a terminating namespace needs no pods."""
-    # A webhook may take 30 s to time out, and only then is it named.
-    arguments = [
-        "create",
-        "--raw",
-        f"/api/v1/namespaces/{namespace}/pods?dryRun=All",
-        "-f",
-        "-",
-        "--request-timeout=40s",
-    ]
+    arguments = dry_run_arguments(f"/api/v1/namespaces/{namespace}/pods")
     arguments += [f"--as=system:serviceaccount:kube-system:{_CONTROLLERS[kind]}"] if kind else []
     result = kubectl.run(arguments, json.dumps({"apiVersion": "v1", "kind": "Pod", **pod}))
     message = one_line(re.sub(r"(?m)^Warning: .*", "", result.stderr))

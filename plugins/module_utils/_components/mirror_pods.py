@@ -18,7 +18,7 @@ from .._core.disk import Disk
 from .._core.module import Json
 from .._kubeadm import disk_facts
 
-_DRY_RUN = ("create", "--raw", "/api/v1/namespaces/kube-system/pods?dryRun=All", "-f", "-", "--request-timeout=40s")
+_DRY_RUN = replacements.dry_run_arguments("/api/v1/namespaces/kube-system/pods")
 
 
 def manifests(kubectl: Kubectl, disk: Disk, components: Iterable[str]) -> list[Json]:

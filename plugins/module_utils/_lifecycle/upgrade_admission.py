@@ -78,8 +78,8 @@ def _job_rejection(kubectl: Kubectl, image: str) -> str:
             "template": {"spec": pod},
         },
     }
-    path = f"/apis/batch/v1/namespaces/{cluster_objects.SYSTEM}/jobs?dryRun=All"
-    result = kubectl.run(["create", "--raw", path, "-f", "-", "--request-timeout=40s"], json.dumps(job))
+    path = f"/apis/batch/v1/namespaces/{cluster_objects.SYSTEM}/jobs"
+    result = kubectl.run(replacements.dry_run_arguments(path), json.dumps(job))
     if found := admission.rejection(result):
         return str(found)
     return replacements.template_rejection(kubectl, json.loads(result.stdout) if result.ok else job, replaces=False)
