@@ -13,7 +13,7 @@ from ansible.utils.display import Display
 from ..module_utils._core.errors import QuorumError
 from ..module_utils._core.module import Result
 from ..module_utils._runtime import registry_mirrors
-from ..module_utils._runtime.images import Image, parse_reference
+from ..module_utils._runtime.images import Image
 from ..plugin_utils._actions import registries
 from ..plugin_utils._actions.controller_action import ControllerAction, read_inventory
 from ..plugin_utils._inventory.model import Inventory
@@ -36,7 +36,7 @@ class ActionModule(ControllerAction):
             with_digests(inventory, downloads.images(inventory, manifest_files.contents(inventory))),
             downloads.files(inventory),
             images.lookup_hints(inventory),
-            list(map(parse_reference, images.upgrade_images(inventory))),
+            downloads.optional_images(inventory),
         )
         for line in download_lists.table(all_downloads):
             _display.display(line)

@@ -96,7 +96,7 @@ class Params(TypedDict):
 
 def images(manifest: str, params: Params) -> tuple[str, str]:
     """The member's image and the one that it is to have. Raises QuorumError if etcd cannot take that step."""
-    current = next(iter(pod_manifest.images(manifest)), "")
+    current = pod_manifest.first_image(manifest)
     if not current:
         raise QuorumError("E2312", f"{MANIFEST} names no image", "run this on a control plane with stacked etcd")
     image = parse_reference(current.partition("@")[0])

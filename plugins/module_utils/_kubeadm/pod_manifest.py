@@ -28,9 +28,14 @@ def images(manifest: str) -> list[str]:
     return _IMAGE.findall(manifest)
 
 
+def first_image(manifest: str) -> str:
+    """The first container's image, "" if there is none."""
+    return next(iter(images(manifest)), "")
+
+
 def repository(manifest: str) -> str:
     """The first container's image without its name and tag."""
-    return next(iter(images(manifest)), "").rpartition("/")[0]
+    return first_image(manifest).rpartition("/")[0]
 
 
 def api_address(manifest: str) -> tuple[str, str] | None:

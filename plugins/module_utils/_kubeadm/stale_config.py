@@ -42,7 +42,7 @@ def refreshed(stored: Json, desired: Json, running: Running) -> Json:
 def refresh_etcd_tag(cluster: Json, manifest: str) -> None:
     """Replace a stored tag of an earlier minor version than the member's. Such an etcd could not join the cluster."""
     local = drift.value_at(cluster, drift.COMPONENTS[drift.ETCD]) or {}
-    running_tag = next(iter(pod_manifest.images(manifest)), "").partition("@")[0].rpartition(":")[2]
+    running_tag = pod_manifest.first_image(manifest).partition("@")[0].rpartition(":")[2]
     stored, running = map(versions.etcd_version, (str(local.get("imageTag")), running_tag))
     if stored and running and stored[:2] < running[:2]:
         local["imageTag"] = running_tag

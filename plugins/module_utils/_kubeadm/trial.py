@@ -68,7 +68,7 @@ def _parse_record(text: str) -> Trial:
 def is_emulating(disk: Disk, component: str, trial: Trial) -> bool:
     """Whether a component's manifest has the image and the flag of the trial."""
     manifest = disk.read(paths.manifest(component))
-    has_image = any(image.endswith(f":v{trial.version}") for image in pod_manifest.images(manifest)[:1])
+    has_image = pod_manifest.first_image(manifest).endswith(f":v{trial.version}")
     return has_image and pod_manifest.flags(manifest).get(FLAG) == trial.emulated
 
 
@@ -107,7 +107,7 @@ def edited_manifest(manifest: str, component: str, version: str, emulated: str =
 
     Editing the text needs neither the API nor a saved copy, which a control plane that joined in the trial would lack.
     """
-    image = next(iter(pod_manifest.images(manifest)), "")
+    image = pod_manifest.first_image(manifest)
     repository = re.fullmatch(rf"(.+)/{component}:v[\d.]+", image)
     text = _FLAG_LINE.sub("", manifest)
     binary = re.search(rf"command:\n( *- ){component}\n", text)

@@ -61,7 +61,7 @@ def find(disk: Disk, previous: str) -> Trial | None:
         return recorded
     minor = previous.rpartition(".")[0]
     for text in _existing_manifests(disk).values():
-        version = versions.parse(next(iter(pod_manifest.images(text)), "").rpartition(":")[2])
+        version = versions.parse(pod_manifest.first_image(text).rpartition(":")[2])
         if version and version.line != minor and pod_manifest.flags(text).get(trial.FLAG) == minor:
             return Trial(str(version), minor, previous, time.time())
     return None

@@ -118,7 +118,7 @@ class Demand:
             "in_service": is_server and self.plan["initialized"],
             "kubernetes": self._version,
             "running": [str(version) for version in (self._cluster_version, kubelet) if version],
-            "packages": self._server_packages(host) if is_server and scope != UPDATES else [],
+            "packages": self._server_packages() if is_server and scope != UPDATES else [],
             "optional_packages": [baseline.TIME_PACKAGE] if sets_clock else [],
             "images": self._images(bundle.manifest, host)
             if scope == EVERYTHING and host in self.inventory.nodes
@@ -130,7 +130,7 @@ class Demand:
     def _cluster_version(self) -> versions.Version | None:
         return state.version(self.inventory, self.facts)
 
-    def _server_packages(self, host: str) -> list[str]:
+    def _server_packages(self) -> list[str]:
         """What backups and restores use, which may run without the bundle later."""
         url = self.inventory.text("kube_backup_repository")
         transport = "openssh-client" if url.startswith("sftp:") else "ca-certificates"

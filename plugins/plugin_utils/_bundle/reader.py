@@ -9,7 +9,8 @@ import json
 import os
 import re
 import tarfile
-from collections.abc import Callable, Iterator
+from collections import deque
+from collections.abc import Iterator
 from contextlib import contextmanager
 from typing import BinaryIO, NamedTuple
 
@@ -57,13 +58,12 @@ class Bundle:
     def read(self, member: str) -> bytes:
         return b"".join(self.chunks(member))
 
-    def verify(self, progress: Callable[[int], None] = lambda _size: None) -> None:
-        """Read all members, and raise one error that names the damaged ones. `progress` gets each chunk's size."""
+    def verify(self) -> None:
+        """Read all members, and raise one error that names the damaged ones."""
         damaged = []
         for member in self._extents:
             try:
-                for chunk in self.chunks(member):
-                    progress(len(chunk))
+                deque(self.chunks(member), maxlen=0)
             except QuorumError as error:
                 if error.code != "E2446":
                     raise

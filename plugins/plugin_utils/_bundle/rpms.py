@@ -10,7 +10,6 @@ import lzma
 import zlib
 from collections.abc import Callable, Iterator
 from dataclasses import replace
-from fnmatch import fnmatchcase
 from pathlib import Path
 from typing import NamedTuple
 from xml.etree import ElementTree
@@ -40,7 +39,7 @@ def add(workspace: Workspace, target: systems.Target) -> System:
     selected = set()
     for package in target.packages:
         versions = [one for one in available if one.name == package.name]
-        if matching := [one for one in versions if fnmatchcase(one.version, package.version or "*")]:
+        if matching := [one for one in versions if package.accepts(one.name, one.version)]:
             selected.add(max(matching, key=lambda one: rpm.sort_key(one.version)))
         elif versions or package.name in target.node_packages:
             fix = "check its version and repository in the inventory, and kube_bundle_systems"

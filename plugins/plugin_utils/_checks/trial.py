@@ -72,7 +72,7 @@ def check_next_step(context: Context) -> Iterator[Finding]:
         problem = f"is in a trial of {tried}; the full upgrade cannot be rolled back, so it needs a confirmation"
         yield Finding("E0519", "cluster", "", problem, fix)
     elif context.action != Action.ROLLBACK and context.version is None:
-        problem = f"is in a trial of {tried}, and can only roll it back while no API server is ready"
+        problem = f"is in a trial of {tried}; no API server is ready, so only a rollback is possible"
         yield Finding("E0519", "cluster", "", problem, fix)
 
 

@@ -6,7 +6,7 @@
       quorum.kubernetes.kubelet_checkpoint:
         state: restored
       check_mode: true
-      changed_when: false
+      changed_when: false  # check mode only reads the log
       register: __upgrade_kubelet_log
 
     - name: Kubelet rollback | Install the previous version

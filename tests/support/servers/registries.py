@@ -142,7 +142,8 @@ class PrivateMirror:
     def copy(self, source: str, target: str) -> None:
         """Offer a repository of the lab's mirror under this name."""
         directory = self.storage / "repositories" / target
-        shutil.rmtree(directory, ignore_errors=True)
+        if directory.exists():
+            shutil.rmtree(directory)
         shutil.copytree(MIRROR / "registry" / _LAYOUT / "repositories" / source, directory)
 
 
