@@ -77,6 +77,8 @@ def run(
     clock: Callable[[], float] = time.monotonic,
 ) -> Result:
     """Return the module's result. Raises QuorumError if this remains the last ready API server."""
+    if disk.exists(paths.API_SERVER_MANIFEST) and not disk.has_content(paths.API_SERVER_MANIFEST):
+        return {"changed": False, "ready": False, "etcd_endpoints": list(map(etcd_client_url, module.params["others"]))}
     api = pod_manifest.api_address(disk.read(paths.API_SERVER_MANIFEST))
     if api is None:
         raise QuorumError("E2210", "this host has no API server", "run this task on a control plane")

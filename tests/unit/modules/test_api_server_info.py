@@ -46,3 +46,14 @@ def test_last_ready_api_server_is_refused_with_peer_errors(run) -> None:
 
 def test_unready_api_server_may_be_restarted(run) -> None:
     assert run({}) == (False, 0)
+
+
+def test_an_empty_manifest_does_not_block_a_rollback(run, tmp_path: Path) -> None:
+    (tmp_path / "etc/kubernetes/manifests/kube-apiserver.yaml").write_text("")
+    assert run({}) == (False, 0)
+
+
+def test_a_host_without_the_manifest_is_refused(run, tmp_path: Path) -> None:
+    (tmp_path / "etc/kubernetes/manifests/kube-apiserver.yaml").unlink()
+    with pytest.raises(QuorumError, match="E2210"):
+        run({})
