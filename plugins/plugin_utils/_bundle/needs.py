@@ -138,8 +138,9 @@ class Demand:
 
     @cached_property
     def _planned_inventory(self) -> Inventory:
-        """A repair runs at the cluster's version, whatever the inventory says."""
-        return self.inventory.with_value("kube_version", self._version)
+        """A repair runs at the cluster's versions, whatever the inventory says."""
+        inventory = self.inventory.with_value("kube_version", self._version)
+        return inventory.with_value("kube_etcd_version", self.plan["etcd"]["version"])
 
     @cached_property
     def _cluster_images(self) -> list[Image]:

@@ -91,3 +91,10 @@ def test_an_extra_image_is_not_required_on_an_architecture_that_it_lacks():
     manifest = Manifest(1, "", "", (), (Image("a.io/b:1", "", "", {"amd64": ()}),), (), (), {})
     demand = Demand(made.inventory, made.context.facts, made.plan(), "cluster", ())
     assert ["a.io/b:1" in demand._images(manifest, host) for host in ("w1", "w2")] == [True, False]
+
+
+def test_a_repair_needs_the_etcd_archive_of_its_plan(path):
+    made = deployed()
+    etcd = behind_a_vip().set("kube_version", "1.36.3").plan()["etcd"]
+    needs, _warnings = check(made, path, repair_only=True, etcd=etcd)
+    assert list(needs["cp1"]["files"].values()) == [f"etcd-v{etcd['version']}-linux-amd64.tar.gz"]
