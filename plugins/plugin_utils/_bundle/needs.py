@@ -16,6 +16,7 @@ from ...module_utils._core.errors import QuorumError
 from ...module_utils._facts.model import HostFacts
 from ...module_utils._host import baseline
 from ...module_utils._host_setup.delivery import BACKUP, EVERYTHING, UPDATES, Needs
+from ...module_utils._kubeadm import defaults, documents
 from ...module_utils._kubeadm.host_state import NONE
 from ...module_utils._runtime.images import Image, parse_reference
 from .._inventory.model import Inventory
@@ -172,7 +173,9 @@ class Demand:
         causes = [f"the default for {image.name}" for image in manifest.images if image.name.endswith(":latest")]
         if any(map(_PULLS_ALWAYS.search, self.manifests)):
             causes.append("set in kube_manifests")
-        if re.search(r"'enable-admission-plugins', 'value': '[^']*AlwaysPullImages", str(self.plan["configuration"])):
+        cluster = documents.find(self.plan["configuration"], "ClusterConfiguration") or {}
+        flags = (cluster.get("apiServer") or {}).get("extraArgs") or []
+        if "AlwaysPullImages" in defaults.list_items(flags, "enable-admission-plugins"):
             causes.append("enforced by the admission plugin AlwaysPullImages")
         if causes and self.playbook in ("cluster", "upgrade"):
             problem = f"pods with imagePullPolicy Always do not start without a registry. It is {', '.join(causes)}"

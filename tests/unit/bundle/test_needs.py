@@ -98,3 +98,10 @@ def test_a_repair_needs_the_etcd_archive_of_its_plan(path):
     etcd = behind_a_vip().set("kube_version", "1.36.3").plan()["etcd"]
     needs, _warnings = check(made, path, repair_only=True, etcd=etcd)
     assert list(needs["cp1"]["files"].values()) == [f"etcd-v{etcd['version']}-linux-amd64.tar.gz"]
+
+
+@pytest.mark.parametrize(("flag", "codes"), [("enable", ["W2462"]), ("disable", [])])
+def test_the_admission_plugin_is_found_in_the_cluster_configuration(path, flag, codes):
+    flags = [{"value": "AlwaysPullImages", "name": f"{flag}-admission-plugins"}]
+    made = behind_a_vip().set("kube_cluster_configuration", {"apiServer": {"extraArgs": flags}})
+    assert [warning[:5] for warning in check(made, path)[1]] == codes
