@@ -118,7 +118,7 @@ class Receiver:
 
     def _select(self, packages: Sequence[Package]) -> Delivery:
         needs, available = self._needs, self._available
-        selected = self._select_packages(packages)
+        selected = self._select_packages(packages) + self._rollback_packages(packages)
         images = {name: image for image in available.images for name in names(image)}
         self._lacking += [name for name in needs["images"] if name not in images]
         self._lacking += [name for sha256, name in needs["files"].items() if sha256 not in available.files]
@@ -146,6 +146,12 @@ class Receiver:
         except QuorumError as error:
             self._conflicts.append(error.problem)
             return []
+
+    def _rollback_packages(self, of_role: Sequence[Package]) -> list[StoredPackage]:
+        """The installed node packages. They may come from a repository or a machine image, or predate a reset."""
+        held = [one.name for one in of_role if one.name in updates.HELD and self._needs["scope"] != BACKUP]
+        installed = {(name, one.version) for name, one in self._manager.installed(held).items()}
+        return [one for one in self._offer.content.packages if (one["name"], one["version"]) in installed]
 
     def _catalog(self) -> list[Delivery]:
         wanted, before = self._wanted, self._before

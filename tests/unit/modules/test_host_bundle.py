@@ -262,3 +262,20 @@ def test_dnf_takes_the_distributions_packages_from_its_repositories(host, bundle
     host.manager(False).reconcile([], [Package("kubelet", "1.37.1-*"), Package("haproxy")], [])
     (install,) = [call.argv for call in host.runner.calls if "install" in call.argv]
     assert {f"{sha('kubelet=1.37.1-1')}.rpm", "haproxy-3-1"} <= set(map(os.path.basename, install))
+
+
+@needs_apt
+def test_node_packages_that_are_already_installed_are_stored_for_a_rollback(host, bundle):
+    """A reset removes the store, but not the packages."""
+    host.has_installed(("kubelet", "1.37.1-1"), ("other", "1"))
+    host.deliver(bundle, packages=["kubelet=1.37.1-*", "other"])
+    assert host.blobs() == {"kubelet=1.37.1-1"}
+    assert not host.deliver(bundle, packages=["kubelet=1.37.1-*", "other"])["changed"]
+
+
+@needs_apt
+def test_rebuilt_bundles_do_not_displace_the_previous_kubelet(host, tmp_path):
+    for name in ("1a", "1b", "2a", "2b", "2c"):
+        host.deliver(make_bundle(tmp_path, name[0], [name], [("kubelet", name[0])]), packages=[f"kubelet={name[0]}"])
+        host.has_installed(("kubelet", name[0]))
+    assert host.blobs() == {"kubelet=1", "kubelet=2"}
