@@ -157,7 +157,9 @@ class Receiver:
         wanted, before = self._wanted, self._before
         is_full = self._needs["scope"] == EVERYTHING and wanted.kubernetes == self._offer.content.kubernetes
         if before and (not is_full or self._lacking or self._conflicts):
-            return [merged([before[0], wanted]), *before[1:]]  # a partial delivery must not displace a complete one
+            # A partial delivery must not displace a complete one.
+            addition = wanted._replace(kubernetes=before[0].kubernetes, bundle=before[0].bundle)
+            return [merged([addition, before[0]]), *before[1:]]
         same = [one for one in before if (one.kubernetes, one.bundle) == (wanted.kubernetes, wanted.bundle)]
         deliveries = [merged([wanted, *same]), *(one for one in before if one not in same)]
         installed = self._manager.installed(sorted({package["name"] for package in merged(before).packages}))

@@ -37,8 +37,8 @@ def control(name, version, *fields):
     return "\n".join(lines) + "\n"
 
 
-def make_bundle(directory, version, files=(), packages=()):
-    """Files are their contents, and packages the arguments of `control`."""
+def make_bundle(directory, version, files=(), packages=(), images=()):
+    """Files are their contents, packages the arguments of `control`, and images pairs of name and content."""
     root, index = directory / "staging", "packages/debian-12-amd64/Packages"
     contents, debs = {manifest.file_path(sha(text)): text for text in files} | {index: ""}, []
     for package in packages:
@@ -47,13 +47,15 @@ def make_bundle(directory, version, files=(), packages=()):
         contents[path] = text
         contents[index] += control(*package, f"Filename: {path}", f"Size: {len(text)}", f"SHA256: {sha(text)}") + "\n"
         debs.append(manifest.File(*package[:2], "", path))
+    contents |= {manifest.blob_path(f"sha256:{sha(text)}"): text for _name, text in images}
+    oci = tuple(manifest.Image(name, f"sha256:{sha(text)}", "", {"amd64": ()}) for name, text in images)
     for path, text in contents.items():
         (root / path).parent.mkdir(parents=True, exist_ok=True)
         (root / path).write_text(text)
     listed = tuple(manifest.File(text, "", "", manifest.file_path(sha(text))) for text in files)
     systems = (manifest.System("debian", "12", "amd64", tuple(debs), (index,)),)
     archive = directory / f"{version}.tar"
-    writer.pack(root, manifest.Manifest(1, "1.1.0", version, systems, (), listed, (), writer.members(root)), archive)
+    writer.pack(root, manifest.Manifest(1, "1.1.0", version, systems, oci, listed, (), writer.members(root)), archive)
     return Bundle(str(archive))
 
 
@@ -279,3 +281,11 @@ def test_rebuilt_bundles_do_not_displace_the_previous_kubelet(host, tmp_path):
         host.deliver(make_bundle(tmp_path, name[0], [name], [("kubelet", name[0])]), packages=[f"kubelet={name[0]}"])
         host.has_installed(("kubelet", name[0]))
     assert host.blobs() == {"kubelet=1", "kubelet=2"}
+
+
+def test_a_partial_delivery_keeps_the_image_of_a_tag_that_has_moved(host, tmp_path):
+    for version in "12":
+        newest = make_bundle(tmp_path, version, images=[("a.io/b:stable", version)])
+        host.deliver(newest, images=["a.io/b:stable"], kubernetes="1")
+    assert host.blobs() == {"2"}
+    assert not host.deliver(newest, images=["a.io/b:stable"], kubernetes="1")["changed"]
