@@ -83,7 +83,7 @@ def test_an_image_resolves_by_digest_and_is_pinned_until_it_is_obsolete(tmp_path
         wait_until(problem, timeout=10, what=f"pinned: {pinned}")
 
     with containerd():
-        assert importer().provide([NAME, "registry.invalid/other:1"], 1) == ["registry.invalid/other:1"]
+        assert importer().provide([NAME, "registry.invalid/other:1"], 1) == (["registry.invalid/other:1"], [])
         expect(pinned=True)
     with containerd():
         expect(pinned=True)

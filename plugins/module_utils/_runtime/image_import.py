@@ -69,14 +69,19 @@ class Importer:
             name for name, one in self._references.items() if one.is_managed and one.is_pinned and name not in needed
         ]
 
-    def provide(self, references: Sequence[str], parallel: int) -> list[str]:
-        """Import these images and all of the newest delivery. Return the references that the store does not have."""
+    def provide(self, references: Sequence[str], parallel: int) -> tuple[list[str], list[str]]:
+        """Import these images and all of the newest delivery.
+
+        Return the references that the store does not have, and the images that were imported in addition.
+        """
         deliveries = self._store.deliveries()
         stored = {name: image for image in merged(deliveries).images for name in names(image)}
         found = {reference: stored.get(str(parse_reference(reference))) for reference in references}
         images = {one["name"]: one for one in (*merged(deliveries[:1]).images, *found.values()) if one}
-        self.add(self.missing(images.values()), parallel)
-        return [reference for reference, image in found.items() if not image]
+        imports = self.missing(images.values())
+        self.add(imports, parallel)
+        absent = [reference for reference, image in found.items() if not image]
+        return absent, [image["name"] for image in imports if image not in found.values()]
 
     def add(self, images: Sequence[StoredImage], parallel: int = 1) -> None:
         syncing = writeback.batched_sync(self._runner, self._store.disk, CONTAINERD.data_directory)

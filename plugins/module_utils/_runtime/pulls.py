@@ -65,7 +65,8 @@ def pull_missing(runner: Runner, options: ImageOptions, check_mode: bool) -> lis
         from .._host.bundle_store import Store  # other hosts need not compile these
         from .image_import import Importer
 
-        remote = Importer(runner, Store(Disk()), options["cri_socket"]).provide(missing, options["parallel"])
+        remote, others = Importer(runner, Store(Disk()), options["cri_socket"]).provide(missing, options["parallel"])
+        missing = [*missing, *others]
     if remote and not check_mode:
         with writeback.batched_sync(runner, Disk(), runtime.data_directory):
             pull_all(runner, remote, options)

@@ -5,9 +5,15 @@
 
 from __future__ import annotations
 
+import os
+from pathlib import Path
+
 import pytest
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.disk import Disk
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
+from ansible_collections.quorum.kubernetes.plugins.module_utils._host.bundle_inbox import Inbox
+from ansible_collections.quorum.kubernetes.plugins.module_utils._host.bundle_store import Delivery, Store
 from ansible_collections.quorum.kubernetes.plugins.module_utils._host.options import ImageOptions
 from ansible_collections.quorum.kubernetes.plugins.module_utils._runtime import pulls
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
@@ -62,3 +68,15 @@ def test_unresponsive_runtime_is_an_error_except_in_check_mode():
     assert pulls.pull_missing(FakeRunner(), TASK, check_mode=True) == ["a", "b"]
     with pytest.raises(QuorumError, match="E2421"):
         pulls.pull_missing(FakeRunner(), TASK, check_mode=False)
+
+
+@pytest.mark.parametrize(("requested", "reported"), [([], "docker.io/library/a:1"), (["a:1"], "a:1")])
+def test_each_image_that_is_imported_from_a_bundle_is_reported_once(tmp_path, monkeypatch, requested, reported):
+    store = Store(Disk(str(tmp_path)))
+    monkeypatch.setattr(pulls, "Disk", lambda: store.disk)
+    Inbox(store, {}).prepare(os.getuid())
+    image = {"name": "docker.io/library/a:1", "sha256": "0", "media_type": "", "blobs": ["0"]}
+    store.save([Delivery("1", "", [], [image], [])])
+    Path(store.path("0")).touch()
+    runner = FakeRunner().on("crictl images", Result(0, '{"images": []}')).on("ctr")
+    assert pulls.pull_missing(runner, {**TASK, "images": requested}, check_mode=False) == [reported]
