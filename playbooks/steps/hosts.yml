@@ -29,7 +29,7 @@
              | unique | reject('in', ansible_play_hosts_all) }}
 
 - name: Check the bundle
-  hosts: "{{ groups['quorum_bundle'] | default([]) }}"
+  hosts: "{{ groups['quorum_bundle'] | default([]) if __queried_hosts | default(true) else [] }}"
   gather_facts: false
   become: true
   any_errors_fatal: true
