@@ -18,7 +18,7 @@ def test_new_control_planes_join_and_nothing_changes_on_the_other_nodes(life: Li
     figure(f"scaled from 3 to 5 control planes in {outcome.seconds:.0f} s: {seen}")
     assert set(outcome.changed).isdisjoint(host.name for host in others)
     assert snapshot.differences(before, snapshot.take_of(others)) == []
-    assert life.versions() == life.expected_versions()
+    life.wait_for_versions()
     assert seen.lost == ()
     assert seen.failed_of_4000 <= MAY_FAIL
 

@@ -55,7 +55,7 @@ def test_it_is_replaced_within_five_minutes(life: Life, victim: Host, figure: Fi
     figure(f"{victim.name} replaced under its name and address in {outcome.seconds:.0f} s: {seen}")
     assert outcome.seconds < REPLACED
     assert snapshot.differences(before, snapshot.take_of(others)) == []
-    assert life.versions() == life.expected_versions()
+    life.wait_for_versions()
     assert seen.lost == ()
     assert seen.failed_of_4000 <= MAY_FAIL
 

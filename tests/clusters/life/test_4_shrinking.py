@@ -91,8 +91,7 @@ def test_an_interrupted_removal_is_resumed_and_the_hosts_are_clean(
         f"removal of a worker and two control planes killed after {killed:.0f} s, "
         f"the next run took {outcome.seconds:.0f} s: {seen}"
     )
-    # Kubernetes garbage-collects the pods of deleted nodes after about 40 seconds.
-    wait_until(life.version_mismatches, timeout=120, what="the deletion of the removed nodes' pods")
+    life.wait_for_versions()
     assert snapshot.differences(before, snapshot.take_of(staying)) == []
     assert balancers.drained(life.inventory) == {}
     assert seen.lost == ()

@@ -16,6 +16,7 @@ from tests.support.hosts.inventory import Host, Inventory, node_name, part
 from tests.support.hosts.nodes import Lab
 from tests.support.runs.playbook import Outcome, changed_tasks
 from tests.support.sites.site import Site
+from tests.support.waiting import wait_until
 
 INTERVAL = 0.5  # seconds between requests; at 0.1 the clients and five idle control planes need more than two cores
 
@@ -97,6 +98,10 @@ class Life(Site):
     def version_mismatches(self) -> str:
         """The differences between `versions` and `expected_versions`."""
         return ", ".join(sorted(map(" ".join, self.versions().items() ^ self.expected_versions().items())))
+
+    def wait_for_versions(self) -> None:
+        """The API lags: a kubelet retries a mirror pod after up to 90 s, and a deleted node's pods stay for 40 s."""
+        wait_until(self.version_mismatches, timeout=120, what="the expected nodes and static pods")
 
     def movable_pods(self, host: Host) -> list[str]:
         """Pods of a worker that a drain has to move: all but those of a DaemonSet."""
