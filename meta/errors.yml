@@ -1453,7 +1453,7 @@ kubeadm on a host:
     explanation: Run again when it is reachable.
   E2124:
     title: A host became unreachable before it was changed
-    explanation: Run again when it is reachable.
+    explanation: The run stops, because the change itself may have cut the host off. Find the cause, and run again when it is reachable.
   E2125:
     title: An earlier control plane node did not finish joining
     explanation: >-

@@ -70,6 +70,13 @@
     __hosts: "{{ __one_by_one + groups['quorum_adopt_in_batches'] | default([]) }}"
     __batches: "{{ __hosts | quorum.kubernetes.worker_batches(__plan, __one_by_one | length) }}"
   tasks:
+    - name: Stop if a host became unreachable
+      ansible.builtin.include_role:
+        name: quorum.kubernetes.preflight
+        tasks_from: require_reachable
+      run_once: true
+      when: ansible_play_hosts != ansible_play_hosts_all
+
     - name: Switch the node
       ansible.builtin.import_role:
         name: quorum.kubernetes.adopt
@@ -77,8 +84,9 @@
 
 - name: Leave etcd alone if a host became unreachable
   ansible.builtin.import_playbook: steps/require_reachable.yml
-  vars:
+  vars: &all_hosts
     __required_hosts: "{{ groups['quorum_adopt_hosts'] | default([]) }}"
+    __preflight_skipped: []
 
 - name: Prepare external etcd
   hosts: "{{ groups['etcd'] + groups['kube_control_plane'] if 'quorum_adopt_etcd' in groups and groups['etcd'] | default([]) else [] }}"
@@ -96,7 +104,6 @@
   hosts: "{{ groups['quorum_adopt_etcd'] | default([]) }}"
   gather_facts: false
   become: true
-  any_errors_fatal: true
   serial: 1
   tasks:
     - name: Restart the member
@@ -109,7 +116,6 @@
   hosts: "{{ groups['quorum_adopt_control_planes'] | default([]) }}"
   gather_facts: false
   become: true
-  any_errors_fatal: true
   serial: 1
   tasks:
     - name: Regenerate the static pods
@@ -119,8 +125,7 @@
 
 - name: Keep kubespray's configuration if a host became unreachable
   ansible.builtin.import_playbook: steps/require_reachable.yml
-  vars:
-    __required_hosts: "{{ groups['quorum_adopt_hosts'] | default([]) }}"
+  vars: *all_hosts
 
 - name: Store the new configuration
   hosts: "{{ groups['quorum_adopt_unfinished'] | default([]) }}"
@@ -141,8 +146,7 @@
 
 - name: Keep nginx-proxy if a host became unreachable
   ansible.builtin.import_playbook: steps/require_reachable.yml
-  vars:
-    __required_hosts: "{{ groups['quorum_adopt_hosts'] | default([]) }}"
+  vars: *all_hosts
 
 # In batches, because a worker has no API on localhost for a few seconds.
 - name: Replace nginx-proxy
@@ -155,6 +159,13 @@
     __plan: *plan
     __batches: "{{ groups['quorum_adopt_proxy'] | default([]) | quorum.kubernetes.worker_batches(__plan) }}"
   tasks:
+    - name: Stop if a host became unreachable
+      ansible.builtin.include_role:
+        name: quorum.kubernetes.preflight
+        tasks_from: require_reachable
+      run_once: true
+      when: ansible_play_hosts != ansible_play_hosts_all
+
     - name: Hand its port over to haproxy
       ansible.builtin.import_role:
         name: quorum.kubernetes.adopt

@@ -35,7 +35,6 @@
   hosts: "{{ groups['quorum_first'] if 'quorum_needs_upgrade' in groups else [] }}"
   gather_facts: false
   become: true
-  any_errors_fatal: true
   check_mode: true
   tasks:
     - name: Show the upgrade plan

@@ -65,7 +65,6 @@
   hosts: "{{ groups['quorum_init'] | default([]) }}"
   gather_facts: false
   become: true
-  any_errors_fatal: true
   vars: &api
     control_plane_first: "{{ quorum_plan.first_control_plane }}"
     control_plane_endpoint: "{{ quorum_plan.endpoint }}"
@@ -84,7 +83,6 @@
   hosts: "{{ groups['quorum_first'] | default([]) }}"
   gather_facts: false
   become: true
-  any_errors_fatal: true
   roles:
     - role: quorum.kubernetes.network
       when:
@@ -110,7 +108,6 @@
        | reject('in', groups['quorum_join_together'] | default([])) }}
   gather_facts: false
   become: true
-  any_errors_fatal: true
   vars: *api
   serial: 1
   roles:

@@ -15,7 +15,6 @@
   hosts: quorum_first
   gather_facts: false
   become: true
-  any_errors_fatal: true
   roles:
     - role: quorum.kubernetes.defrag
 

@@ -71,7 +71,6 @@
   hosts: "{{ groups['quorum_remove_worker'] | default([]) + groups['quorum_remove_dead_control_plane'] | default([]) }}"
   gather_facts: false
   become: true
-  any_errors_fatal: true
   serial: 1
   vars: &remove
     # API calls are delegated to the first of these hosts.
@@ -86,7 +85,6 @@
   hosts: "{{ groups['quorum_remove_control_plane'] | default([]) }}"
   gather_facts: false
   become: true
-  any_errors_fatal: true
   serial: 1
   vars: *remove
   roles:

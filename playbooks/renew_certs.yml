@@ -56,7 +56,6 @@
   hosts: "{{ __control_planes | select('in', __expired) | list + __control_planes | select('in', __due) | list }}"
   gather_facts: false
   become: true
-  any_errors_fatal: true
   serial: 1
   vars:
     __control_planes: "{{ groups['kube_control_plane'] | default([]) }}"
@@ -73,7 +72,6 @@
   hosts: quorum_first
   gather_facts: false
   become: true
-  any_errors_fatal: true
   tasks:
     - name: Wait until the API server responds
       ansible.builtin.import_role:

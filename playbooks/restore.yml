@@ -232,7 +232,6 @@
   hosts: "{{ groups['quorum_first'] | default([]) }}"
   gather_facts: false
   become: true
-  any_errors_fatal: true
   tasks:
     - name: Wait until the cluster is healthy
       ansible.builtin.import_role:

@@ -58,7 +58,6 @@
   hosts: "{{ groups['quorum_first'] if __next_stage | default('') == 'jwks' else [] }}"
   gather_facts: false
   become: true
-  any_errors_fatal: true
   vars:
     __next_stage: *next_stage
   tasks:

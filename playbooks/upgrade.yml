@@ -22,7 +22,6 @@
   hosts: quorum_first
   gather_facts: false
   become: true
-  any_errors_fatal: true
   tags: [plan]
   tasks:
     - name: Show the upgrade plan
@@ -76,16 +75,27 @@
   vars:
     __control_planes: "{{ groups['quorum_upgrade_control_plane'] | default([]) }}"
   tasks:
+    - name: Stop if a host became unreachable
+      ansible.builtin.include_role:
+        name: quorum.kubernetes.preflight
+        tasks_from: require_reachable
+      run_once: true
+      when: ansible_play_hosts != ansible_play_hosts_all
+
     - name: Download the packages and images of the new version
       ansible.builtin.import_role:
         name: quorum.kubernetes.upgrade
         tasks_from: fetch
 
+- name: Leave the control planes alone if a host became unreachable
+  ansible.builtin.import_playbook: steps/require_reachable.yml
+  vars: &all_hosts
+    __required_hosts: "{{ groups['quorum_planned'] if 'quorum_upgrade_control_plane' in groups else [] }}"
+
 - name: Take an etcd snapshot
   hosts: "{{ groups['quorum_first'] | default([]) if groups['quorum_upgrade_control_plane'] | default([]) else [] }}"
   gather_facts: false
   become: true
-  any_errors_fatal: true
   tasks:
     - name: Take and verify the snapshot
       ansible.builtin.import_role:
@@ -100,13 +110,16 @@
   hosts: "{{ groups['kube_control_plane'] | default([]) | select('in', groups['quorum_upgrade_control_plane'] | default([])) }}"
   gather_facts: false
   become: true
-  any_errors_fatal: true
   serial: 1
   tasks:
     - name: Upgrade this control plane
       ansible.builtin.import_role:
         name: quorum.kubernetes.upgrade
         tasks_from: control_plane
+
+- name: Leave the workers alone if a control plane became unreachable
+  ansible.builtin.import_playbook: steps/require_reachable.yml
+  vars: *all_hosts
 
 - name: Finish the committed trial
   hosts: "{{ groups['kube_control_plane'] if __upgrade.action | default('') == 'commit' else [] }}"
@@ -163,7 +176,6 @@
   hosts: "{{ [] if groups['quorum_upgrade_worker'] | default([]) else groups['quorum_first'] | default([]) }}"
   gather_facts: false
   become: true
-  any_errors_fatal: true
   tasks:
     - name: Wait for the workloads
       ansible.builtin.import_role:

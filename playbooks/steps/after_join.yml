@@ -4,7 +4,6 @@
   hosts: "{{ groups['quorum_join_hooks'] | default([]) }}"
   gather_facts: false
   become: true
-  any_errors_fatal: true
   serial: 1
   tasks:
     - name: Run the pending hooks

@@ -18,7 +18,6 @@
   hosts: "{{ [] if __skip_backup | default(false) or __member | default('') else groups['quorum_first'] | default([]) }}"
   gather_facts: false
   become: true
-  any_errors_fatal: true
   vars: &archives
     __etcd_hosts: "{{ groups['quorum_etcd_ca_archived'] | default([]) }}"
     __encrypted_archives: "{{ __etcd_hosts | map('extract', hostvars, ['__backup_ca_archive', 'sealed']) }}"
@@ -33,7 +32,6 @@
   hosts: "{{ __member | default([], true) }}"
   gather_facts: false
   become: true
-  any_errors_fatal: true
   vars: *archives
   tasks:
     - name: Back up the member's data

@@ -18,6 +18,13 @@
     __one_by_one: "{{ 1 + groups['quorum_change_control_plane'] | default([]) | length }}"
     __batches: "{{ __hosts | quorum.kubernetes.worker_batches(__plan, __one_by_one) }}"
   tasks:
+    - name: Stop if a host became unreachable
+      ansible.builtin.include_role:
+        name: quorum.kubernetes.preflight
+        tasks_from: require_reachable
+      run_once: true
+      when: ansible_play_hosts != ansible_play_hosts_all
+
     - name: Change the kubelet
       ansible.builtin.include_role:
         name: quorum.kubernetes.worker
@@ -35,6 +42,11 @@
         control_plane_documents: "{{ quorum_host.documents }}"
       when: quorum_host.action == 'change_control_plane'
 
+- name: Stop if the canary became unreachable
+  ansible.builtin.import_playbook: require_reachable.yml
+  vars:
+    __required_hosts: "{{ groups['quorum_change_worker'] | default([]) + groups['quorum_change_control_plane'] | default([]) }}"
+
 # One at a time: the static pods restart, including etcd, and the other control planes must stay healthy.
 - name: Reconfigure existing control planes
   hosts: >-
@@ -42,7 +54,6 @@
        | select('in', groups['quorum_change_control_plane']) if groups['quorum_change_control_plane'] | default([]) else [] }}
   gather_facts: false
   become: true
-  any_errors_fatal: true
   serial: 1
   tasks:
     - name: Apply the changed settings
@@ -64,7 +75,6 @@
   hosts: "{{ groups['quorum_first'] | default([]) if groups['quorum_change_control_plane'] | default([]) else [] }}"
   gather_facts: false
   become: true
-  any_errors_fatal: true
   tasks:
     - name: Update kubeadm's ConfigMaps
       ansible.builtin.include_role:
@@ -78,7 +88,6 @@
   hosts: "{{ groups['quorum_move_control_plane'] | default([]) }}"
   gather_facts: false
   become: true
-  any_errors_fatal: true
   serial: 1
   tasks:
     - name: Update the kubeconfigs
@@ -99,6 +108,13 @@
     __plan: *plan
     __batches: "{{ groups['quorum_change_worker'] | default([]) | quorum.kubernetes.worker_batches(__plan) }}"
   tasks:
+    - name: Stop if a host became unreachable
+      ansible.builtin.include_role:
+        name: quorum.kubernetes.preflight
+        tasks_from: require_reachable
+      run_once: true
+      when: ansible_play_hosts != ansible_play_hosts_all
+
     - name: Change the kubelet
       ansible.builtin.include_role:
         name: quorum.kubernetes.worker

@@ -11,6 +11,13 @@
     etcd_version: "{{ quorum_plan.etcd.version }}"
     etcd_members: "{{ quorum_plan.etcd.members }}"
   tasks:
+    - name: Stop if a host became unreachable
+      ansible.builtin.include_role:
+        name: quorum.kubernetes.preflight
+        tasks_from: require_reachable
+      run_once: true
+      when: ansible_play_hosts != ansible_play_hosts_all
+
     - name: Install etcd and issue its certificates
       ansible.builtin.include_role:
         name: quorum.kubernetes.etcd
@@ -20,7 +27,6 @@
   hosts: "{{ groups['quorum_etcd_join'] | default([]) }}"
   gather_facts: false
   become: true
-  any_errors_fatal: true
   vars: *plan
   serial: 1
   tasks:
@@ -34,7 +40,6 @@
   hosts: "{{ groups['quorum_etcd_restart'] | default([]) }}"
   gather_facts: false
   become: true
-  any_errors_fatal: true
   vars: *plan
   serial: 1
   tasks:
@@ -49,7 +54,6 @@
     {{ hostvars[groups['quorum_planned'][0]].quorum_plan.etcd.members[:1] | map(attribute='host') if 'quorum_planned' in groups else [] }}
   gather_facts: false
   become: true
-  any_errors_fatal: true
   vars: *plan
   tasks:
     - name: Wait until etcd is healthy

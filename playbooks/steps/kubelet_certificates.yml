@@ -16,7 +16,6 @@
   hosts: "{{ [] if 'quorum_first' in groups else (groups['quorum_planned'] | default([]))[:1] }}"
   gather_facts: false
   become: true
-  any_errors_fatal: true
   vars:
     __approvers: >-
       {{ quorum_plan.hosts | dict2items | selectattr('value.state', 'equalto', 'complete')

@@ -6,7 +6,6 @@
   hosts: "{{ groups['quorum_first'] if __is_due and not __next.started and __stage in __cluster_stages else [] }}"
   gather_facts: false
   become: true
-  any_errors_fatal: true
   vars: &next
     __next: "{{ hostvars[(groups['quorum_first'] | default(['localhost']))[0]].__rotate_next.plan | default({'stage': ''}) }}"
     __is_due: "{{ __next.stage == __stage | default(none) and (__stage == 'pause' or not ansible_check_mode) }}"
@@ -30,6 +29,13 @@
   serial: "{{ __batches | map('length') if __is_rollout else '100%' }}"
   vars: *next
   tasks:
+    - name: Stop if a host became unreachable
+      ansible.builtin.include_role:
+        name: quorum.kubernetes.preflight
+        tasks_from: require_reachable
+      run_once: true
+      when: ansible_play_hosts != ansible_play_hosts_all
+
     - name: Perform the stage on this host
       ansible.builtin.include_role:
         name: quorum.kubernetes.rotate

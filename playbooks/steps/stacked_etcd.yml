@@ -5,7 +5,6 @@
   hosts: "{{ (__etcd.intermediate_hosts + __etcd.hosts) | unique(case_sensitive=true) if __etcd else [] }}"
   gather_facts: false
   become: true
-  any_errors_fatal: true
   serial: 1
   vars: &plan
     __plan: "{{ hostvars[(groups['quorum_planned'] | default(['localhost']))[0]].quorum_plan | default({}) }}"
@@ -27,7 +26,6 @@
   hosts: "{{ __control_planes[:1] if __etcd and __etcd.hosts and not groups['quorum_upgrade_control_plane'] | default([]) else [] }}"
   gather_facts: false
   become: true
-  any_errors_fatal: true
   vars: *plan
   tasks:
     - name: Take and verify the snapshot
@@ -39,7 +37,6 @@
   hosts: "{{ __etcd.intermediate_hosts if __etcd and __has_intermediate else [] }}"
   gather_facts: false
   become: true
-  any_errors_fatal: true
   serial: 1
   vars: *plan
   tasks:
@@ -54,7 +51,6 @@
   hosts: "{{ __etcd.hosts if __etcd else [] }}"
   gather_facts: false
   become: true
-  any_errors_fatal: true
   serial: 1
   vars: *plan
   tasks:
@@ -69,7 +65,6 @@
   hosts: "{{ __control_planes[:1] if __etcd and __etcd.store else [] }}"
   gather_facts: false
   become: true
-  any_errors_fatal: true
   vars: *plan
   tasks:
     - name: Update kubeadm-config

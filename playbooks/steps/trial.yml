@@ -7,7 +7,6 @@
   hosts: "{{ __upgrade.hosts | default([]) }}"
   gather_facts: false
   become: true
-  any_errors_fatal: true
   serial: 1
   tasks:
     - name: Prepare this control plane
@@ -19,7 +18,6 @@
   hosts: "{{ groups['quorum_first'] if __upgrade.action | default('') == 'trial' and __upgrade.hosts else [] }}"
   gather_facts: false
   become: true
-  any_errors_fatal: true
   tasks:
     - name: Take and verify the snapshot
       ansible.builtin.import_role:
@@ -31,7 +29,6 @@
   hosts: "{{ __upgrade.hosts | default([]) }}"
   gather_facts: false
   become: true
-  any_errors_fatal: true
   serial: 1
   tasks:
     - name: Switch this control plane

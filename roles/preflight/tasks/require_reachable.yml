@@ -3,7 +3,7 @@
   ansible.builtin.assert:
     that: __preflight_unreachable | length == 0
     fail_msg: >-
-      E2124 {{ __preflight_unreachable | join(', ') }} became unreachable before it was reconfigured.
-      Fix: run the playbook again when it is reachable
+      E2124 {{ __preflight_unreachable | join(', ') }} did not finish an earlier step, because a host became unreachable or failed.
+      Fix: resolve the error above, then run the playbook again
     quiet: true
   run_once: true

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import subprocess
 from functools import cache
 from pathlib import Path
@@ -51,6 +52,14 @@ def plays(playbook: Path) -> list[dict[str, Any]]:
         imported = play.get(IMPORT)
         found += plays(playbook.parent / imported) if imported else [play]
     return found
+
+
+def has_single_hosts(play: dict[str, Any]) -> bool:
+    """Whether a play runs on one host, or on one host at a time."""
+    if "ansible_limit" in play["hosts"]:  # the validation selects one host only without --limit
+        return False
+    one_host = r"^quorum_first$|groups\['quorum_(first|init)'\]|\[:1\]|^{{ __member "
+    return play["serial"] == 1 if "serial" in play else bool(re.search(one_host, play["hosts"]))
 
 
 def tasks_in(content: Any) -> list[dict[str, Any]]:

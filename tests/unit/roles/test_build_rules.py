@@ -10,7 +10,13 @@ from typing import Any
 
 import jinja2
 import pytest
-from ansible_collections.quorum.kubernetes.tests.unit.project.project import load, plays, tasks_in, texts
+from ansible_collections.quorum.kubernetes.tests.unit.project.project import (
+    has_single_hosts,
+    load,
+    plays,
+    tasks_in,
+    texts,
+)
 from ansible_collections.quorum.kubernetes.tests.unit.roles.rendering import render
 
 from tools.collection_link import ROOT
@@ -29,7 +35,7 @@ def _place(name: str) -> int:
 
 
 def test_errors_are_fatal() -> None:
-    others = [play["name"] for play in PLAYS if play.get("any_errors_fatal") is not True]
+    others = [play["name"] for play in PLAYS if not (play.get("any_errors_fatal") or has_single_hosts(play))]
     assert others == ["Re-enable API servers in the load balancers"], "one broken haproxy must not end an upgrade"
 
 

@@ -13,6 +13,7 @@ from tests.support.hosts import remote
 from tests.support.hosts.inventory import Inventory
 from tests.support.hosts.nodes import Lab
 from tests.support.runs.playbook import parse_codes
+from tests.support.runs.resume import Moment
 from tests.support.sites.site import Site
 
 UNREACHABLE = 4  # ansible-playbook's exit status
@@ -79,6 +80,23 @@ def test_a_dead_worker_stops_nothing(site: Site, lab: Lab) -> None:
     finally:
         lab.node("start", "w2")
     site.succeed("cluster.yml", *arguments(site, change))
+
+
+def test_a_canary_that_dies_stops_the_rollout(site: Site, lab: Lab) -> None:
+    w1 = site.inventory.hosts["w1"]
+    applied = Moment(w1, f"{KEEPALIVE} | grep -qx 603")
+    with site.start("cluster.yml", *arguments(site, {"node_sysctls": {"net.ipv4.tcp_keepalive_time": 603}})) as run:
+        applied.wait(run)
+        remote.forget(w1)
+        lab.node("kill", "w1")
+        try:
+            outcome = run.wait(300)
+        finally:
+            lab.node("start", "w1")
+    assert (outcome.rc, "E2124 w1 " in site.last_log()) == (UNREACHABLE, True)
+    others = [host for host in site.inventory.kubernetes_hosts if host != w1]
+    assert {value.strip() for value in remote.on_all(others, KEEPALIVE).values()} == {"602"}
+    site.succeed("cluster.yml")
 
 
 def test_the_last_load_balancer_is_not_changed(site: Site, lab: Lab) -> None:
