@@ -27,6 +27,7 @@ def main() -> int:
 def places() -> dict[str, dict[str, str]]:
     """Return file -> pattern -> replacement."""
     was_run = f"{DEFAULT_KUBERNETES}, upgrades from {KUBERNETES_BEFORE}"
+    was_run += f"; with one control plane, also {' and '.join(oldest_and_newest())}"
     collection = yaml.safe_load(ROOT.joinpath("galaxy.yml").read_text(encoding="utf-8"))["version"]
     return {
         **{
@@ -44,9 +45,17 @@ def places() -> dict[str, dict[str, str]]:
     }
 
 
+def oldest_and_newest() -> list[str]:
+    """Return the versions at which the scenario `versions` starts and ends. A release candidate may stand in."""
+    env = yaml.safe_load(ROOT.joinpath("molecule/versions/molecule.yml").read_text(encoding="utf-8"))["ansible"]["env"]
+    versions = (env["LAB_KUBERNETES"], env["TRIAL_TO"])
+    return [next((read for read in READ.values() if read.startswith(f"{one}-")), one) for one in versions]
+
+
 def not_run() -> str:
     """Return the untested Kubernetes versions, marking those known only from a release candidate."""
-    was_run = [version.rpartition(".")[0] for version in (KUBERNETES_BEFORE, DEFAULT_KUBERNETES)]
+    tested = (KUBERNETES_BEFORE, DEFAULT_KUBERNETES, *oldest_and_newest())
+    was_run = [version.rpartition(".")[0] for version in tested if "-" not in version]
     others = {line: f"{line} (known from {read})" if "-" in read else line for line, read in READ.items()}
     return ", ".join([*(text for line, text in others.items() if line not in was_run), "other patches"])
 
