@@ -222,7 +222,13 @@ def test_13_the_upgrade_keeps_what_a_rollback_needs(site: AirGappedSite, lab: La
     run_pod(site, "w1")
 
 
-def test_14_a_reset_removes_what_the_bundles_delivered(site: AirGappedSite) -> None:
+def test_14_hosts_are_patched_without_their_repositories(site: AirGappedSite, figure: Figure) -> None:
+    outcome = site.succeed("patch.yml", "--extra-vars=kube_reboot=never")
+    figure(f"patch.yml: {outcome.seconds:.0f} s")
+    assert "W2460 " in site.last_log()
+
+
+def test_15_a_reset_removes_what_the_bundles_delivered(site: AirGappedSite) -> None:
     site.bundle = None
     _outcome, errors = site.run("reset.yml", "--extra-vars=kube_confirm_reset=kubernetes")
     assert errors == ""
@@ -231,7 +237,7 @@ def test_14_a_reset_removes_what_the_bundles_delivered(site: AirGappedSite) -> N
         assert (remote.output(host, script), image_gc.images(host)) == ("", set()), host.name
 
 
-def test_15_the_bundle_costs_little_time_and_memory(site: AirGappedSite, figure: Figure) -> None:
+def test_16_the_bundle_costs_little_time_and_memory(site: AirGappedSite, figure: Figure) -> None:
     """It comes last, so that a busy machine does not keep the other tests from running."""
     bundle, mirror = site.recorded("bundle"), site.recorded("mirror")
     figure(
