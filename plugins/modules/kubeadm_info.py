@@ -146,6 +146,19 @@ host:
         C(interface), C(address), C(prefix) and C(mtu) of every address, without loopback and link-local ones.
       type: list
       elements: dict
+    default_routes:
+      description: C(interface) and IP C(family), V(4) or V(6), of each default route.
+      type: list
+      elements: dict
+      version_added: 1.1.0
+    ssh_address:
+      description: The address at which the SSH connection has reached the host, empty if unknown.
+      type: str
+      version_added: 1.1.0
+    etcd_address:
+      description: The peer address of the host's external etcd member, empty if it has none.
+      type: str
+      version_added: 1.1.0
     router_interfaces:
       description: Interfaces on which the kernel accepts IPv6 router advertisements.
       type: list

@@ -55,6 +55,7 @@ class State:
     has_budget: bool = False
     has_other_budget: bool = False
     reset_by_upgrade: bool = False
+    forwards: bool = True  # the Corefile has an upstream server for the root zone
     corefile_owner: str = ""  # the tool that manages only the ConfigMap
 
 
@@ -155,6 +156,7 @@ def read(kubectl: Kubectl) -> Snapshot:
         has_budget=has_budget,
         has_other_budget=bool(eviction.budgets_of(pod, dns_budget.others(budgets))),
         reset_by_upgrade=corefile.is_reset_by_upgrade(config[COREFILE]),
+        forwards=corefile.ROOT_ZONE in dict(corefile.forwarders({**settings, **previous}[COREFILE])),
         corefile_owner=owner(maps[0]),
     )
     return Snapshot(state, settings, previous, template)

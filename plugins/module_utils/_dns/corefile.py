@@ -27,8 +27,12 @@ def render(
     upstreams: Sequence[str] = (),
     zones: Mapping[str, Sequence[str]] | None = None,
     hosts: Mapping[str, Sequence[str]] | None = None,
+    forwards: bool = True,
 ) -> str:
-    """kubeadm's Corefile with these settings. It uses only plugins and options that `kubeadm upgrade` can migrate."""
+    """kubeadm's Corefile with these settings. It uses only plugins and options that `kubeadm upgrade` can migrate.
+
+    Unless it `forwards`, queries for names outside the cluster, `zones` and `hosts` fail at once.
+    """
     # The migration does not recognize IPv6 addresses that begin or end with "::".
     entries = [
         f"{ipaddress.ip_address(ip).exploded} {name}" for name, ips in sorted((hosts or {}).items()) for ip in ips
@@ -43,9 +47,9 @@ def render(
         *static,
         *_block(f"kubernetes {domain} {_REVERSE_ZONES}", "pods insecure", f"fallthrough {_REVERSE_ZONES}", "ttl 30"),
         "prometheus :9153",
-        *_forward(upstreams or [NODE_RESOLVERS]),
+        *(_forward(upstreams or [NODE_RESOLVERS]) if forwards else ()),
         *_block("cache 30", f"disable success {domain}", f"disable denial {domain}"),
-        "loop",
+        *(["loop"] if forwards else []),
         "reload",
         "loadbalance",
     )

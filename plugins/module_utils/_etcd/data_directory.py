@@ -37,6 +37,7 @@ ENVIRONMENT = f"{EXTERNAL_ETCD}/etcd.env"
 """The environment file of an external etcd member."""
 
 _DATA_DIRECTORY = re.compile(r'^ETCD_DATA_DIR="(.+)"$', re.MULTILINE)
+_PEER_ADDRESS = re.compile(r'^ETCD_INITIAL_ADVERTISE_PEER_URLS="https://\[?([0-9a-fA-F.:]+?)\]?:\d+"$', re.MULTILINE)
 _MANAGED_PATTERNS = (MEMBER, f"{OLD_DATA_PREFIX}*", f"{SCRATCH}*", f"{KUBEADM_COPY_PREFIX}*")
 _LOST_AND_FOUND = "lost+found"
 
@@ -178,6 +179,12 @@ def of_host(disk: Disk) -> str:
     """The data directory of this host's member, stacked or external."""
     external = _DATA_DIRECTORY.search(disk.read(ENVIRONMENT))
     return normalize(external[1]) if external else ETCD_DATA
+
+
+def member_address(disk: Disk) -> str:
+    """The address at which this host's external member is known to its peers, "" if it has no member with data."""
+    found = _PEER_ADDRESS.search(disk.read(ENVIRONMENT))
+    return found[1] if found and disk.names(f"{of_host(disk)}/{MEMBER}") else ""
 
 
 def facts(disk: Disk) -> DataFacts:

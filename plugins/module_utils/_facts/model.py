@@ -20,7 +20,7 @@ from .._dns import coredns
 from .._encryption import secret_encryption
 from .._etcd.data_directory import DataFacts
 from .._etcd.members import ClusterStatus, MemberStatus
-from .._host.network import Listener
+from .._host.network import DefaultRoute, Listener
 from .._kubeadm.control_plane_files import FileState
 from .._kubeadm.drift import KUBEADM_MAP, Configuration, Running
 from .._kubeadm.host_state import NONE
@@ -215,6 +215,9 @@ class HostFacts(KubeadmState):
     machine: Machine | Unknown = NOT_REPORTED
     os: OperatingSystem | Unknown = NOT_REPORTED
     addresses: Sequence[Address] | Unknown = NOT_REPORTED
+    default_routes: Sequence[DefaultRoute] | Unknown = NOT_REPORTED
+    ssh_address: str | Unknown = NOT_REPORTED
+    etcd_address: str | Unknown = NOT_REPORTED
     router_interfaces: Sequence[str] | Unknown = NOT_REPORTED
     resolvers: Sequence[str] | Unknown = NOT_REPORTED
     resolver_file: str | Unknown = NOT_REPORTED
@@ -351,6 +354,13 @@ class HostFacts(KubeadmState):
         values = (flag.partition("=")[2] for flag in flags if flag.startswith(("--advertise-address=", "--node-ip=")))
         address = next(values, "").split(",")[0]
         return "" if address in ("0.0.0.0", "::") else address  # noqa: S104 - for the kubelet these select an IP family
+
+    @property
+    def kubelet_node_ips(self) -> list[str]:
+        """The addresses in the kubelet's --node-ip."""
+        flags = (flag.partition("=") for flag in self.running_config.kubelet_flags)
+        values = [one for name, _equals, value in flags if name == "--node-ip" for one in value.split(",")]
+        return [one for one in values if (ip := _parse_ip(one)) and not ip.is_unspecified]
 
     def interface_of(self, address: str) -> Address | None:
         """The entry of `addresses` for this IP address, None if the host does not have it."""

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import json
+import os
 import re
 import socket
 from collections.abc import Sequence
@@ -19,6 +20,8 @@ RESOLVER_FILE = "/etc/resolv.conf"
 SYSTEMD_RESOLVER_FILE = "/run/systemd/resolve/resolv.conf"
 _RTF_ADDRCONF = 0x00040000  # route learned from a router advertisement (linux/ipv6_route.h)
 _ACCEPT_RA = re.compile(r"^net/ipv6/conf/(.+)/accept_ra = 2$", re.MULTILINE)
+_SSH_CONNECTION = re.compile(r"(?:^|\0)SSH_CONNECTION=\S+ \d+ (\S+) \d+")
+_PARENT = re.compile(r"^PPid:\s*(\d+)", re.MULTILINE)
 _PROCESS = re.compile(r'\("([^"]+)",pid=(\d+)')
 
 
@@ -29,6 +32,13 @@ class Address(TypedDict):
     address: str
     prefix: int
     mtu: int
+
+
+class DefaultRoute(TypedDict):
+    """The interface of a default route, and its IP version."""
+
+    interface: str
+    family: int
 
 
 class Listener(TypedDict):
@@ -62,6 +72,30 @@ def parse_addresses(text: str) -> list[Address]:
         for address in interface.get("addr_info", [])
         if address.get("scope") not in ("host", "link") and address.get("local")
     ]
+
+
+def default_routes(runner: Runner) -> list[DefaultRoute]:
+    """The default routes of the main table. Raises OSError if they are unknown."""
+    routes = []
+    for family in (4, 6):
+        result = runner.run(["ip", "-json", f"-{family}", "route", "show", "default"], timeout=10)
+        if not result.ok and family == 4:  # IPv6 may be disabled
+            raise OSError(f"ip route failed: {result.reason()}")
+        for route in json.loads(result.stdout or "[]"):
+            hops = route.get("nexthops", [route]) if route.get("type", "unicast") == "unicast" else []
+            routes += [DefaultRoute(interface=hop.get("dev", ""), family=family) for hop in hops]
+    return routes
+
+
+def ssh_address(disk: Disk, pid: int | None = None) -> str:
+    """The address at which SSH has reached this host, "" if unknown. Behind sudo, only a parent process has it."""
+    pid = os.getpid() if pid is None else pid
+    while pid > 1:
+        if found := _SSH_CONNECTION.search(disk.read(f"/proc/{pid}/environ")):
+            return found[1]
+        parent = _PARENT.search(disk.read(f"/proc/{pid}/status"))
+        pid = int(parent[1]) if parent else 0
+    return ""
 
 
 def router_interfaces(disk: Disk) -> list[str]:

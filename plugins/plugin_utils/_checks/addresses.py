@@ -7,12 +7,13 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from itertools import islice
 
-from ...module_utils._kubeadm.host_state import COMPLETE, PARTIAL
+from ...module_utils._kubeadm.host_state import PARTIAL
 from ...module_utils._lifecycle.cleanup import BRIDGE
-from .._inventory.model import in_subnet, parse_address
+from .._inventory.model import in_subnet, parse_address, split_list
 from .._inventory.variables import CIDR_VARIABLES
 from .._plan import endpoint as plan_endpoint
 from .._plan import load_balancer
+from .._plan.node_addresses import POD_INTERFACES
 from .address_space import networks
 from .common import Rule, about, duplicates
 from .context import BUILD, Context
@@ -26,28 +27,19 @@ _CNI_INTERFACES = {
     "calico": ("vxlan.calico", "vxlan-v6.calico"),
     "cilium": ("cilium_host",),
 }
-_POD_INTERFACES = (
-    "cni",
-    "flannel",
-    "cali",
-    *_CNI_INTERFACES["calico"],
-    "tunl",
-    "cilium",
-    "lxc",
-    "weave",
-    "kube-",
-    "veth",
-)
 
 
 def check_address_assigned(context: Context) -> Iterator[Finding]:
-    """Check that the host has its declared node address."""
+    """Check that the host has the node address that the inventory asks for."""
     moved = context.moved()
     for host, facts in context.found(context.inventory.hosts):
         assigned = ", ".join(address.address for address in facts.addresses or ())
+        is_explicit = bool(context.inventory.text("kube_node_ip", host))
         for text in context.inventory.declared_addresses(host):
+            if not is_explicit and text not in context.addresses(host):
+                continue  # it only says how to reach the host
             if assigned and facts.interface_of(text) is None and text != moved.get(host):
-                name = "kube_node_ip" if context.inventory.text("kube_node_ip", host) else "ansible_host"
+                name = "kube_node_ip" if is_explicit else "ansible_host"
                 fix = (
                     "correct kube_node_ip" if name == "kube_node_ip" else "set kube_node_ip to an address of this host"
                 )
@@ -58,31 +50,23 @@ def check_address_assigned(context: Context) -> Iterator[Finding]:
 def check_address_unchanged(context: Context) -> Iterator[Finding]:
     """Check that a node keeps its address, which is in its certificates, in the kubelet's flags and in etcd."""
     inventory, moved = context.inventory, context.moved()
-    for host, facts in context.found(inventory.nodes if not context.maintains else ()):
-        current_address = next(iter(context.addresses(host)), "")
+    for host, facts in context.found(inventory.hosts if not context.maintains else ()):
+        current, desired = context.addresses(host)[:1], split_list(inventory.text("kube_node_ip", host))[:1]
         if host in moved:
             assigned = ", ".join(
-                address.address
-                for address in facts.addresses or ()
-                if not address.interface.startswith(_POD_INTERFACES)
+                address.address for address in facts.addresses or () if not address.interface.startswith(POD_INTERFACES)
             )
             fix = "assign the address to the host again, if necessary as a secondary address"
             if not set(inventory.control_planes) <= set(moved):  # removing a node needs a working control plane
                 fix += ", or remove the node (remove_node.yml) and add it again"
             problem = f"was the node IP at join time, but is no longer assigned (the host has {assigned})"
             yield Finding("E1035", "address", moved[host], problem, fix, host)
-        elif (
-            facts.state == COMPLETE
-            and facts.configured_node_ip
-            and current_address
-            and parse_address(current_address) != parse_address(facts.configured_node_ip)
-        ):
+        elif current and any(desired) and parse_address(desired[0]) != parse_address(current[0]):
             problem = (
-                f"differs from {facts.configured_node_ip}, "
-                "the address that the node joined with, and a node IP cannot be changed"
+                f"differs from {current[0]}, the address that the node joined with, and a node IP cannot be changed"
             )
-            fix = f"set kube_node_ip: {facts.configured_node_ip}, or remove the node and add it again"
-            yield Finding("W1036", "address", current_address, problem, fix, host)
+            fix = f"set kube_node_ip: {current[0]}, or remove the node and add it again"
+            yield Finding("W1036", "address", desired[0], problem, fix, host)
 
 
 def check_address_known(context: Context) -> Iterator[Finding]:
@@ -105,7 +89,7 @@ def check_unique_addresses(context: Context) -> Iterator[Finding]:
     inventory = context.inventory
     found = ((host, text) for host in inventory.hosts for text in context.addresses(host))
     for host, other, text in duplicates(found):
-        if not (inventory.declared_addresses(host) and inventory.declared_addresses(other)):
+        if not all(text in inventory.declared_addresses(one) for one in (host, other)):
             problem = f"is also the address of {other}"
             yield Finding("E0211", "node address", text, problem, "give each host its own address", host)
 
@@ -128,14 +112,14 @@ def check_interface_overlap(context: Context) -> Iterator[Finding]:
     for host, facts in context.joining():
         node_ips = [parse_address(text) for text in context.addresses(host)]
         for address in facts.addresses or ():
-            if address.ip is None or (facts.state == PARTIAL and address.interface.startswith(_POD_INTERFACES)):
+            if address.ip is None or (facts.state == PARTIAL and address.interface.startswith(POD_INTERFACES)):
                 continue
             is_reused = address.interface in _CNI_INTERFACES.get(inventory.text("kube_network_plugin"), ())
             for name, network in ranges:
                 if address.ip not in network or (is_reused and name == "kube_pod_subnet"):
                     continue
                 code = "E0304" if address.ip in node_ips else "E0316"
-                if code == "E0304" and inventory.declared_addresses(host):
+                if code == "E0304" and address.address in inventory.declared_addresses(host):
                     continue
                 observed = f"interface {address.interface} {address.address}/{address.prefix}"
                 fix = f"choose another {name}, or remove the interface"

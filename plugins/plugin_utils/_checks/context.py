@@ -14,7 +14,7 @@ from ...module_utils._facts.model import HostFacts
 from ...module_utils._kubeadm.host_state import COMPLETE
 from ...module_utils._kubeadm.trial import Trial
 from .._inventory.model import Inventory
-from .._plan import cluster, upgrade
+from .._plan import cluster, node_addresses, upgrade
 from .._plan import state as cluster_state
 from .._plan.model import Plan
 
@@ -97,7 +97,11 @@ class Context:
 
     def addresses(self, host: str) -> list[str]:
         """The host's node addresses."""
-        return cluster.node_addresses(self.inventory, host, self.facts.get(host))
+        return self._addresses[host]
+
+    @cached_property
+    def _addresses(self) -> dict[str, list[str]]:
+        return node_addresses.of_hosts(self.inventory, self.facts)
 
     def moved(self) -> dict[str, str]:
         """The original IP address of each node that no longer has it."""

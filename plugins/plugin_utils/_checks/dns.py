@@ -156,8 +156,9 @@ def check_manual_changes(context: Context) -> Iterator[Finding]:
     state = dns.state(first)
     if state is None or context.maintains or dns.is_disabled(inventory):
         return
-    desired = coredns.settings_of(dns.settings(inventory))
-    for name in dns.changes(inventory, state).manual:
+    planned = dns.settings(inventory, context.facts, first)
+    desired = coredns.settings_of(planned)
+    for name in dns.changes(inventory, planned, state).manual:
         problem = "has a manual change, which is kept, so the inventory's value is not applied"
         fix = f"copy the cluster's value to kube_dns_{name.lower()}, or discard it with -e {OVERWRITE}=true"
         fix += ", which also discards all other manual changes"

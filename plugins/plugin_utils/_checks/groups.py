@@ -136,7 +136,8 @@ def check_loopback_hosts(inventory: Inventory) -> Iterator[Finding]:
     for host in inventory.hosts:
         address = inventory.plain_text(host, "ansible_host")
         by_name = endpoint.is_loopback(host)
-        if by_name or (endpoint.is_loopback(address) and not inventory.text("kube_node_ip", host)):
+        is_tunnel = inventory.plain_text(host, "ansible_port") not in ("", "22")
+        if by_name or (endpoint.is_loopback(address) and not (is_tunnel or inventory.text("kube_node_ip", host))):
             subject, shown = ("", host) if by_name else ("ansible_host", address)
             fix = (
                 "use the host's routable address in the inventory"

@@ -6,16 +6,13 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from ...module_utils._facts.model import HostFacts
-from ...module_utils._host.network import SYSTEMD_RESOLVER_FILE
 from .._inventory.model import parse_address
 from .._inventory.variables import CIDR_VARIABLES
-from .._plan import cluster, dns
+from .._plan import cluster, dns, resolvers
 from .address_space import networks
-from .common import Rule, flags, nested
+from .common import Rule, nested
 from .context import Context
 from .findings import Finding
-from .releases import target
 
 _FIX = "list your network's name servers in a file on every node, and set resolvConf in kube_kubelet_config to its path"
 
@@ -39,41 +36,26 @@ def check_reachable_from_pods(context: Context) -> Iterator[Finding]:
     """Check that the kubelet's resolv.conf exists and lists a name server that pods can reach."""
     if nested(context.inventory.mapping("kube_cluster_configuration"), "dns", "disabled") is True:
         return
+    inventory = context.inventory
+    first = context.facts.get(cluster.first_control_plane(inventory, context.facts))
+    forwards = dns.forwards(inventory, context.facts, first)
     for host, facts in context.joining():
-        path = _resolv_conf_path(context, host, facts)
+        path = resolvers.path(inventory, host, facts, first)
         if not path or not facts.resolver_files:
             continue
         servers = facts.resolver_files.get(path)
         if servers is None:
-            yield Finding("E0848", path, "", "does not exist, but the kubelet is configured to read it", _FIX, host)
-        elif context.inventory.strings("kube_dns_upstreams"):
+            fix = f"create it, empty if the network has no name server; or {_FIX}"
+            yield Finding("E0848", path, "", "does not exist, but the kubelet is configured to read it", fix, host)
+        elif inventory.strings(dns.UPSTREAMS) or not forwards:
             continue  # CoreDNS does not use the file
         elif not servers:
-            yield Finding("E0848", path, "", "lists no name server, so CoreDNS would not start", _FIX, host)
+            problem = "lists no name server, so CoreDNS would not start on this node"
+            yield Finding("E0848", path, "", problem, f"add those of the other nodes, or set {dns.UPSTREAMS}", host)
         for server in servers or ():
             if (address := parse_address(server)) and address.is_loopback:
                 problem = "is a loopback address, so CoreDNS would forward queries to itself and crash"
                 yield Finding("E0848", path, f"name server {server}", problem, _FIX, host)
-
-
-def _resolv_conf_path(context: Context, host: str, facts: HostFacts) -> str:
-    """The resolv.conf that this host's kubelet reads, or "" if the --resolv-conf flag overrides it.
-
-    Before 1.36.5 and 1.37.1, kubeadm stores the path that it detects on the first control plane for all kubelets.
-    """
-    if "resolv-conf" in dict(flags(context.inventory.records("kube_kubelet_extra_args", host))):
-        return ""
-    configured = context.inventory.mapping("kube_kubelet_config").get("resolvConf")
-    first = context.facts.get(cluster.first_control_plane(context.inventory, context.facts), facts)
-    stored = first.stored_config.kubelet.get("resolvConf")
-    if not context.existing() and first.resolver_file == SYSTEMD_RESOLVER_FILE and _kubeadm_shares_resolv_conf(context):
-        stored = SYSTEMD_RESOLVER_FILE
-    return str(configured or stored or facts.resolver_file or "")
-
-
-def _kubeadm_shares_resolv_conf(context: Context) -> bool:
-    version = target(context.inventory)
-    return version is not None and (version < (1, 36, 5) or version == (1, 37, 0))
 
 
 RULES = (Rule("E0306", check_outside_cluster_cidrs), Rule("E0848", check_reachable_from_pods))

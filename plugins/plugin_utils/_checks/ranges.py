@@ -223,10 +223,10 @@ def check_service_ip_families(inventory: Inventory) -> Iterator[Finding]:
 
 
 def check_node_ip_families(inventory: Inventory) -> Iterator[Finding]:
-    """Check that the declared address of a node is of an IP family that pods use."""
+    """Check that kube_node_ip is of an IP family that pods use. SSH may use another one."""
     pods = {network.version for network in inventory.pod_networks()}
     for host in inventory.nodes:
-        declared = (parse_address(text) for text in inventory.declared_addresses(host))
+        declared = map(parse_address, split_list(inventory.text("kube_node_ip", host)))
         host_families = {address.version for address in declared if address is not None and not address.is_link_local}
         if pods and host_families and not host_families & pods:
             missing = min(pods)

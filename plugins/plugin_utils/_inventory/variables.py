@@ -461,7 +461,7 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "kube_node_ip",
             "str",
             "",
-            "IP address of the node. Defaults to `ansible_host`.",
+            "IP address of a new node; by default, the one that `ansible_host` names. A joined node keeps its address.",
             scope=HOST,
             flags=("kube-apiserver --advertise-address", "kubelet --node-ip"),
         ),

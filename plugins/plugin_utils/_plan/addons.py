@@ -87,11 +87,21 @@ def allowed_kubelet_ips(
     """
     if not requests_certificates(inventory):
         return {}
-    inventory_ips = {inventory.node_name(host): node_ips_of(host) for host in inventory.nodes}
+    sans = _api_server_sans(inventory, first_cp)
+
+    def own_ips(host: str) -> list[str]:
+        """A worker reports its node IPs itself, so it could forge them too."""
+        declared = inventory.declared_addresses(host)
+        if host not in facts:
+            return declared
+        is_server = inventory.is_control_plane(host) or host in inventory.load_balancers
+        safe = [ip for ip in node_ips_of(host) if is_server or ip in declared or _is_safe_address(inventory, ip, sans)]
+        return safe or declared
+
+    inventory_ips = {inventory.node_name(host): own_ips(host) for host in inventory.nodes}
     internal_ips = {node["name"]: node["internal_ip"] for node in (first_cp.cluster_nodes if first_cp else [])}
-    reserved = _api_server_sans(inventory, first_cp) | {
-        canonical(one) for host in inventory.hosts for one in node_ips_of(host)
-    }
+    addresses = (node_ips_of(host) if host in facts else inventory.declared_addresses(host) for host in inventory.hosts)
+    reserved = sans | {canonical(one) for ips in addresses for one in ips}
     nodes_per_ip = Counter(map(canonical, internal_ips.values()))
     trusted_ips = {
         name: [address]

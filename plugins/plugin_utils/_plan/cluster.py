@@ -17,7 +17,7 @@ from ...module_utils._kubeadm import drift
 from ...module_utils._kubeadm.host_state import COMPLETE, CONTROL_PLANE, NONE, PARTIAL
 from ...module_utils._runtime.images import missing_images
 from .._inventory import cis, hooks
-from .._inventory.model import Inventory, parse_address
+from .._inventory.model import Inventory
 from . import (
     addons,
     api_server_files,
@@ -35,6 +35,7 @@ from . import (
     hardening,
     kubespray,
     load_balancer,
+    node_addresses,
     node_settings,
     packages,
     proxy,
@@ -71,46 +72,9 @@ _CLUSTER_CHANGES = ("manifests", "dns", "addons", "pod_security", "encryption")
 _HOST_CHANGES = ("baseline", "trust", "tools", "etcd_snapshot", "renewal_timer")
 
 
-def node_addresses(inventory: Inventory, host: str, facts: HostFacts | None) -> list[str]:
-    """The host's node IPs: from variables, otherwise from DNS, otherwise the host's only address.
-
-    For dual stack, an address of the other IP family is added if the same interface has exactly one. The list is empty
-    if no address is found or the choice is ambiguous.
-    """
-    node_ips = inventory.declared_addresses(host) or _detected_address(inventory, host, facts)
-    families = {network.version for network in inventory.pod_networks()}
-    if facts is None or len(node_ips) != 1 or len(families) != 2:
-        return node_ips
-    primary = facts.interface_of(node_ips[0])
-    other_family = [
-        address.address
-        for address in facts.addresses or ()
-        if primary and address.interface == primary.interface and (":" in address.address) != (":" in node_ips[0])
-    ]
-    other_family = [address for address in other_family if _is_routable(address)]
-    return node_ips + (other_family if len(other_family) == 1 else [])
-
-
-def _detected_address(inventory: Inventory, host: str, facts: HostFacts | None) -> list[str]:
-    if facts is None:
-        return []
-    vip = parse_address(inventory.text("kube_api_vip"))
-    ips = [address.address for address in facts.addresses or () if _is_routable(address.address) and address.ip != vip]
-    for name in (inventory.plain_text(host, "ansible_host"), host):
-        found = [address for address in (facts.resolved or {}).get(name, ()) if address in ips]
-        if found:
-            return found[:1]
-    return ips if len(ips) == 1 else []
-
-
-def _is_routable(address: str) -> bool:
-    parsed = parse_address(address)
-    return parsed is not None and not (parsed.is_loopback or parsed.is_link_local)
-
-
 def first_addresses(inventory: Inventory, facts: Mapping[str, HostFacts]) -> dict[str, str]:
     """Each host's first node IP, "" if unknown."""
-    return {host: next(iter(node_addresses(inventory, host, facts.get(host))), "") for host in inventory.hosts}
+    return {host: next(iter(ips), "") for host, ips in node_addresses.of_hosts(inventory, facts).items()}
 
 
 def correct_states(inventory: Inventory, facts: Mapping[str, HostFacts]) -> dict[str, HostFacts]:
@@ -291,7 +255,9 @@ class _Planner:
         self.rotation = rotation.joins(inventory, facts) if repair_only else rotation.Joins()
         self.stacked_etcd = StackedEtcd(inventory, facts, facts[first] if initialized else None, delegates)
         self.images = plan_images.required_images(inventory, self.stacked_etcd.tag_to_pull(upgrades=not builds))
-        self.addresses = addresses = first_addresses(inventory, facts)
+        self.node_ips = node_addresses.of_hosts(inventory, facts)
+        self.addresses = addresses = {host: next(iter(ips), "") for host, ips in self.node_ips.items()}
+        self.dns = dns.settings(inventory, facts, facts.get(first))
         self.node_subnets = proxy.networks(addresses.values())
         self.endpoint = endpoint = plan_endpoint.decide(inventory, addresses, next(iter(inventory.control_planes), ""))
         self.former_endpoints = endpoint_move.old_endpoints(facts, endpoint) if initialized else []
@@ -396,7 +362,7 @@ class _Planner:
             "calico_autodetection": calico.autodetection(inventory, first),
             "has_pod_network": handover.has_pod_network(first),
             "kubespray": kubespray.backup(inventory, first, self.etcd["version"]),
-            "dns": dns.settings(inventory),
+            "dns": self.dns,
             "manifests": inventory.strings("kube_manifests"),
             "cloud_provider": bool(bootstrap.cloud_flags(inventory)),
             "etcd": self.etcd,
@@ -419,7 +385,7 @@ class _Planner:
         }
 
     def _node_ips(self, host: str) -> list[str]:
-        return node_addresses(self.inventory, host, self.facts.get(host))
+        return self.node_ips[host]
 
     def _host_plan(self, host: str) -> HostPlan:
         inventory, host_facts = self.inventory, self.facts.get(host)
@@ -464,6 +430,7 @@ class _Planner:
             "runtimes": runtimes.handlers(inventory, host),
             "kubelet_patch": node_settings.patch(inventory, host, host_facts),
             "kubelet_files": node_settings.kubelet_files(inventory, host, host_facts),
+            "service_route": node_settings.service_route_unit(inventory, host_facts) if is_node else "",
             "images": images,
             "missing_images": missing_images(images, container_runtime.present_images(inventory, host, host_facts)),
             "trial": trial,
@@ -506,7 +473,8 @@ class _Planner:
             "planned": True,
             "first": is_first,
             "manifests": applies_manifests,
-            "dns": is_first and dns.is_pending(self.inventory, host_facts, applies_manifests or not self.is_build),
+            "dns": is_first
+            and dns.is_pending(self.inventory, self.dns, host_facts, applies_manifests or not self.is_build),
             "baseline": bool(node_settings.baseline_steps(self.inventory, host, host_facts)),
             "trust": node_settings.changes_trust(self.inventory, host, host_facts),
             "pull": self._tries_repository(host),

@@ -7,10 +7,12 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from ...module_utils._facts.model import HostFacts
+from ...module_utils._facts.records import Unknown
 from ...module_utils._host import baseline
 from ...module_utils._kubeadm import defaults, kubelet_patch, kubelet_shutdown
 from ...module_utils._kubeadm.documents import merge
 from ...module_utils._kubeadm.host_state import COMPLETE
+from ...module_utils._network import service_route
 from ...module_utils._pki import trust_store
 from .._inventory.model import Inventory
 from . import container_runtime
@@ -57,6 +59,15 @@ def kubelet_files(inventory: Inventory, host: str, facts: HostFacts | None) -> K
         else:
             result["absent"].append(kubelet_patch.PATH)
     return result
+
+
+def service_route_unit(inventory: Inventory, facts: HostFacts | None) -> str:
+    """The unit that routes the Service CIDRs of the IP families in which the node has no default route, or ""."""
+    if facts is None or isinstance(facts.default_routes, Unknown):
+        return ""
+    routed = {route["family"] for route in facts.default_routes}
+    cidrs = [str(network) for network in inventory.service_networks() if network.version not in routed]
+    return service_route.unit(cidrs) if cidrs else ""
 
 
 def changes_trust(inventory: Inventory, host: str, facts: HostFacts | None) -> bool:

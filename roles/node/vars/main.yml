@@ -72,12 +72,18 @@ __node_permissions_files:
         && chown etcd:etcd /var/lib/etcd && chmod 0700 /var/lib/etcd'
 __node_kubelet: "{{ quorum_host.kubelet_files | default({'files': [], 'absent': [], 'restart_on': []}) }}"
 __node_restart_on: "{{ __node_kubelet.restart_on + ([__node_permissions_path] if node_file_permissions | bool else []) }}"
+__node_route_files: >-
+  {{ [{'path': __node_route_path, 'content': quorum_host.service_route}] if quorum_host.service_route | default('') else [] }}
+__node_route_path: /etc/systemd/system/quorum-service-route.service
+__node_route_service: {name: quorum-service-route, state: started, enabled: true, restart_on: ["{{ __node_route_path }}"]}
 __node_settings:
   kernel_modules: "{{ __node_modules }}"
   sysctls: "{{ __node_router_sysctls | combine(__node_all_sysctls) }}"  # accept_ra must be set before forwarding
   swap_off: "{{ node_swap_off }}"
   files: >-
     {{ __node_files + __node_family.files + __node_kubelet.files + (__node_router_files if __node_router_sysctls else [])
-       + (__node_permissions_files if node_file_permissions | bool else []) }}
+       + (__node_permissions_files if node_file_permissions | bool else []) + __node_route_files }}
   absent: "{{ __node_kubelet.absent + ([] if node_file_permissions | bool else [__node_permissions_path]) }}"
-  services: "{{ __node_family.services + ([{'name': 'kubelet', 'restart_on': __node_restart_on}] if __node_restart_on else []) }}"
+  services: >-
+    {{ __node_family.services + ([__node_route_service] if __node_route_files else [])
+       + ([{'name': 'kubelet', 'restart_on': __node_restart_on}] if __node_restart_on else []) }}

@@ -68,7 +68,7 @@ def test_a_bare_host_without_any_binary(tmp_path: Path) -> None:
     assert facts["cluster"] is None
     assert facts["versions"] == {"kubeadm": "", "kubelet": "", "containerd": ""}
     assert (facts["packages"], facts["ports"], facts["addresses"], facts["running"]) == ({}, None, [], [])
-    assert list(facts["failed"]) == ["ports"]
+    assert list(facts["failed"]) == ["default_routes", "ports"]
     assert "127.0.0.1" in facts["resolved"]["localhost"]
     assert abs(facts["epoch"] - time.time()) < 60
 
@@ -188,7 +188,7 @@ def test_a_query_that_a_ready_api_server_refuses_has_its_reason(
 
 def test_a_failed_host_probe_has_its_reason(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(gather, "configuration", lambda *_unused: 1 / 0)
-    facts = gather.host(FakeRunner().on("ss"), Host(tmp_path).disk, PARAMS)
+    facts = gather.host(FakeRunner().on("ss").on("ip"), Host(tmp_path).disk, PARAMS)
     assert list(facts.failed) == ["configuration"]
     assert facts.to_json()["configuration"] is None
     assert HostFacts.from_json(facts.to_json()).configuration == Unknown(facts.failed["configuration"])

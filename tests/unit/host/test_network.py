@@ -102,3 +102,18 @@ def test_name_resolution() -> None:
     assert "127.0.0.1" in network.resolve("localhost")
     assert network.resolve("no such name") == []
     assert network.resolve("a" * 300) == []
+
+
+def test_default_routes_have_a_next_hop():
+    ipv4 = [{"dev": "eth0"}, {"nexthops": [{"dev": "eth1"}, {"dev": "eth2"}]}, {"type": "blackhole"}]
+    runner = FakeRunner().on("ip -4", Result(0, json.dumps(ipv4), ""))
+    assert network.default_routes(runner) == [{"interface": f"eth{number}", "family": 4} for number in range(3)]
+
+
+def test_the_ssh_address_is_found_behind_sudo(tmp_path):
+    processes = {30: (20, "HOME=/root\0"), 20: (10, "A=1\0SSH_CONNECTION=192.0.2.9 40022 10.0.0.11 22\0"), 10: (1, "")}
+    for pid, (parent, environment) in processes.items():
+        (tmp_path / f"proc/{pid}").mkdir(parents=True)
+        (tmp_path / f"proc/{pid}/status").write_text(f"Pid:\t{pid}\nPPid:\t{parent}\n")
+        (tmp_path / f"proc/{pid}/environ").write_text(environment)
+    assert [network.ssh_address(Host(tmp_path).disk, pid) for pid in (30, 10, 99)] == ["10.0.0.11", "", ""]

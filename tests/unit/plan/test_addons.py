@@ -126,14 +126,16 @@ def test_only_schedulable_control_planes_announce_services() -> None:
 
 
 def test_a_kubelet_without_node_ip_may_use_another_address_of_its_own_host() -> None:
-    def allowed(reported: str, *flags: str) -> list[str]:
-        made = deployed().set("kube_addons", ["metrics-server"])
+    def allowed(reported: str, *flags: str, kube_node_ip: str = "") -> list[str]:
+        made = deployed().set("kube_addons", ["metrics-server"]).set("kube_node_ip", kube_node_ip, "w1")
         made.facts["w1"]["configuration"]["kubelet_flags"] = list(flags)
         for address in ("192.0.2.21", "10.0.0.100"):
             made.facts["w1"]["addresses"].append({"interface": "eth1", "address": address, "prefix": 24, "mtu": 1500})
         next(node for node in next(clusters(made))["nodes"] if node["name"] == "w1")["internal_ip"] = reported
         return made.plan()["kubelets"]["w1"]
 
-    assert allowed("192.0.2.21") == ["10.0.0.21", "192.0.2.21"]
+    assert allowed("192.0.2.21") == ["192.0.2.21"]
+    assert allowed("192.0.2.21", kube_node_ip="10.0.0.21") == ["10.0.0.21", "192.0.2.21"]
+    assert allowed("10.0.0.21", "--node-ip=10.0.0.100") == ["10.0.0.21"]
     assert allowed("192.0.2.21", "--node-ip=10.0.0.21") == ["10.0.0.21"]
     assert allowed("192.0.2.99") == allowed("10.0.0.100") == ["10.0.0.21"]  # not on the host; the virtual IP

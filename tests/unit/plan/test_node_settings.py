@@ -56,3 +56,15 @@ def test_the_baseline_selects_hosts_that_lack_it():
 def test_the_checks_of_the_kubelet_see_the_settings_of_a_node(code, settings):
     lines = world().set(VARIABLE, settings, "w1").check().lines
     assert [line.replace(":", " ").split()[:3] for line in lines] == [[code, "w1", VARIABLE]]
+
+
+@pytest.mark.parametrize(
+    ("families", "cidrs"), [([4, 6], []), ([4], ["fd10:96::/112"]), ([], ["10.96.0.0/12", "fd10:96::/112"]), (None, [])]
+)
+def test_a_node_without_a_default_route_gets_a_route_to_the_service_cidr(families, cidrs):
+    made = world(load_balancers=1).set("kube_service_subnet", "10.96.0.0/12,fd10:96::/112")
+    for facts in made.facts.values():
+        facts["default_routes"] = families and [{"interface": "eth0", "family": family} for family in families]
+    hosts = made.plan()["hosts"]
+    assert [line.split()[3] for line in hosts["w1"]["service_route"].splitlines() if "ip route" in line] == cidrs
+    assert hosts["lb1"]["service_route"] == ""

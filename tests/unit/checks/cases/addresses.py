@@ -50,7 +50,7 @@ WRONG = [
     ),
     Case(
         "E0207",
-        value("ansible_host", "192.0.2.7", "cp1"),
+        both(value("ansible_host", "192.0.2.7", "cp1"), interface("cp1", "eth1", "192.168.7.1", 24)),
         "cp1 ansible_host",
         "set kube_node_ip",
         fix=value("kube_node_ip", "10.0.0.11", "cp1"),

@@ -126,8 +126,12 @@ WRONG = [
     ),
     Case(
         "E0313",
-        both(value("kube_pod_subnet", "fd00:10:244::/56"), value("kube_service_subnet", "fd00:10:96::/112")),
-        "cp1, cp2, cp3 and 2 more",
+        both(
+            value("kube_pod_subnet", "fd00:10:244::/56"),
+            value("kube_service_subnet", "fd00:10:96::/112"),
+            value("kube_node_ip", "10.0.0.11", "cp1"),
+        ),
+        "cp1",
         "is IPv6 only",
         fix="the hosts have no IPv6 address, as in a network without one",
     ),
