@@ -9,7 +9,7 @@ import re
 import sys
 from collections.abc import Sequence
 
-from lab import cluster, controller, mirror, public, system
+from lab import cluster, controller, mirror, public, system, traits
 from lab.debian import DEFAULT_SYSTEM, SYSTEMS
 from lab.errors import LabError
 from lab.podman import command
@@ -41,6 +41,8 @@ def parser() -> argparse.ArgumentParser:
     up.add_argument("--addons", action="store_true", help="all add-ons of the collection")
     about = "where packages and images come from; auto: the public repositories if nodes reach them, else the mirror"
     up.add_argument("--source", choices=public.SOURCES, default=public.MIRROR, help=about)
+    about = f"how the nodes differ from plain ones, separated by commas: ordinary, {', '.join(traits.TRAITS)}"
+    up.add_argument("--traits", default="", help=about)
     _verb(verbs, "down", "remove a cluster's nodes and network; the mirror and the build cache are kept")
     _verb(verbs, "inventory", "print the path of the inventory")
     _verb(verbs, "kubectl", "run kubectl on the cluster: kubectl --topology ha -- get nodes")
@@ -96,7 +98,8 @@ def dispatch(options: argparse.Namespace, passed_on: Sequence[str]) -> None:
         name = cluster_name(options)
         release = release_of(options.kubernetes)
         topology = TOPOLOGIES[options.topology]
-        print(cluster.up(topology, name, release, options.os, options.network, options.addons, options.source))
+        choices = (options.os, options.network, options.addons, options.source, traits.parse(options.traits))
+        print(cluster.up(topology, name, release, *choices))
     else:
         _on_cluster(options, cluster_name(options), passed_on)
 

@@ -12,7 +12,22 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import NoReturn
 
-from lab import addons, build, calico, cilium, isolation, mirror, networks, nodeimage, nodes, redhat, sources, system
+from lab import (
+    addons,
+    build,
+    calico,
+    cilium,
+    isolation,
+    mirror,
+    networks,
+    nodeimage,
+    nodes,
+    redhat,
+    sources,
+    system,
+    trait_setup,
+    traits,
+)
 from lab.cache import CLUSTERS, locked, read_state, write_file
 from lab.debian import DEBIANS, SYSTEMS, Debian
 from lab.errors import INSTALL, LabError
@@ -40,8 +55,11 @@ def up(
     pod_network: str = FLANNEL,
     with_addons: bool = False,
     source: str = MIRROR,
+    node_traits: Sequence[traits.Trait] = (),
 ) -> Path:
-    """Idempotently set up nodes, mirror and inventory, and return the inventory's path."""
+    """Idempotently set up nodes, mirror and inventory, and return the inventory's path. Nodes keep their traits."""
+    if source == BUNDLE and (needy := [trait.name for trait in node_traits if trait.packages]):
+        raise LabError(f"the trait {needy[0]} needs Debian's mirror", "Use --source mirror")
     if pod_network != FLANNEL or with_addons or not set(SYSTEMS[system_name]) <= set(DEBIANS):
         if source == PUBLIC:
             raise LabError("--source public is for Debian with flannel and without add-ons", "Use --source mirror")
@@ -49,7 +67,7 @@ def up(
     system.ensure(system.NEEDS if source == MIRROR else system.NODE_NEEDS)
     images = _images(system_name)
     with locked(f"cluster-{name}"), step(f"Cluster {name}: {topology.about}"):
-        _claim(topology, name, release, system_name, pod_network, source)
+        _claim(topology, name, release, system_name, pod_network, source, node_traits)
         nodes.settle(name)
         cluster = _start(topology, name, images)
         if _choose_source(cluster, release, source) == PUBLIC:
@@ -68,7 +86,15 @@ def _images(system_name: str) -> dict[Debian, str]:
     return {debian: nodeimage.ensure(debian) for debian in SYSTEMS[system_name]}
 
 
-def _claim(topology: Topology, name: str, release: Release, system_name: str, pod_network: str, source: str) -> None:
+def _claim(
+    topology: Topology,
+    name: str,
+    release: Release,
+    system_name: str,
+    pod_network: str,
+    source: str,
+    node_traits: Sequence[traits.Trait] = (),
+) -> None:
     """Record the cluster's settings, unless its name is in use with different ones."""
     state = {
         "topology": topology.name,
@@ -78,12 +104,15 @@ def _claim(topology: Topology, name: str, release: Release, system_name: str, po
         **({"source": BUNDLE} if source == BUNDLE else {}),
     }
     known = _state(name)
+    if names := ",".join(trait.name for trait in node_traits) or known.get("traits"):
+        state["traits"] = names
+        known |= {"traits": known.get("traits", "none")} if known else {}
     # The source is fixed once there is an inventory: nodes may have installed packages from it.
     fixed = {"source": known.get("source", MIRROR)} if (CLUSTERS / name / "inventory.ini").is_file() else {}
     if fixed:
         known |= fixed
         state |= fixed if source == AUTO else {"source": source}
-    for what in ("topology", "os", "network", *fixed):
+    for what in ("topology", "os", "network", *fixed, *(["traits"] if names else [])):
         if known.get(what, state[what]) != state[what]:
             raise LabError(
                 f"the cluster {name} already exists with {what} {known[what]}",
@@ -106,7 +135,7 @@ def _choose_source(cluster: Cluster, release: Release, source: str) -> str:
         return MIRROR
     say("Using the official packages and images")
     write_file(CLUSTERS / cluster.name / _STATE_FILE, json.dumps({**state, "source": PUBLIC}))
-    _isolate(cluster)
+    _configure(cluster)
     return PUBLIC
 
 
@@ -123,24 +152,33 @@ def _start(topology: Topology, name: str, images: Mapping[Debian, str]) -> Clust
             topology.nodes,
             lambda node: nodes.wait(nodes.container_name(name, node.name), cluster.address_of(node.name)),
         )
-        _isolate(cluster)
+        _configure(cluster)
     return cluster
 
 
-def _isolate(cluster: Cluster) -> None:
-    """Limit the nodes to Debian's packages, name servers and their source. With a bundle, they reach none of them."""
+def _configure(cluster: Cluster) -> None:
+    """Isolate the running nodes, and give them their traits."""
     states = nodes.states(cluster.name)
     containers = {node: nodes.container_name(cluster.name, node.name) for node in cluster.topology.nodes}
-    running = [node for node, name in containers.items() if states.get(name) not in ("exited", "stopped")]
+    running = {node: name for node, name in containers.items() if states.get(name) not in ("exited", "stopped")}
+    allowed = _isolate(cluster, running)
+    if cluster.traits:
+        nodes.on_each(list(running), lambda node: trait_setup.apply(cluster, node, allowed))
+
+
+def _isolate(cluster: Cluster, containers: Mapping[Node, str]) -> list[isolation.Destination]:
+    """Limit the nodes to Debian's packages, name servers and their source, and return those. A bundle needs none."""
+    running = list(containers)
     if _state(cluster.name).get("source") == BUNDLE:
         isolation.restrict(networks.bridge(cluster.name), [], dual_stack=cluster.topology.dual_stack)
         isolation.reject_input(networks.bridge(cluster.name), dual_stack=cluster.topology.dual_stack)
         nodes.on_each(running, lambda node: nodeimage.minimize(containers[node]))
-        return
+        return []
     allowed = isolation.destinations(containers[running[0]])
     allowed += DESTINATIONS if is_public(cluster.name) else ()
     isolation.restrict(networks.bridge(cluster.name), allowed, dual_stack=cluster.topology.dual_stack)
     nodes.on_each(running, lambda node: isolation.pin_names(containers[node], allowed))
+    return allowed
 
 
 def _create(topology: Topology, name: str, images: Mapping[Debian, str]) -> Cluster:
@@ -161,7 +199,13 @@ def _create(topology: Topology, name: str, images: Mapping[Debian, str]) -> Clus
 
 
 def _planned(topology: Topology, name: str) -> Cluster:
-    return Cluster(name, topology, networks.ensure(name, dual_stack=topology.dual_stack))
+    network, node_traits = networks.ensure(name, dual_stack=topology.dual_stack), _traits(name)
+    has_second = {traits.SECOND_INTERFACE, traits.MANAGEMENT_NETWORK} & set(node_traits)
+    return Cluster(name, topology, network, node_traits, networks.ensure_second(name) if has_second else None)
+
+
+def _traits(name: str) -> tuple[traits.Trait, ...]:
+    return traits.parse(_state(name).get("traits", ""))
 
 
 def _create_once(cluster: Cluster, images: Mapping[Debian, str], only: Node | None = None) -> Cluster:
@@ -224,7 +268,9 @@ def load(name: str) -> Cluster:
     network = networks.find(name) if known else None
     if network is None:
         raise LabError(f"there is no cluster {name}", "Bring it up: python -m lab up --topology TOPOLOGY --name NAME")
-    return Cluster(name, TOPOLOGIES[known["topology"]], network)
+    node_traits = _traits(name)
+    second_network = networks.find(networks.second(name)) if node_traits else None
+    return Cluster(name, TOPOLOGIES[known["topology"]], network, node_traits, second_network)
 
 
 def inventory(name: str) -> Path:
@@ -277,7 +323,7 @@ def _replace(cluster: Cluster, node: Node) -> None:
         nodes.discard(cluster.name, [node])
         _create_once(cluster, _images(_state(cluster.name)["os"]), node)
     nodes.wait(nodes.container_name(cluster.name, node.name), cluster.address_of(node.name))
-    _isolate(cluster)
+    _configure(cluster)
 
 
 def _known(cluster: Cluster, node: str) -> Node:

@@ -16,10 +16,11 @@ from lab.cache import CLUSTERS, SSH_KEY, write_file
 from lab.images import FLANNEL_CNI_PLUGIN_IMAGE, FLANNEL_IMAGE
 from lab.mirror import Mirror
 from lab.nodeimage import PASSWORD, USER
-from lab.nodes import ssh_options
+from lab.nodes import ssh_command, ssh_options
 from lab.repository import CONTAINERD_PATH, KEY_FILE, kubernetes_path
 from lab.sources import FLANNEL, Release
 from lab.topology import GATEWAY_HOST, GROUPS, VIRTUAL_IP_HOST, Node, Topology, address, ipv6_network
+from lab.traits import BASTION, DOMAIN, MANAGEMENT_NETWORK, NAMES, Trait
 
 _DUAL_STACK = {
     "kube_pod_subnet": "10.244.0.0/16,fd10:244::/56",
@@ -27,6 +28,7 @@ _DUAL_STACK = {
     "kube_proxy_mode": "nftables",
 }
 _APPARMOR_RESTRICTION = "kernel.apparmor_restrict_unprivileged_unconfined"
+_SSH_CONFIG = "ssh_config"
 MIRRORED_REGISTRIES = ("registry.k8s.io", "ghcr.io", "quay.io", "docker.io")
 
 
@@ -37,6 +39,8 @@ class Cluster:
     name: str
     topology: Topology
     network: IPv4Network
+    traits: tuple[Trait, ...] = ()
+    second_network: IPv4Network | None = None
 
     @property
     def folder(self) -> Path:
@@ -60,12 +64,39 @@ class Cluster:
         more = [address(ipv6_network(self.network), node.host_number)] if self.topology.dual_stack else []
         return [self.address_of(node.name), *more]
 
+    def ssh_address(self, node: Node) -> str:
+        """Return the address to which Ansible connects."""
+        network = self.second_network if MANAGEMENT_NETWORK in self.traits else None
+        return address(network or self.network, node.host_number)
+
+    def ansible_host(self, node: Node) -> str:
+        """Return the name or address that the inventory has for a node."""
+        return f"{node.name}.{DOMAIN}" if NAMES in self.traits else self.ssh_address(node)
+
+
+def _host_variables(cluster: Cluster, node: Node) -> str:
+    """Return a host's variables. The tests read lab_address, if ansible_host is not the node's address."""
+    own, target = cluster.address_of(node.name), cluster.ansible_host(node)
+    words = [f"ansible_host={target}", *([f"kube_node_ip={own}"] if MANAGEMENT_NETWORK in cluster.traits else [])]
+    return " ".join([*words, *([f"lab_address={own}"] if target != own else [])])
+
+
+def render_ssh_config(cluster: Cluster) -> str:
+    """Render the SSH configuration: the bastion, and the names, which this machine's resolver does not know."""
+    lines, first = [], cluster.topology.nodes[0]
+    for node in cluster.topology.nodes:
+        lines += [f"Host {cluster.ansible_host(node)}", f"    HostName {cluster.ssh_address(node)}"]
+        if BASTION in cluster.traits and node != first:
+            hop = shlex.join(ssh_command(cluster.ssh_address(first)))
+            lines.append(f"    ProxyCommand {hop} -W %h:%p")
+    return "\n".join(lines) + "\n"
+
 
 def render_ini(cluster: Cluster) -> str:
     """Render inventory.ini: the hosts and their groups."""
     width = max(len(node.name) for node in cluster.topology.nodes)
     lines = ["[all]"]
-    lines += [f"{node.name:{width}} ansible_host={cluster.address_of(node.name)}" for node in cluster.topology.nodes]
+    lines += [f"{node.name:{width}} {_host_variables(cluster, node)}" for node in cluster.topology.nodes]
     for group in GROUPS:
         members = [node.name for node in cluster.topology.nodes if group in node.groups]
         if members:
@@ -77,7 +108,7 @@ def variables(cluster: Cluster, release: Release, mirror: Mirror | None) -> dict
     """Return group_vars/all/lab.yml: connection settings, the mirror if there is one, and the container overrides."""
     gateway = address(cluster.network, GATEWAY_HOST)
     return {
-        **_connection(cluster.topology),
+        **_connection(cluster),
         # They are deleted with the cluster, so that the next one with these addresses reuses no stale connection.
         "ansible_control_path_dir": str(cluster.folder / "ssh"),
         **({"kube_api_vip": address(cluster.network, VIRTUAL_IP_HOST)} if cluster.topology.virtual_ip else {}),
@@ -99,13 +130,14 @@ def site(gateway: str, release: Release, mirror: Mirror) -> dict[str, object]:
     }
 
 
-def _connection(topology: Topology) -> dict[str, object]:
+def _connection(cluster: Cluster) -> dict[str, object]:
+    config = ["-F", str(cluster.folder / _SSH_CONFIG)] if {NAMES, BASTION} & set(cluster.traits) else []
     return {
         "ansible_user": USER,
         "ansible_ssh_private_key_file": str(SSH_KEY),
-        "ansible_ssh_common_args": shlex.join(ssh_options()),
+        "ansible_ssh_common_args": shlex.join([*ssh_options(), *config]),
         "ansible_python_interpreter": "/usr/bin/python3",
-        **({"ansible_become_password": PASSWORD} if topology.sudo_password else {}),
+        **({"ansible_become_password": PASSWORD} if cluster.topology.sudo_password else {}),
     }
 
 
@@ -170,5 +202,6 @@ def write(cluster: Cluster, release: Release, mirror: Mirror | None, more: Mappi
     write_file(
         cluster.folder / "group_vars" / "all" / "lab.yml", f"---\n# Written by `python -m lab up`.\n{text}", 0o600
     )
+    write_file(cluster.folder / _SSH_CONFIG, render_ssh_config(cluster))
     write_file(cluster.inventory, render_ini(cluster))
     return cluster.inventory

@@ -17,6 +17,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass, replace
 from ipaddress import ip_address, ip_network
+from pathlib import Path
 from urllib.parse import urlsplit
 
 from lab.debian import apt_settings, mirror_url
@@ -49,8 +50,8 @@ class Destination:
 
 
 def destinations(container: str) -> list[Destination]:
-    """Return the external destinations that nodes need. podman chooses the name servers, so a node is queried."""
-    resolv_conf = podman("exec", container, "cat", "/etc/resolv.conf")
+    """Return the external destinations that nodes need. podman chooses the name servers, so its file is read."""
+    resolv_conf = Path(podman("inspect", "--format={{.ResolvConfPath}}", container).strip()).read_text(encoding="utf-8")
     return [*package_sources(mirror_url(), apt_settings()), *name_servers(resolv_conf)]
 
 

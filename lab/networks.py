@@ -6,13 +6,13 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterable
-from ipaddress import IPv4Network
+from ipaddress import IPv4Network, ip_address
 
 from lab import isolation
 from lab.errors import LabError
 from lab.podman import LABEL, listed, podman, try_podman
 from lab.process import attempt, run
-from lab.topology import ipv6_network
+from lab.topology import GATEWAY_HOST, address, ipv6_network
 
 # Avoids the pod CIDR 10.244.0.0/16, the Service CIDR 10.96.0.0/12 and podman's 10.88.0.0/16.
 _RANGE = IPv4Network("10.77.0.0/16")
@@ -48,6 +48,42 @@ def ensure(cluster: str, *, dual_stack: bool) -> IPv4Network:
     return network
 
 
+def second(cluster: str) -> str:
+    """Return the name under which the other functions know a cluster's second network. No cluster can have it."""
+    return f"{cluster}.second"
+
+
+def ensure_second(cluster: str) -> IPv4Network:
+    """Return the cluster's second network, creating it if necessary. It leads to this machine, and no further."""
+    name = second(cluster)
+    network = find(name)
+    if network is None:
+        network = free()
+        options = [
+            "--internal",
+            "--disable-dns",
+            "--label",
+            f"{LABEL}={name}",
+            "--gateway",
+            address(network, GATEWAY_HOST),
+        ]
+        podman("network", "create", *options, "--subnet", str(network), network_name(name))
+    isolation.restrict(bridge(name), [], dual_stack=False)
+    return network
+
+
+def connect_second(cluster: str, container: str, ip: str) -> None:
+    """Give a container an interface in the cluster's second network, unless it has one."""
+    name = network_name(second(cluster))
+    if name not in json.loads(podman("inspect", "--format={{json .NetworkSettings.Networks}}", container)):
+        podman("network", "connect", "--ip", ip, "--mac-address", mac_address(ip), name, container)
+
+
+def mac_address(ip: str) -> str:
+    """Return a MAC address for an IP address. With a new one, a node is unreachable until ARP caches expire."""
+    return "02:00:" + ip_address(ip).packed[-4:].hex(":")
+
+
 def find(cluster: str) -> IPv4Network | None:
     """Return the cluster's network if it exists."""
     found = try_podman("network", "inspect", network_name(cluster))
@@ -63,8 +99,8 @@ def bridge(cluster: str) -> str:
 
 
 def remove(cluster: str) -> None:
-    """Remove the cluster's network if it is ours, its routing rules, and the bridge that a killed podman leaves."""
-    for network in listed(("network", "ls"), cluster):
+    """Remove the cluster's networks if they are ours, their routing rules, and bridges that a killed podman left."""
+    for network in (*listed(("network", "ls"), cluster), *listed(("network", "ls"), second(cluster))):
         isolation.release(network["network_interface"])  # first: the next network may get the same bridge
         podman("network", "rm", "--force", network["name"])
         attempt(["ip", "link", "delete", "dev", network["network_interface"], "type", "bridge"])

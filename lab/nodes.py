@@ -11,13 +11,13 @@ import signal
 import time
 from collections.abc import Callable, Sequence
 from concurrent.futures import ThreadPoolExecutor
-from ipaddress import ip_address
 from pathlib import Path
 
 from lab import system
 from lab.cache import SSH_KEY
 from lab.debian import Debian, init_command
 from lab.errors import LabError
+from lab.networks import mac_address
 from lab.nodeimage import USER
 from lab.podman import FILE_LIMIT, LABEL, LIMITS, listed, podman, try_podman
 from lab.process import attempt
@@ -62,8 +62,7 @@ def start_arguments(
         *("--tmpfs", "/run", "--tmpfs", "/run/lock", "--tmpfs", "/tmp"),  # noqa: S108 - of the node, which mounts its own
         *("--env", "container=podman", "--env", f"LAB_SUDO={'password' if sudo_password else 'free'}"),
         *("--network", network, "--no-hosts"),
-        # With a new MAC address, a replaced or restarted node is unreachable until ARP caches expire.
-        *(("--mac-address", "02:00:" + ip_address(addresses[0]).packed[-4:].hex(":")) if addresses else ()),
+        *(("--mac-address", mac_address(addresses[0])) if addresses else ()),
         *(part for address in addresses for part in ("--ip6" if ":" in address else "--ip", address)),
         *(_cgroup_v2_limits() if unified else LIMITS),
         *(part for name, place in volumes(cluster, node.name).items() for part in ("--volume", f"{name}:{place}")),

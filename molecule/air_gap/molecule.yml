@@ -1,5 +1,5 @@
 # Minimal Debian 13 and 12 hosts that reach only each other are installed, extended, restored and upgraded from bundles.
-# The tests run the playbooks.
+# They have no gateway and no name server. The tests run the playbooks.
 ---
 ansible:
   env:
@@ -7,6 +7,7 @@ ansible:
     LAB_OS: mixed
     LAB_KUBERNETES: before
     LAB_AIR_GAP: "true"
+    LAB_TRAITS: no-gateway,no-name-server
 scenario:
   test_sequence:
     - destroy

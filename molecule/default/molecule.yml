@@ -3,6 +3,7 @@
 ansible:
   env:
     LAB_TOPOLOGY: ha
+    LAB_TRAITS: ordinary
     ANSIBLE_CALLBACKS_ENABLED: quorum.kubernetes.cost
     QUORUM_COST_FILE: ${MOLECULE_EPHEMERAL_DIRECTORY}/cost.json
 scenario:

@@ -3,6 +3,7 @@
 ansible:
   env:
     LAB_TOPOLOGY: external-etcd
+    LAB_TRAITS: names,loopback-name,second-interface,hardened
   executor:
     args:
       ansible_playbook:

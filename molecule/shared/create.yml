@@ -15,6 +15,8 @@
     __kubernetes: "{{ lookup('ansible.builtin.env', 'LAB_KUBERNETES') }}"
     __version: "{{ ['--kubernetes', __kubernetes] if __kubernetes else [] }}"
     __source: "{{ ['--source', 'bundle'] if lookup('ansible.builtin.env', 'LAB_AIR_GAP') else [] }}"
+    __names: "{{ lookup('ansible.builtin.env', 'LAB_TRAITS') }}"
+    __traits: "{{ ['--traits', __names] if __names else [] }}"
     __cluster:
       - --topology
       - "{{ lookup('ansible.builtin.env', 'LAB_TOPOLOGY') }}"
@@ -23,7 +25,7 @@
   tasks:
     - name: Start the nodes of the topology
       ansible.builtin.command:
-        argv: "{{ __lab + ['up'] + __cluster + __system + __network + __addons + __version + __source }}"
+        argv: "{{ __lab + ['up'] + __cluster + __system + __network + __addons + __version + __source + __traits }}"
         chdir: "{{ lookup('ansible.builtin.env', 'MOLECULE_PROJECT_DIRECTORY') }}"
       changed_when: true
 

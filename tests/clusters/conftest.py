@@ -133,7 +133,8 @@ def lab() -> Lab:
     topology, name = os.environ.get("LAB_TOPOLOGY", ""), os.environ.get("LAB_NAME", "").replace("_", "-")
     if not (topology and name):
         pytest.skip("LAB_TOPOLOGY and LAB_NAME do not name a lab cluster: nothing here may be stopped")
-    return Lab(topology, name, os.environ.get("LAB_NETWORK", "flannel"), bool(os.environ.get("LAB_ADDONS")))
+    network, traits = os.environ.get("LAB_NETWORK", "flannel"), os.environ.get("LAB_TRAITS", "")
+    return Lab(topology, name, network, bool(os.environ.get("LAB_ADDONS")), traits)
 
 
 @pytest.fixture(scope="session")

@@ -9,8 +9,6 @@ import shutil
 import sys
 import uuid
 from collections.abc import Callable, Mapping
-from concurrent.futures import ThreadPoolExecutor
-from functools import partial
 from pathlib import Path
 from urllib.parse import urlsplit
 
@@ -90,6 +88,7 @@ def test_01_hosts_reach_only_each_other(inventory: Inventory, lab: Lab) -> None:
         return {text.strip() for text in remote.on_all(hosts, f'python3 -c "{script}"').values()}
 
     assert reach(hosts[0].address, 22) == {"True"}
+    assert set(remote.on_all(hosts, "ip route show default; cat /etc/resolv.conf").values()) == {""}
     urls = (inventory.variable("kube_package_repository"), *inventory.variable("kube_registry_mirrors")["ghcr.io"])
     for url in map(urlsplit, urls):
         assert reach(url.hostname, url.port) == {"False"}
@@ -179,11 +178,7 @@ def test_09_pods_start_after_image_garbage_collection(site: AirGappedSite, tmp_p
 
 
 def test_10_pods_and_the_addon_work_after_a_reboot(site: AirGappedSite, lab: Lab) -> None:
-    for host in site.inventory.kubernetes_hosts:
-        remote.forget(host)
-    with ThreadPoolExecutor() as pool:
-        list(pool.map(partial(lab.node, "restart"), site.inventory.hosts))
-    site.wait_healthy()
+    site.reboot(lab)
     run_pod(site, "cp1")
     run_pod(site, "w1")
     claim = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Mi"}}}

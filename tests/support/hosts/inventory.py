@@ -152,7 +152,7 @@ def _host(name: str, variables: dict[str, Any]) -> Host:
     common = [str(variables.get(key, "")) for key in ("ansible_ssh_common_args", "ansible_ssh_extra_args")]
     return Host(
         name=name,
-        address=str(variables.get("ansible_host", name)),
+        address=str(variables.get("lab_address", variables.get("ansible_host", name))),
         user=str(variables.get("ansible_user", "")),
         port=int(variables.get("ansible_port", 22)),
         key=str(variables.get("ansible_ssh_private_key_file", "")),

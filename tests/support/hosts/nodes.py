@@ -32,9 +32,11 @@ class Lab:
     name: str
     pod_network: str = "flannel"
     addons: bool = False
+    traits: str = ""
 
     def _up(self, *more: str, timeout: float) -> None:
-        self._run("up", "--network", self.pod_network, *["--addons"] * self.addons, *more, timeout=timeout)
+        options = ("--network", self.pod_network, *["--addons"] * self.addons, f"--traits={self.traits}")
+        self._run("up", *options, *more, timeout=timeout)
 
     def node(self, action: str, node: str, *, timeout: float = 180) -> float:
         """stop, kill, start, restart or replace a node and return the seconds it took."""

@@ -5,7 +5,8 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from functools import cached_property
+from concurrent.futures import ThreadPoolExecutor
+from functools import cached_property, partial
 from pathlib import Path
 from types import MappingProxyType
 
@@ -14,6 +15,7 @@ from tests.support.clients.kube_api import KubeApi, KubeConfig, nodes_missing, r
 from tests.support.clients.writer import Writer
 from tests.support.hosts import remote
 from tests.support.hosts.inventory import Host, Inventory, kubeconfig_path, node_name
+from tests.support.hosts.nodes import Lab
 from tests.support.runs.playbook import Outcome, PlaybookRun
 from tests.support.waiting import wait_until
 
@@ -85,6 +87,14 @@ class Site:
     def wait_healthy(self) -> float:
         """Wait until all nodes are Ready and all etcd members agree, and return the elapsed seconds."""
         return wait_until(self._missing, timeout=HEALTH_TIMEOUT, what="a healthy cluster", interval=2)
+
+    def reboot(self, lab: Lab) -> None:
+        """Restart all hosts at once, and wait for a healthy cluster."""
+        for host in self.inventory.hosts.values():
+            remote.forget(host)
+        with ThreadPoolExecutor() as pool:
+            list(pool.map(partial(lab.node, "restart"), self.inventory.hosts))
+        self.wait_healthy()
 
     def _missing(self) -> str:
         wanted = [node_name(host) for host in self.inventory.kubernetes_hosts]
