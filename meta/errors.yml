@@ -958,6 +958,9 @@ The existing cluster:
   E1042:
     title: A trial and its commit need all control planes
     explanation: Each control plane records them, so that any one of them can tell whether a rollback is safe.
+  W1043:
+    title: The inventory gives an etcd member a different data directory
+    explanation: A member with data keeps its directory. The variable applies to new members, and to those whose data you have moved.
   E1050:
     title: An adopted cluster has settings that the inventory lacks
     explanation: The run would drop them. Add them to the inventory first.

@@ -50,7 +50,7 @@
   become: true
   any_errors_fatal: true
   vars:
-    __etcd_data: &etcd_data "{{ kube_etcd_data_directory | default('/var/lib/etcd') }}"
+    __etcd_data: &etcd_data "{{ quorum_host.etcd_directory | default(kube_etcd_data_directory, true) | default('/var/lib/etcd') }}"
   roles:
     - role: quorum.kubernetes.restore
       restore_ca_cert_hash: "{{ __restore_plan.ca_cert_hash }}"

@@ -10,3 +10,4 @@ bugfixes:
   - >-
     A joined node, etcd member or load balancer keeps its address when ``ansible_host`` changes. With host names in the
     inventory, the second run is no longer refused (E0210), and no longer moves haproxy's backends into the pod network.
+  - An external etcd member keeps its data directory when ``kube_etcd_data_directory`` changes (W1043).

@@ -309,6 +309,8 @@ plan:
             files: {type: list, elements: dict, description: "Files to write, as for host_config."}
             absent: {type: list, elements: str, description: "Paths to remove."}
             restart_on: {type: list, elements: str, description: "Paths whose change restarts the kubelet."}
+        etcd_directory: {type: str, description: "Where the host's external etcd member has its data, empty if it has
+          none."}
         service_route: {type: str, description: "The systemd unit that routes the Service CIDR, empty if the node has a
           default route."}
         images: {type: list, elements: str, description: "Images that the host needs."}

@@ -155,9 +155,9 @@ host:
       description: The address at which the SSH connection has reached the host, empty if unknown.
       type: str
       version_added: 1.1.0
-    etcd_address:
-      description: The peer address of the host's external etcd member, empty if it has none.
-      type: str
+    etcd_member:
+      description: The peer C(address) and data C(directory) of the host's external etcd member; null without data.
+      type: dict
       version_added: 1.1.0
     router_interfaces:
       description: Interfaces on which the kernel accepts IPv6 router advertisements.

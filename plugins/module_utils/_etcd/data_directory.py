@@ -64,6 +64,13 @@ class DataFacts(TypedDict):
     copies: dict[str, int]
 
 
+class ExternalMember(TypedDict):
+    """The address at which a member's peers know it, and its data directory."""
+
+    address: str
+    directory: str
+
+
 def normalize(path: str) -> str:
     """An absolute path without repeated or trailing slashes."""
     return posixpath.normpath("/" + path.lstrip("/"))
@@ -181,10 +188,12 @@ def of_host(disk: Disk) -> str:
     return normalize(external[1]) if external else ETCD_DATA
 
 
-def member_address(disk: Disk) -> str:
-    """The address at which this host's external member is known to its peers, "" if it has no member with data."""
-    found = _PEER_ADDRESS.search(disk.read(ENVIRONMENT))
-    return found[1] if found and disk.names(f"{of_host(disk)}/{MEMBER}") else ""
+def external_member(disk: Disk) -> ExternalMember | None:
+    """This host's external member, None if it has none with data."""
+    found, directory = _PEER_ADDRESS.search(disk.read(ENVIRONMENT)), of_host(disk)
+    return (
+        ExternalMember(address=found[1], directory=directory) if found and disk.names(f"{directory}/{MEMBER}") else None
+    )
 
 
 def facts(disk: Disk) -> DataFacts:

@@ -18,7 +18,7 @@ from .._distro.package_manager import Installed
 from .._distro.system import DiskSpace, Machine, OperatingSystem, PackageState
 from .._dns import coredns
 from .._encryption import secret_encryption
-from .._etcd.data_directory import DataFacts
+from .._etcd.data_directory import DataFacts, ExternalMember
 from .._etcd.members import ClusterStatus, MemberStatus
 from .._host.network import DefaultRoute, Listener
 from .._kubeadm.control_plane_files import FileState
@@ -217,7 +217,7 @@ class HostFacts(KubeadmState):
     addresses: Sequence[Address] | Unknown = NOT_REPORTED
     default_routes: Sequence[DefaultRoute] | Unknown = NOT_REPORTED
     ssh_address: str | Unknown = NOT_REPORTED
-    etcd_address: str | Unknown = NOT_REPORTED
+    etcd_member: ExternalMember | Unknown | None = NOT_REPORTED
     router_interfaces: Sequence[str] | Unknown = NOT_REPORTED
     resolvers: Sequence[str] | Unknown = NOT_REPORTED
     resolver_file: str | Unknown = NOT_REPORTED

@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from ...module_utils._core.addresses import etcd_peer_url
 from ...module_utils._core.advice import Route, Run, advise
 from ...module_utils._core.paths import ETCD_DATA, ETCD_MANIFEST, MANIFESTS
-from ...module_utils._etcd.data_directory import OLD_DATA_PREFIX
+from ...module_utils._etcd.data_directory import OLD_DATA_PREFIX, normalize
 from ...module_utils._etcd.members import MemberStatus
 from ...module_utils._facts.model import HostFacts
 from ...module_utils._facts.records import Unknown
@@ -127,6 +127,17 @@ def check_old_data_copies(context: Context) -> Iterator[Finding]:
             yield Finding("W1039", "old etcd data", "", problem, fix, host)
 
 
+def check_directory_unchanged(context: Context) -> Iterator[Finding]:
+    """Report an external member whose data is not where the inventory says. It keeps its directory."""
+    name = "kube_etcd_data_directory"
+    for host, facts in context.found(context.inventory.etcd_hosts) if context.purpose == BUILD else ():
+        desired = normalize(context.inventory.text(name, host))
+        if facts.etcd_member and (current := facts.etcd_member["directory"]) != desired:
+            problem = f"is not applied, because this member has its data in {current}"
+            fix = f"set it to {current}; or, on one member at a time, stop etcd, move the data, and run cluster.yml"
+            yield Finding("W1043", name, desired, problem, fix, host)
+
+
 def check_member_name_conflict(context: Context) -> Iterator[Finding]:
     """Check that no healthy etcd member on another machine has a joining host's name. The join would remove it."""
     first = context.first_control_plane()
@@ -152,5 +163,6 @@ RULES = (
     Rule("W1037", check_replaced_data),
     Rule("E1038", check_rejoin_confirmed),
     Rule("W1039", check_old_data_copies),
+    Rule("W1043", check_directory_unchanged),
     Rule("E1041", check_member_name_conflict),
 )

@@ -430,6 +430,7 @@ class _Planner:
             "runtimes": runtimes.handlers(inventory, host),
             "kubelet_patch": node_settings.patch(inventory, host, host_facts),
             "kubelet_files": node_settings.kubelet_files(inventory, host, host_facts),
+            "etcd_directory": host_facts.etcd_member["directory"] if host_facts and host_facts.etcd_member else "",
             "service_route": node_settings.service_route_unit(inventory, host_facts) if is_node else "",
             "images": images,
             "missing_images": missing_images(images, container_runtime.present_images(inventory, host, host_facts)),

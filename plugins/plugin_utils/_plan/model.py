@@ -261,6 +261,7 @@ class HostPlan(TypedDict):
     runtimes: dict[str, dict[str, object]]  # containerd's tables of additional runtimes, by name.
     kubelet_patch: dict[str, object]  # Kubelet settings that override those of the cluster.
     kubelet_files: KubeletFiles  # The patch of a new node, and the drop-in for graceful shutdown.
+    etcd_directory: str  # Where the host's external etcd member has its data, empty if it has none.
     service_route: str  # The systemd unit that routes the Service CIDR, empty if the node has a default route.
     images: list[str]  # Images that the host needs.
     missing_images: list[str]  # Images that the host still has to pull.

@@ -35,7 +35,8 @@ def of_hosts(inventory: Inventory, facts: Mapping[str, HostFacts]) -> dict[str, 
 
 def _joined_with(facts: HostFacts) -> list[str]:
     """The addresses in the host's own configuration: that of its API server and kubelet, or of its etcd member."""
-    return [one for one in (facts.configured_node_ip, *facts.kubelet_node_ips, facts.etcd_address or "") if one]
+    member = facts.etcd_member["address"] if facts.etcd_member else ""
+    return [one for one in (facts.configured_node_ip, *facts.kubelet_node_ips, member) if one]
 
 
 def _family(text: str) -> int:
@@ -68,7 +69,7 @@ class _Site:
         facts = self._facts.get(host)
         if facts is None:
             return [one for one in self._members.get(self._inventory.node_name(host), ()) if not self._owners[one]]
-        if facts.state != COMPLETE and not facts.etcd_address and self._explicit(host):
+        if facts.state != COMPLETE and not facts.etcd_member and self._explicit(host):
             return []  # it is reset before it joins
         own = _joined_with(facts)
         if not own or (facts.addresses and not facts.interface_of(own[0])):

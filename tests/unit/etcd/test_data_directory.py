@@ -86,3 +86,13 @@ def test_data_with_a_disk_mounted_inside_is_not_touched(tmp_path: Path) -> None:
     with pytest.raises(QuorumError, match="E2117"):
         data_directory.set_aside(host.disk, "/data")
     assert host.files() == before
+
+
+@pytest.mark.parametrize(("host", "address"), [("10.0.0.31", "10.0.0.31"), ("[fd00::31]", "fd00::31")])
+def test_an_external_member_with_data_reports_its_address_and_directory(tmp_path, host, address):
+    (tmp_path / "etc/etcd").mkdir(parents=True)
+    settings = f'ETCD_DATA_DIR="/data/etcd/"\nETCD_INITIAL_ADVERTISE_PEER_URLS="https://{host}:2380"\n'
+    (tmp_path / "etc/etcd/etcd.env").write_text(settings)
+    assert data_directory.external_member(Host(tmp_path).disk) is None
+    (tmp_path / "data/etcd/member/wal").mkdir(parents=True)
+    assert data_directory.external_member(Host(tmp_path).disk) == {"address": address, "directory": "/data/etcd"}

@@ -110,11 +110,13 @@ def test_an_unreachable_node_cannot_claim_another_address():
     assert node_ips(made)["w1"] == [ADDRESSES["w1"]]
 
 
-def test_an_external_etcd_member_keeps_its_address_without_any_control_plane():
+def test_an_external_etcd_member_keeps_its_address_and_directory_without_any_control_plane():
     made = world().group("etcd", "e1")
-    address = made.facts["e1"]["etcd_address"] = made.address("e1")
+    address = made.address("e1")
+    made.facts["e1"]["etcd_member"] = {"address": address, "directory": "/data/etcd"}
     through_a_vpn(made)
     assert made.plan()["etcd"]["endpoints"] == [f"https://{address}:2379"]
+    assert made.plan()["hosts"]["e1"]["etcd_directory"] == "/data/etcd"
 
 
 def test_kube_node_ip_does_not_move_a_joined_node():

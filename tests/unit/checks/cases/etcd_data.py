@@ -17,6 +17,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import (
     reset,
     value,
 )
+from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import external_etcd
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import ADDRESSES, Change, World, deployed
 
 ALL = ("cp1", "cp2", "cp3")
@@ -88,6 +89,14 @@ WRONG = [
         "310 MiB",
         healthy,
         fix=repaired,
+    ),
+    Case(
+        "W1043",
+        fact("etcd1", "etcd_member", {"address": "", "directory": "/data/etcd"}),
+        "etcd1 kube_etcd_data_directory",
+        "has its data in /data/etcd",
+        external_etcd,
+        fix=value("kube_etcd_data_directory", "/data/etcd"),
     ),
     Case("W1040", both(two_halves, purpose("maintain")), "control planes", "cp1; cp2 and cp3", healthy, fix=repaired),
     Case(
