@@ -19,10 +19,17 @@ _SERVER = re.compile(r"^\s*server\s+(\S+)\s+(\S+:\d+)", re.MULTILINE)
 _BIND = re.compile(r"^\s*bind\s+(\S+)", re.MULTILINE)
 _ADDRESSES = re.compile(r"^vrrp_instance kube_api \{.*?^\s*virtual_ipaddress \{\n(.*?)\}", re.MULTILINE | re.DOTALL)
 _ROUTER_ID = re.compile(r"^vrrp_instance kube_api \{.*?^\s*virtual_router_id (\d+)", re.MULTILINE | re.DOTALL)
+_UNICAST = re.compile(
+    r"^vrrp_instance kube_api \{.*?^\s*interface (\S+).*?^\s*unicast_src_ip (\S+)(?:\s*unicast_peer \{(.*?)\})?",
+    re.MULTILINE | re.DOTALL,
+)
 
 
 class _Vrrp(TypedDict, total=False):
     router_id: int
+    interface: str
+    source: str
+    peers: list[str]
 
 
 class Listeners(_Vrrp):
@@ -33,7 +40,7 @@ class Listeners(_Vrrp):
 
 
 def read(disk: Disk) -> Listeners:
-    """The addresses on which this host's load balancer listens. `router_id` is present only if keepalived is used."""
+    """The addresses on which this host's load balancer listens. The VRRP keys are present only with keepalived."""
     keepalived = disk.read(KEEPALIVED)
     frontend, virtual_ips = _FRONTEND.search(disk.read(HAPROXY)), _ADDRESSES.search(keepalived)
     listeners = Listeners(
@@ -42,6 +49,8 @@ def read(disk: Disk) -> Listeners:
     )
     if router_id := _ROUTER_ID.search(keepalived):
         listeners["router_id"] = int(router_id[1])
+    if unicast := _UNICAST.search(keepalived):
+        listeners.update({"interface": unicast[1], "source": unicast[2], "peers": (unicast[3] or "").split()})
     return listeners
 
 

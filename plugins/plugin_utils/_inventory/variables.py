@@ -283,7 +283,7 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "kube_api_vip_interface",
             "str",
             "",
-            "Interface for the virtual IP. Defaults to the one with the node IP.",
+            "Interface for the virtual IP. Defaults to the one in its subnet, or else the one with the node IP.",
             scope=HOST,
             only_with="load_balancers",
         ),

@@ -73,7 +73,8 @@ class Firewalls:
             return None
         interfaces = {link.interface for link in map(facts.interface_of, self._node_ips(host)) if link}
         if host in inventory.load_balancers:
-            interfaces.add(inventory.text("kube_api_vip_interface", host))
+            node_ip = next(iter(self._node_ips(host)), "")
+            interfaces.add(load_balancer.vip_interface(inventory, host, node_ip, facts)[0])
         return Request(
             ports=[
                 Port(protocol=flow.protocol, port=int(flow.port), clients=list(flow.connect))
@@ -89,12 +90,17 @@ class Firewalls:
         """The group and the addresses of each host. Nodes and etcd members count even if the inventory lacks them."""
         inventory = self._inventory
         nodes = {node["name"]: node for node in (self._first.cluster_nodes if self._first else ())}
+        vip = inventory.text("kube_api_vip")
+        node_ips = {host: next(iter(self._node_ips(host)), "") for host in inventory.load_balancers}
+        vrrp = load_balancer.vrrp_addresses(inventory, self._facts, node_ips) if vip else {}
         for host in inventory.hosts:
             node = nodes.pop(inventory.node_name(host), None) if host in self._hosts[ports.NODES] else None
             ips = self._node_ips(host) or [node["internal_ip"] if node else ""]
-            if host in inventory.load_balancers and (vip := inventory.text("kube_api_vip")):
-                vrrp = load_balancer.vrrp_address(inventory, host, ips[0], self._facts.get(host))
-                ips = [*ips, vrrp, *([vip] if ":" in vip else [])]  # with IPv6, the VIP may be the source address
+            subnet = [one.address for one in load_balancer.in_vip_subnet(inventory, self._facts.get(host))]
+            if host in self._hosts[ports.NODES] and set(subnet).isdisjoint(ips):
+                ips = [*ips, *subnet[:1]]  # the node reaches the VIP through a second interface
+            if host in vrrp:
+                ips = [*ips, *vrrp[host], *([vip] if ":" in vip else [])]  # with IPv6, the VIP may be the source
             yield from ((kind, ips) for kind, hosts in self._hosts.items() if host in hosts)
         for other in nodes.values():
             yield ports.NODES, [other["internal_ip"]]

@@ -8,7 +8,7 @@ from collections.abc import Mapping
 
 from ...module_utils._core.addresses import join_host_port
 from ...module_utils._distro.kubespray import NGINX_PROXY
-from ...module_utils._facts.model import ExistingSetup, HaproxySection, HostFacts
+from ...module_utils._facts.model import Address, ExistingSetup, HaproxySection, HostFacts
 from .._inventory.model import Inventory, in_subnet, parse_address
 from . import endpoint
 from .model import Backend, Listeners, LoadBalancer, VipHost
@@ -113,58 +113,100 @@ def _vip_hosts(
 ) -> dict[str, VipHost]:
     """The keepalived settings of each load balancer. The first in the group has the highest priority."""
     result: dict[str, VipHost] = {}
-    vrrp_addresses = {
-        host: vrrp_address(inventory, host, addresses.get(host, ""), facts.get(host)) or addresses.get(host, "")
-        for host in inventory.load_balancers
-    }
+    sources = vrrp_addresses(inventory, facts, addresses)
     for index, host in enumerate(inventory.load_balancers):
         interface, prefix = vip_interface(inventory, host, addresses.get(host, ""), facts.get(host))
         result[host] = {
             "vip_interface": interface,
             "vip_prefix": prefix,
             "priority": _HIGHEST_PRIORITY - index,
-            "address": vrrp_addresses[host],
-            "peers": [vrrp_addresses[peer] for peer in inventory.load_balancers if peer != host],
+            "address": sources[host][0],
+            "peers": [one for peer in inventory.load_balancers if peer != host for one in sources[peer]],
         }
     return result
 
 
-def vrrp_address(inventory: Inventory, host: str, node_ip: str, facts: HostFacts | None) -> str:
-    """The source address for VRRP packets, in the IP family of the virtual IP; "" if the host has none.
+def vrrp_addresses(
+    inventory: Inventory, facts: Mapping[str, HostFacts], node_ips: Mapping[str, str]
+) -> dict[str, list[str]]:
+    """The VRRP source address of each load balancer. An unreachable one may have several candidates."""
+    sources = {}
+    for host in inventory.load_balancers:
+        node_ip = node_ips.get(host, "")
+        working = _working_source(inventory, facts, host, node_ip)
+        sources[host] = [working or vrrp_address(inventory, host, node_ip, facts.get(host)) or node_ip]
+    # Only the configuration of its peers tells which address an unreachable host uses.
+    running = [one for host in inventory.load_balancers if host in facts and (one := facts[host].load_balancer)]
+    peers = dict.fromkeys(peer for one in running for peer in one.get("peers", ()))
+    known = {*(one.get("source") for one in running), *(one[0] for one in sources.values())}
+    unassigned = [peer for peer in peers if peer not in known]
+    unknown = [host for host in inventory.load_balancers if host not in facts and sources[host][0] not in peers]
+    for host in unknown:
+        count = len(unassigned) if host == unknown[-1] else 1
+        sources[host], unassigned = unassigned[:count] or sources[host], unassigned[count:]
+    return sources
 
-    In order of preference: the node IP, another declared address, an address on the virtual IP's interface.
+
+def _working_source(inventory: Inventory, facts: Mapping[str, HostFacts], host: str, node_ip: str) -> str:
+    """The source address that keepalived already uses, or "" if it has to be chosen.
+
+    Peers ignore each other while they disagree about an address, so one that works is never changed. Depending on
+    rp_filter, even an address of another interface works. If it does not, several hosts hold the virtual IP.
+    """
+    running, vip = facts[host].load_balancer if host in facts else None, inventory.text("kube_api_vip")
+    link = facts[host].interface_of(running.get("source", "")) if running else None
+    interface, _prefix = vip_interface(inventory, host, node_ip, facts.get(host))
+    if not running or not link or running.get("interface") != interface or (":" in link.address) != (":" in vip):
+        return ""
+    holders = [peer for peer in inventory.load_balancers if peer in facts and facts[peer].interface_of(vip)]
+    is_proven = len(holders) <= 1 and (bool(running.get("peers")) or len(inventory.load_balancers) == 1)
+    return running["source"] if link.interface == interface or is_proven else ""
+
+
+def vrrp_address(inventory: Inventory, host: str, node_ip: str, facts: HostFacts | None) -> str:
+    """The best source address for VRRP packets, in the IP family of the virtual IP; "" if the host has none.
+
+    keepalived binds its socket to the virtual IP's interface, so the addresses of that interface come first: the node
+    IP, another declared address, one in the virtual IP's subnet, any other.
     """
     vip = parse_address(inventory.text("kube_api_vip"))
     interface, _prefix = vip_interface(inventory, host, node_ip, facts)
-    on_interface = [one for one in (facts and facts.addresses) or () if one.interface == interface]
     vips = [line.partition("/")[0] for line in listeners(facts)["addresses"]]
-    extra = [one.address for one in on_interface if one.ip and not one.ip.is_link_local and one.address not in vips]
-    for candidate in (node_ip, *inventory.declared_addresses(host), *extra):
+    on_interface = {
+        one.ip: one.address
+        for one in (*in_vip_subnet(inventory, facts), *((facts and facts.addresses) or ()))
+        if one.interface == interface and one.ip and not one.ip.is_link_local and one.address not in vips
+    }
+    candidates = (node_ip, *inventory.declared_addresses(host), *on_interface.values())
+    for candidate in sorted(candidates, key=lambda one: parse_address(one) not in on_interface):
         parsed = parse_address(candidate)
         if vip and parsed and parsed.version == vip.version and parsed != vip:
             return candidate
     return ""
 
 
+def in_vip_subnet(inventory: Inventory, facts: HostFacts | None) -> list[Address]:
+    """The host's own addresses whose subnet contains the virtual IP."""
+    vip = inventory.text("kube_api_vip")
+    own = (one for one in (facts and facts.addresses) or () if one.ip != parse_address(vip))
+    return [one for one in own if in_subnet(vip, one.address, one.prefix)]
+
+
 def vip_interface(inventory: Inventory, host: str, node_ip: str, facts: HostFacts | None) -> tuple[str, int]:
     """The interface and prefix length for the virtual IP on one load balancer.
 
-    The interface is the configured one, or else the one with the node IP. The prefix length is that of the interface's
-    subnet with the virtual IP, or else that of a single address (32 or 128).
+    The interface is the configured one, or else the one with the node IP, unless only another one is in the virtual
+    IP's subnet. The prefix length is that of this subnet, or else that of a single address (32 or 128).
     """
-    vip = parse_address(inventory.text("kube_api_vip"))
+    vip, subnets = parse_address(inventory.text("kube_api_vip")), in_vip_subnet(inventory, facts)
     node_interface = facts.interface_of(node_ip) if facts else None
-    interface = inventory.text("kube_api_vip_interface", host) or (node_interface.interface if node_interface else "")
-    if vip is None:
-        return interface, 0
-    for candidate in (facts and facts.addresses) or ():
-        if (
-            candidate.interface == interface
-            and candidate.ip != vip
-            and in_subnet(str(vip), candidate.address, candidate.prefix)
-        ):
-            return interface, candidate.prefix
-    return interface, vip.max_prefixlen
+    default = node_interface.interface if node_interface else ""
+    is_routed = inventory.flag("kube_allow_vip_outside_subnet")
+    if subnets and not is_routed and all(one.interface != default for one in subnets):
+        default = subnets[0].interface
+    interface = inventory.text("kube_api_vip_interface", host) or default
+    prefixes = (one.prefix for one in subnets if one.interface == interface)
+    return interface, next(prefixes, vip.max_prefixlen if vip else 0)
 
 
 def has_vip_on_nodes(inventory: Inventory) -> bool:

@@ -22,6 +22,8 @@ def test_managed_configuration_is_parsed(tmp_path: Path) -> None:
         "load_balancer_vip_prefix": 24,
         "load_balancer_vip_interface": "eth0",
         "load_balancer_before": BEFORE,
+        "load_balancer_address": "10.0.0.5",
+        "load_balancer_peers": ["10.0.0.6", "10.0.0.7"],
     }
     host = Host(tmp_path)
     for file in render("load_balancer", "__load_balancer_files", **given):
@@ -30,6 +32,9 @@ def test_managed_configuration_is_parsed(tmp_path: Path) -> None:
         "binds": ["[::]:6443", "*:7443"],
         "addresses": ["10.0.0.9/24 dev eth0", "10.0.0.10/24 dev eth0"],
         "router_id": 51,
+        "interface": "eth0",
+        "source": "10.0.0.5",
+        "peers": ["10.0.0.6", "10.0.0.7"],
     }
 
 

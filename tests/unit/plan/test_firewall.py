@@ -5,9 +5,10 @@
 from __future__ import annotations
 
 from ansible_collections.quorum.kubernetes.plugins.module_utils._network.firewall_rules import fingerprint, rules
-from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import joins
+from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import interface, joins
 from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import external_etcd
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, clusters, deployed, node, world
+from ansible_collections.quorum.kubernetes.tests.unit.plan.test_load_balancer import SECOND, on_a_second_interface
 
 ANYWHERE = {"0.0.0.0/0", "::/0"}
 
@@ -105,3 +106,11 @@ def test_a_cni_plugin_that_is_no_longer_managed_keeps_its_port() -> None:
     for host in made.inventory.nodes:
         made.facts[host]["theirs"]["networks"] = ["10-antrea.conflist", "10-flannel.conflist"]
     assert set(allowed(made, "w1")) == {10250}
+
+
+def test_a_virtual_ip_on_a_second_interface_is_open_to_the_addresses_in_its_subnet() -> None:
+    made = with_ufw(on_a_second_interface().unset("kube_api_vip_interface"))
+    interface("w1", "eth1", "192.0.2.21", 24)(made)
+    assert allowed(made, "lb1")[0] >= set(SECOND.values())
+    assert "192.0.2.21" in allowed(made, "lb1")[6443]
+    assert made.plan()["hosts"]["lb1"]["firewall"]["interfaces"] == ["eth0", "eth1"]
