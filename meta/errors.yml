@@ -201,7 +201,7 @@ API endpoint and load balancer:
     title: The API endpoint is a single control plane node
     explanation: If that node fails, clients lose access to the cluster although the other API servers are running.
   E0408:
-    title: The virtual IP is a host's own address
+    title: The virtual IP is a host's own address, or a reserved one
     explanation: keepalived moves the virtual IP between hosts, so it must be an unused address.
   E0409:
     title: The virtual IP is outside the subnets of its interface
@@ -312,6 +312,11 @@ CNI plugins and add-ons:
   W0475:
     title: An add-on is not tested upstream with this Kubernetes version
     explanation: It may work. Try it on a test cluster, or look for a newer release of this collection.
+  E0476:
+    title: Another machine responds at the virtual IP
+    explanation: >-
+      keepalived would take the address away from it, for example from the cluster whose inventory you copied.
+      Override the check only if your network responds for unused addresses too, as with proxy ARP.
 
 Versions:
   E0502:

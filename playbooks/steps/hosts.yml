@@ -19,6 +19,7 @@
       vars:
         preflight_purpose: "{{ __purpose | default('build') }}"
         __preflight_files: "{{ __validation.control_plane_files | default([]) if 'kube_control_plane' in group_names else [] }}"
+        __preflight_vip: "{{ __validation.vip | default('') if 'load_balancer' in group_names else '' }}"
         __validation: "{{ __preflight_inventory | default(hostvars[groups['kube_control_plane'][0]].__preflight_inventory) | default({}) }}"
         # If --limit excludes all control planes, cluster.yml gathers the cluster's facts by delegation. patch.yml always does.
         __preflight_delegates: >-

@@ -45,4 +45,5 @@ class ActionModule(ControllerAction):
         if not result["failed"]:
             result["deferred"] = check_report.deferred
             result["control_plane_files"] = list(check_report.control_plane_files)
+            result["vip"] = check_report.vip
         return result

@@ -61,6 +61,12 @@ options:
     type: bool
     default: false
     version_added: 1.1.0
+  vip:
+    description:
+      - A virtual IP to probe with ARP or IPv6 neighbor discovery, unless this host's keepalived already serves it.
+    type: str
+    default: ''
+    version_added: 1.1.0
   api_timeout:
     description:
       - Seconds to wait for the API server of an initialized control plane whose kubelet runs. The API server needs
@@ -295,8 +301,12 @@ host:
       description: >-
         The API load balancer on this host. C(binds) has HAProxy's addresses and ports, C(addresses) keepalived's
         virtual IPs, and C(drained) the API servers that are drained. With a virtual IP, C(keepalived_active) says
-        whether that service is running.
+        whether that service is running, and C(interface), C(source) and C(peers) are its VRRP settings.
       type: dict
+    vip_neighbor:
+      description: The MAC address of the machine that responded to the probe for O(vip), empty if none did.
+      type: str
+      version_added: 1.1.0
     theirs:
       description: >-
         Existing configuration. C(managed) says whether this collection has prepared the host, C(distribution) names a
@@ -367,6 +377,7 @@ def main() -> None:
             "files": {"type": "list", "elements": "str", "default": []},
             "asked": {"type": "float", "default": 0.0, "aliases": ["controller_time"]},
             "peers": {"type": "bool", "default": False},
+            "vip": {"type": "str", "default": ""},
             "api_timeout": {"type": "int", "default": 45},
             "running_timeout": {"type": "int", "default": 900},
         },

@@ -79,6 +79,11 @@ control_plane_files:
   returned: success
   type: list
   elements: str
+vip:
+  description: The virtual IP that M(quorum.kubernetes.kubeadm_info) should probe on load balancers.
+  returned: success
+  type: str
+  version_added: 1.1.0
 deferred:
   description: The errors that did not stop the operation, for M(quorum.kubernetes.cluster_plan). Its format is private.
   returned: success

@@ -74,6 +74,7 @@ class Options(TypedDict):
     paths: list[str]
     api_timeout: float
     peers: bool
+    vip: str
 
 
 class Probes:
@@ -160,6 +161,7 @@ def host(runner: Runner, disk: Disk, options: Options) -> HostFacts:
             authorities=probe("authorities", lambda: authorities.state(disk)),
             load_balancer=probe("load_balancer", lambda: _load_balancer(runner, disk)),
             peers=probe("peers", lambda: _peers(disk)) if options.get("peers") else (),
+            vip_neighbor=probe("vip_neighbor", lambda: _vip_neighbor(runner, disk, options.get("vip", ""))),
             # A probe is named after its key in the result of kubeadm_info.
             existing_setup=probe("theirs", lambda: existing_setup.read(disk)),
         )
@@ -191,6 +193,14 @@ def _peers(disk: Disk) -> list[Peer]:
     from . import peers  # only a restore needs to compile it
 
     return peers.probe(disk)
+
+
+def _vip_neighbor(runner: Runner, disk: Disk, vip: str) -> str:
+    if not vip or any(line.partition("/")[0] == vip for line in balancer_files.read(disk)["addresses"]):
+        return ""
+    from .._network import neighbors  # only a new virtual IP needs to compile it
+
+    return neighbors.owner(vip, network.addresses(runner))
 
 
 def _images(runner: Runner, runtime: Runtime) -> list[str] | Unknown:

@@ -248,6 +248,7 @@ class HostFacts(KubeadmState):
     rotation: Journal | Unknown | None = NOT_REPORTED  # None unless a key rotation is in progress
     authorities: Authorities | Unknown = NOT_REPORTED
     load_balancer: LoadBalancer | Unknown = NOT_REPORTED
+    vip_neighbor: str | Unknown = NOT_REPORTED  # see `neighbors.owner`; empty unless requested
     existing_setup: ExistingSetup | Unknown = field(default=NOT_REPORTED, metadata=json_format("theirs"))
     peers: Sequence[Peer] | Unknown = NOT_REPORTED  # empty unless requested
     cluster: ClusterFacts | None = None  # None except on control planes

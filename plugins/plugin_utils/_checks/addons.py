@@ -6,14 +6,15 @@ from __future__ import annotations
 
 import ipaddress
 from collections.abc import Iterator
+from dataclasses import replace
 
 from ...module_utils._core import versions
-from .._inventory.model import Inventory, IPNetwork, parse_address
+from .._inventory.model import UNLESS_CLUSTER_EXISTS, Inventory, IPAddress, IPNetwork, parse_address
 from .._inventory.spelling import closest
 from .._inventory.values import show
 from .._inventory.variables import CIDR_VARIABLES
 from .._plan import addons, endpoint
-from .address_space import host_and_endpoint_addresses, networks, overlap
+from .address_space import gathered_uses, host_and_endpoint_addresses, networks, other_host_addresses, overlap
 from .common import Rule, about, nested
 from .context import BUILD, UPGRADE, Context
 from .endpoints import PORTS, free_port
@@ -104,6 +105,22 @@ def check_load_balancer_addresses(inventory: Inventory) -> Iterator[Finding]:
             yield about(inventory, "E0465", ADDRESSES, f"overlaps {found}", _USE_FREE_ADDRESSES, observed=show(text))
 
 
+def check_other_hosts(inventory: Inventory) -> Iterator[Finding]:
+    """Check that the addresses for LoadBalancer Services exclude the inventory's hosts outside the cluster."""
+    yield from _in_pool(inventory, [(one, f"the address of {host}") for host, one in other_host_addresses(inventory)])
+
+
+def _in_pool(inventory: Inventory, used: list[tuple[IPAddress, str]]) -> Iterator[Finding]:
+    """A finding for each range that contains a used address. In a running cluster, a Service may be what uses it."""
+    for text in inventory.strings(ADDRESSES) if LB_ADDON in addons.enabled_addons(inventory) else ():
+        parts = _networks_of(text)
+        if found := next((f"{one}, {what}" for one, what in used if any(one in part for part in parts)), ""):
+            finding = about(
+                inventory, "E0465", ADDRESSES, f"contains {found}", _USE_FREE_ADDRESSES, observed=show(text)
+            )
+            yield replace(finding, blocks=UNLESS_CLUSTER_EXISTS)
+
+
 def check_strict_arp(inventory: Inventory) -> Iterator[Finding]:
     """Check for strictARP in IPVS mode. Without it, every node would answer ARP requests for all Service IPs."""
     is_strict = nested(inventory.mapping(PROXY_CONFIG), "ipvs", "strictARP") is True
@@ -161,6 +178,19 @@ def check_host_address_overlap(context: Context) -> Iterator[Finding]:
                 yield about(context.inventory, "E0465", ADDRESSES, problem, _USE_FREE_ADDRESSES, observed=show(text))
 
 
+def check_other_uses(context: Context) -> Iterator[Finding]:
+    """Check that the addresses for LoadBalancer Services exclude the other addresses that the facts show in use."""
+    if context.maintains or not context.inventory.strings(ADDRESSES):
+        return
+    first = context.first_control_plane()
+    is_installed = first is not None and LB_ADDON in first.stored_config.addons  # the name server may be a Service
+    node_ips = {parse_address(one) for host in context.facts for one in context.addresses(host)}
+    uses = (use for use in gathered_uses(context.facts) if not (use.is_name_server and is_installed))
+    yield from _in_pool(
+        context.inventory, [(use.address, use.description) for use in uses if use.address not in node_ips]
+    )
+
+
 def check_kubelet_certificates_on_upgrade(context: Context) -> Iterator[Finding]:
     """Check that kubelets have the serving certificates that an add-on verifies. upgrade.yml does not set them up."""
     first = context.first_control_plane()
@@ -184,6 +214,7 @@ def check_pod_network(context: Context) -> Iterator[Finding]:
 
 HOST_RULES = (
     Rule("E0465", check_host_address_overlap),
+    Rule("E0465", check_other_uses),
     Rule("E0467", check_kubelet_certificates_on_upgrade),
     Rule("E0468", check_pod_network),
 )
@@ -193,6 +224,7 @@ RULES = (
     Rule("E0462", check_kubelet_certificates),
     Rule("E0463", check_required_variables),
     Rule("E0464", check_load_balancer_addresses),
+    Rule("E0465", check_other_hosts),
     Rule("E0466", check_strict_arp),
     Rule("E0469", check_single_load_balancer),
     Rule("E0470", check_host_port_conflicts),

@@ -10,11 +10,12 @@ from __future__ import annotations
 
 import ipaddress
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from functools import lru_cache
 from itertools import islice
-from typing import Callable
+from typing import Callable, NamedTuple
 
+from ...module_utils._facts.model import HostFacts
 from .._inventory.model import Inventory, IPAddress, IPNetwork, parse_address, split_list
 from .._inventory.variables import CIDR_VARIABLES, default_of
 from .common import nested
@@ -71,6 +72,42 @@ def host_and_endpoint_addresses(inventory: Inventory) -> Iterator[tuple[str, IPA
         yield from ((host, address) for address in addresses if address is not None)
     for name in ("kube_api_vip", "kube_api_endpoint"):
         yield from ((name, address) for address in _addresses_in(inventory.text(name)))
+
+
+def other_host_addresses(inventory: Inventory) -> Iterator[tuple[str, IPAddress]]:
+    """The addresses of the inventory's hosts that are not part of the cluster, each with its host."""
+    members = set(inventory.hosts)
+    for host in (host for host in inventory.groups.get("all", ()) if host not in members):
+        address = parse_address(inventory.plain_text(host, "ansible_host") or host)
+        if address is not None:
+            yield host, address
+
+
+class Use(NamedTuple):
+    """An address that is not free, and why. `holder` is the host that has it on an interface, if any."""
+
+    address: IPAddress
+    description: str
+    holder: str = ""
+    is_name_server: bool = False
+
+
+def gathered_uses(facts: Mapping[str, HostFacts]) -> Iterator[Use]:
+    """The addresses that the facts show to be in use: those of interfaces, of IPv4 subnets, and of name servers."""
+    subnets: dict[IPNetwork, None] = {}
+    for host, host_facts in facts.items():
+        # In IPVS mode, kube-proxy assigns the addresses of all Services to this interface.
+        for one in (one for one in host_facts.addresses or () if one.interface != "kube-ipvs0"):
+            if one.ip:
+                yield Use(one.ip, f"the address of {host} on {one.interface}", host)
+            if one.ip and one.ip.version == 4 and one.prefix < 31:  # RFC 3021
+                subnets[ipaddress.ip_network((one.ip, one.prefix), strict=False)] = None
+    for subnet in subnets:
+        yield Use(subnet.network_address, f"the network address of {subnet}")
+        yield Use(subnet.broadcast_address, f"the broadcast address of {subnet}")
+    for host, host_facts in facts.items():
+        for address in filter(None, map(parse_address, host_facts.resolvers or ())):
+            yield Use(address, f"a name server of {host}", is_name_server=True)
 
 
 def sources(inventory: Inventory) -> Iterator[tuple[str, str, IPAddress]]:

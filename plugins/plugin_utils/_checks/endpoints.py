@@ -6,12 +6,14 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
+from dataclasses import replace
 
 from ...module_utils._core.addresses import ETCD_METRICS_PORT, ETCD_PORTS, join_host_port
-from .._inventory.model import Inventory, parse_address
+from .._inventory.model import UNLESS_CLUSTER_EXISTS, Inventory, parse_address
 from .._inventory.values import show
 from .._inventory.variables import default_of
 from .._plan import endpoint as plan_endpoint
+from .address_space import other_host_addresses
 from .common import Rule, about, is_host
 from .findings import Finding
 from .proposals import corrected, correction_fix
@@ -28,6 +30,8 @@ NODE_PORTS = {
     10259: "the scheduler",
 }
 """Default ports of the Kubernetes components on a node."""
+
+USE_FREE_ADDRESS = "choose an unused address in the same subnet"
 
 _NODE_PORT_RANGE = range(30000, 32768)
 _INTERFACE = re.compile(r"[^\s/'\"]{1,15}")
@@ -127,7 +131,11 @@ def check_virtual_ip(inventory: Inventory) -> Iterator[Finding]:
             parse_address(declared) for declared in inventory.declared_addresses(host)
         ]:
             problem = f"is already the address of {host}"
-            yield about(inventory, "E0408", "kube_api_vip", problem, "choose an unused address in the same subnet")
+            yield about(inventory, "E0408", "kube_api_vip", problem, USE_FREE_ADDRESS)
+    for host, other in other_host_addresses(inventory):
+        if other == address:  # in a running cluster, the host may be an alias of the virtual IP
+            finding = about(inventory, "E0408", "kube_api_vip", f"is already the address of {host}", USE_FREE_ADDRESS)
+            yield replace(finding, blocks=UNLESS_CLUSTER_EXISTS)
 
 
 def _load_balancer_fix(inventory: Inventory) -> str:

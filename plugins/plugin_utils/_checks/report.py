@@ -78,6 +78,7 @@ from . import (
     unknown_facts,
     upgrade,
     users,
+    virtual_ip,
 )
 from . import variables as checks_variables
 from .common import Rule
@@ -147,6 +148,7 @@ HOST_RULES: tuple[Rule[Context], ...] = (
     *machines.RULES,
     *packages.RULES,
     *addresses.RULES,
+    *virtual_ip.RULES,
     *name_servers.RULES,
     *constraints.HOST_RULES,
     *lists.HOST_RULES,
@@ -194,6 +196,7 @@ class Report:
     downgraded: tuple[Finding, ...] = ()
     restore_only: bool = False
     control_plane_files: tuple[str, ...] = ()  # the files whose state `check_hosts` needs
+    vip: str = ""  # the address that the load balancers probe for `check_hosts`
     note: str = ""  # printed before the findings
     postponed: tuple[Finding, ...] = ()  # reported only if the hosts turn out not to be kubespray's
 
@@ -269,7 +272,8 @@ def check_inventory(raw: RawInventory, today: date, operation: str = scope.FIRST
     result = report(inventory, found, scope.SCOPES[operation], operation)
     if kubespray.is_its_inventory(inventory, found):
         result = _postpone(result, inventory)
-    return replace(result, control_plane_files=tuple(control_plane.paths_to_inspect(inventory)))
+    files = tuple(control_plane.paths_to_inspect(inventory))
+    return replace(result, control_plane_files=files, vip=inventory.text("kube_api_vip"))
 
 
 def _postpone(result: Report, inventory: Inventory) -> Report:

@@ -27,6 +27,7 @@ OVERRIDABLE: dict[str, tuple[tuple[str, ...], str]] = {
     "kube_allow_resolver_in_ranges": (("E0306",), "Allow a host's DNS server inside the pod or service CIDR."),
     "kube_allow_interfaces_in_ranges": (("E0316",), "Allow a host interface inside the pod or service CIDR."),
     "kube_allow_vip_outside_subnet": (("E0409",), "Allow a virtual IP outside the subnets of its interface."),
+    "kube_allow_vip_in_use": (("E0476",), "Continue although the network responds to ARP for the new virtual IP."),
     "kube_allow_untested_version": (("E0503",), "Allow a Kubernetes version that this collection was not tested with."),
     "kube_allow_untested_containerd": (("E0512",), "Allow a containerd version that is too old for Kubernetes."),
     "kube_allow_untested_os": (("E0809",), "Allow an untested operating system or architecture."),

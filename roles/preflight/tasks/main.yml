@@ -7,6 +7,7 @@
     ports: "{{ __preflight_ports | map('int') | unique }}"
     paths: "{{ preflight_paths + (preflight_snapshot_paths if preflight_purpose == 'build' else []) }}"
     files: "{{ __preflight_files | default([]) }}"
+    vip: "{{ __preflight_vip | default('') if preflight_purpose != 'maintain' else '' }}"
     peers: "{{ preflight_purpose == 'restore' or __probes_peers | default(false) }}"
     controller_time: "{{ now().timestamp() }}"
   register: __preflight_info

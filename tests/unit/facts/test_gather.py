@@ -22,6 +22,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils._facts import ga
 from ansible_collections.quorum.kubernetes.plugins.module_utils._facts.model import ClusterFacts, HostFacts
 from ansible_collections.quorum.kubernetes.plugins.module_utils._facts.records import Unknown, from_json, to_json
 from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm import cluster_facts, disk_facts, host_state
+from ansible_collections.quorum.kubernetes.plugins.module_utils._network import balancer_files, neighbors
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import API_SERVER, Host
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner, read_yaml
 from ansible_collections.quorum.kubernetes.tests.unit.kubeadm.test_cluster_facts import MEMBERS
@@ -58,6 +59,16 @@ def test_running_configuration_of_a_control_plane(tmp_path: Path) -> None:
 
 def test_a_bare_host_has_no_running_configuration(tmp_path: Path) -> None:
     assert gather.configuration(FakeRunner(), Host(tmp_path).disk) is None
+
+
+def test_only_a_new_virtual_ip_is_probed(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(neighbors, "owner", lambda address, _own: f"owner of {address}")
+    config = "vrrp_instance kube_api {\n  virtual_ipaddress {\n    10.0.0.9/24 dev eth0\n  }\n}\n"
+    disk = Host(tmp_path).write(balancer_files.KEEPALIVED, config).disk
+    found = [
+        gather.host(FakeRunner(), disk, {**PARAMS, "vip": vip}).vip_neighbor for vip in ("", "10.0.0.9", "10.0.0.8")
+    ]
+    assert found == ["", "", "owner of 10.0.0.8"]
 
 
 def test_a_bare_host_without_any_binary(tmp_path: Path) -> None:

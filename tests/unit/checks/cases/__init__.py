@@ -65,6 +65,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.cases import (
     upgrade,
     users,
     variables,
+    virtual_ip,
 )
 
 # docs/errors.md shows the first case of a code.
@@ -72,6 +73,7 @@ FILES = (
     groups,
     names,
     endpoints,
+    virtual_ip,
     addresses,
     name_servers,
     firewalls,

@@ -1,0 +1,68 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Checks that keepalived will not take the virtual IP away from another machine."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import replace
+
+from ...module_utils._facts.model import HostFacts
+from .._inventory.model import UNLESS_CLUSTER_EXISTS, IPAddress, parse_address
+from .._plan import load_balancer
+from .._plan.sans import endpoint_host
+from .address_space import gathered_uses
+from .common import Rule, about
+from .context import MAINTAIN, Context
+from .endpoints import USE_FREE_ADDRESS
+from .findings import Finding
+
+_VIP = "kube_api_vip"
+
+
+def check_unused(context: Context) -> Iterator[Finding]:
+    """Check that neither the facts nor the probes of the load balancers show another owner of the virtual IP."""
+    inventory = context.inventory
+    vip = parse_address(inventory.text(_VIP))
+    if vip is None or context.purpose == MAINTAIN:
+        return
+    servers = {host for host, facts in context.facts.items() if _serves(facts, vip, host in inventory.load_balancers)}
+    is_endpoint = any(_is_endpoint(context.facts[host], vip) for host in context.existing())
+    uses = [use for use in gathered_uses(context.facts) if use.address == vip and use.holder not in servers]
+    if servers or is_endpoint:
+        # The cluster already uses the address. If it was adopted, kube-vip or keepalived may run on its control planes.
+        expected = {"", *((*inventory.control_planes, *inventory.load_balancers) if is_endpoint else ())}
+        for use in (use for use in uses if use.holder not in expected):
+            finding = about(inventory, "E0408", _VIP, f"is also {use.description}", "remove the address from that host")
+            yield replace(finding, blocks=UNLESS_CLUSTER_EXISTS)
+    elif uses:
+        yield about(inventory, "E0408", _VIP, f"is already {uses[0].description}", USE_FREE_ADDRESS)
+    elif context.facts.keys() >= set(inventory.load_balancers):  # otherwise a load balancer may be what responds
+        answers = [
+            (host, one.vip_neighbor) for host, one in context.found(inventory.load_balancers) if one.vip_neighbor
+        ]
+        for host, neighbor in answers[:1]:
+            problem = f"is in use: {neighbor} responded to an {'ARP' if vip.version == 4 else 'NDP'} probe from {host}"
+            yield about(
+                inventory, "E0476", _VIP, problem, f"{USE_FREE_ADDRESS}, or remove the address from that machine"
+            )
+
+
+def _serves(facts: HostFacts, vip: IPAddress, is_load_balancer: bool) -> bool:
+    """Whether the host has the address as a virtual IP that this collection manages, or is about to."""
+    addresses = [line.partition("/")[0] for line in load_balancer.listeners(facts)["addresses"]]
+    if is_load_balancer:
+        instances = facts.existing_setup.keepalived.values() if facts.existing_setup else ()
+        addresses += [address for instance in instances for address in instance]
+        # By default, failover tools assign an address without its subnet.
+        addresses += [one.address for one in facts.addresses or () if one.prefix == vip.max_prefixlen]
+    return vip in map(parse_address, addresses)
+
+
+def _is_endpoint(facts: HostFacts, vip: IPAddress) -> bool:
+    """Whether this control plane's API endpoint is the address, or a name for it."""
+    names = map(endpoint_host, facts.endpoints.values())
+    return any(vip == parse_address(one) for name in names for one in (facts.resolved or {}).get(name, [name]))
+
+
+RULES = (Rule("E0476", check_unused),)
