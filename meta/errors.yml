@@ -580,7 +580,7 @@ Networking, components and operating system:
     explanation: Give 576 to 65535, or 0 to let the CNI plugin detect it.
   E0805:
     title: The pod MTU is too large for a host interface
-    explanation: The tunnel headers must also fit into the interface's MTU.
+    explanation: The tunnel headers must also fit into the interface's MTU. With IPv6, pods need an MTU of at least 1280.
   E0806:
     title: This flannel version does not support the pod CIDR
     explanation: The IP families of the pod CIDR need a newer flannel.
@@ -745,6 +745,9 @@ Networking, components and operating system:
   W0890:
     title: The run disables an AppArmor restriction
     explanation: With the restriction on, older containerd versions deny signals between the processes of a container.
+  W0891:
+    title: The nodes have different MTUs
+    explanation: Large packets from pods on a node with a larger MTU may be dropped on their way to the other nodes.
 
 Variables and their values:
   E0901:

@@ -7,15 +7,17 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from itertools import islice
 
+from ...module_utils._facts.model import Address
 from ...module_utils._kubeadm.host_state import PARTIAL
 from ...module_utils._lifecycle.cleanup import BRIDGE
-from .._inventory.model import in_subnet, parse_address, split_list
+from .._inventory.model import ALWAYS, UNLESS_CLUSTER_EXISTS, Inventory, in_subnet, parse_address, split_list
 from .._inventory.variables import CIDR_VARIABLES
 from .._plan import endpoint as plan_endpoint
 from .._plan import load_balancer
 from .._plan.node_addresses import POD_INTERFACES
 from .address_space import networks
 from .common import Rule, about, duplicates
+from .components import MIN_MTU
 from .context import BUILD, Context
 from .endpoints import user_endpoint
 from .findings import Finding
@@ -207,29 +209,53 @@ def check_flannel_interface(context: Context) -> Iterator[Finding]:
             yield about(inventory, "E0834", "kube_flannel_interface", problem, fix, observed=name)
 
 
-def check_mtu(context: Context) -> Iterator[Finding]:
-    """Check that the pod network's MTU plus the VXLAN header fits the MTU of the node's interface."""
-    inventory = context.inventory
-    size = inventory.number("kube_network_mtu")
-    if not size or inventory.text("kube_network_plugin") not in _CNI_INTERFACES:
-        return
-    for host, facts in context.found(inventory.nodes):
+def _tunnel_links(context: Context) -> dict[str, Address]:
+    """The interface through which each node tunnels pod traffic, if this collection installs the CNI plugin."""
+    plugin, links = context.inventory.text("kube_network_plugin"), {}
+    name = context.inventory.text("kube_flannel_interface") if plugin == "flannel" else ""
+    for host, facts in context.found(context.inventory.nodes if plugin in _CNI_INTERFACES else ()):
         link = facts.interface_of(next(iter(context.addresses(host)), ""))
-        if link is None or link.ip is None or not link.mtu:
-            continue
-        max_mtu = link.mtu - _VXLAN_OVERHEAD[link.ip.version]
-        if size > max_mtu:
+        if link and name and link.interface != name:
+            link = next((one for one in facts.addresses or () if one.interface == name), None)
+        if link and link.ip and link.mtu:
+            links[host] = link
+    return links
+
+
+def _tunnel_overhead(inventory: Inventory) -> int:
+    """The largest headers that pod traffic gets. Only Cilium tunnels IPv6 through IPv4."""
+    families = {network.version for network in inventory.pod_networks()} or {4}
+    return _VXLAN_OVERHEAD[min(families) if inventory.text("kube_network_plugin") == "cilium" else max(families)]
+
+
+def check_mtu(context: Context) -> Iterator[Finding]:
+    """Check that the MTU of pods plus the VXLAN headers fits the interfaces of all nodes."""
+    inventory, links, name = context.inventory, _tunnel_links(context), "kube_network_mtu"
+    size, overhead = inventory.number(name), _tunnel_overhead(inventory)
+    has_ipv6 = any(network.version == 6 for network in inventory.pod_networks())
+    is_tunneled = inventory.nested("kube_cilium_values", "routingMode") != "native"
+    needed = MIN_MTU[6] + (overhead if is_tunneled else 0) if has_ipv6 else 0
+    sizes = sorted({link.mtu for link in links.values()})
+    advice = f"set it to {sizes[0] - overhead}" if sizes else ""
+    for host, link in links.items():
+        max_mtu = link.mtu - _VXLAN_OVERHEAD[6 if ":" in link.address else 4]
+        if link.mtu < needed:
+            problem = f"has an MTU of {link.mtu}, which leaves pods less than the {MIN_MTU[6]} bytes that IPv6 needs"
+            fix = f"raise the MTU of this network to at least {needed}, or build the cluster without IPv6"
+            blocks = ALWAYS if size > max_mtu else UNLESS_CLUSTER_EXISTS
+            yield Finding("E0805", "interface", link.interface, problem, fix, host, blocks=blocks)
+        elif size > max_mtu and sizes[0] >= needed:
             problem = (
                 f"exceeds the maximum of {max_mtu} for VXLAN, "
                 f"because {link.interface} on {host} has an MTU of {link.mtu}"
             )
-            yield about(
-                inventory,
-                "E0805",
-                "kube_network_mtu",
-                problem,
-                f"set it to {max_mtu}, or to 0 to detect it automatically",
-            )
+            fix = advice if len(sizes) > 1 else f"{advice}, or to 0 to detect it automatically"
+            yield about(inventory, "E0805", name, problem, fix)
+    is_detected = not (size or inventory.nested("kube_cilium_values", "MTU"))
+    if is_detected and len(sizes) > 1 and sizes[0] >= needed and not context.maintains:
+        examples = {link.mtu: f"{link.mtu} on {host}" for host, link in reversed(links.items())}
+        problem = f"lets each node detect its own MTU, but they differ ({', '.join(examples[one] for one in sizes)})"
+        yield about(inventory, "W0891", name, problem, advice)
 
 
 RULES = (

@@ -23,7 +23,7 @@ _IMAGE = re.compile(_REPOSITORY.pattern + r"(:[A-Za-z0-9_{][A-Za-z0-9_.{}-]{0,12
 _IMAGE_VARIABLES = ("kube_flannel_image", "kube_flannel_cni_plugin_image", "kube_sandbox_image")
 _STRAY_CHARACTERS = " ,.'\""
 _MAX_MTU = 65535
-_MIN_MTU = {4: 576, 6: 1280}  # RFC 791, RFC 8200
+MIN_MTU = {4: 576, 6: 1280}  # RFC 791, RFC 8200
 
 # The defaults in seconds, and the largest jitter of a retry. A component does not start if these durations contradict
 # each other (client-go, tools/leaderelection/leaderelection.go).
@@ -69,7 +69,7 @@ def check_pod_network(inventory: Inventory) -> Iterator[Finding]:
 def check_mtu(inventory: Inventory) -> Iterator[Finding]:
     """Check that the MTU is 0, or within the limits for the IP families of the pod CIDRs."""
     size = inventory.number("kube_network_mtu")
-    smallest = max((_MIN_MTU[network.version] for network in inventory.pod_networks()), default=_MIN_MTU[4])
+    smallest = max((MIN_MTU[network.version] for network in inventory.pod_networks()), default=MIN_MTU[4])
     if size and not smallest <= size <= _MAX_MTU:
         problem = f"is outside the valid MTU range {smallest}-{_MAX_MTU}"
         yield about(inventory, "E0804", "kube_network_mtu", problem, "set it to 0 to let the CNI plugin detect the MTU")

@@ -146,7 +146,7 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             needed_by="control_planes",
             path_on="controller",
         ),
-        Variable("kube_network_mtu", "int", 0, "MTU of the pod network. If 0, the CNI plugin detects the MTU."),
+        Variable("kube_network_mtu", "int", 0, "MTU of pods, without tunnel headers. If 0, each node detects it."),
         Variable("kube_flannel_version", "str", "0.28.10", "Version of flannel."),
         Variable(
             "kube_flannel_image",

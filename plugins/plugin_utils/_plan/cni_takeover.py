@@ -109,9 +109,10 @@ def _as_chart_value(running: str, default: object) -> object:
     return running.split() if isinstance(default, list) else running
 
 
-def _mtu_diff(inventory: Inventory, setting: str, running: str) -> Iterator[Change]:
-    if running.isdigit() and int(running) not in (0, inventory.number("kube_network_mtu")):
-        yield Change(setting, running, "kube_network_mtu", int(running))
+def _mtu_diff(inventory: Inventory, setting: str, running: str, overhead: int = 0) -> Iterator[Change]:
+    """`overhead` is what the CNI plugin subtracts from its setting to get the MTU of pods."""
+    if running.isdigit() and int(running) not in (0, inventory.number("kube_network_mtu") + overhead):
+        yield Change(setting, running, "kube_network_mtu", int(running) - overhead)
 
 
 def _calico_diff(inventory: Inventory, settings: Mapping[str, str]) -> Iterator[Change]:
@@ -130,7 +131,7 @@ def _calico_diff(inventory: Inventory, settings: Mapping[str, str]) -> Iterator[
 def _flannel_diff(inventory: Inventory, settings: Mapping[str, str]) -> Iterator[Change]:
     for key, running in settings.items():
         if key == "Backend.MTU":
-            yield from _mtu_diff(inventory, key, running)
+            yield from _mtu_diff(inventory, key, running, overhead=50)
         elif key != "--iface" or "," in running:
             yield Change(key, running)
         elif running != (inventory.text("kube_flannel_interface") or "$(NODE_IP)"):

@@ -19,7 +19,7 @@ argument_specs:
         description: DNS domain of the cluster.
       network_mtu:
         type: int
-        description: MTU of the pod network. With 0, the CNI plugin detects the MTU.
+        description: MTU of pods, without tunnel headers. With 0, the CNI plugin detects the MTU.
       network_verify_traffic:
         type: bool
         default: true

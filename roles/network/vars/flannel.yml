@@ -4,8 +4,9 @@ __network_flannel_image: "{{ network_flannel_image | replace('{version}', networ
 __network_cidrs: "{{ network_pod_subnet | split(',') | map('trim') }}"
 __network_ipv4: "{{ __network_cidrs | reject('search', ':') | first | default('') }}"
 __network_ipv6: "{{ __network_cidrs | select('search', ':') | first | default('') }}"
+# flannel expects the MTU of the node's interface, and subtracts 50 bytes with both IP families.
 __network_flannel_backend: >-
-  {{ {'Type': 'vxlan'} | combine({'MTU': network_mtu | int} if network_mtu | int > 0 else {}) }}
+  {{ {'Type': 'vxlan'} | combine({'MTU': network_mtu | int + 50} if network_mtu | int > 0 else {}) }}
 __network_flannel_config: >-
   {{ {'Backend': __network_flannel_backend}
      | combine({'Network': __network_ipv4} if __network_ipv4 else {'EnableIPv4': false},

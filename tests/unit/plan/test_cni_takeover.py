@@ -60,7 +60,7 @@ def flannel(*arguments: str, **backend: object) -> Any:
         ),
         (fact("cilium", {}, image="quay.io/cilium/cilium:v1.20.99"), {"kube_cilium_version": "1.20.99"}),
         (fact("calico", {"veth_mtu": "1380", "calico_backend": "vxlan"}), {"kube_network_mtu": 1380}),
-        (flannel("--iface=eth1", MTU=1400), {"kube_network_mtu": 1400, "kube_flannel_interface": "eth1"}),
+        (flannel("--iface=eth1", MTU=1400), {"kube_network_mtu": 1350, "kube_flannel_interface": "eth1"}),
         (flannel("--iface", "eth1"), {"kube_flannel_interface": "eth1"}),
         (flannel(), {}),
         (flannel(VNI=1, DirectRouting=False), {}),

@@ -26,7 +26,7 @@ def _pod(**given: Any) -> dict[str, Any]:
     ("pod_subnet", "mtu", "expected"),
     [
         ("10.244.0.0/16", 0, {"Network": "10.244.0.0/16", "Backend": {"Type": "vxlan"}}),
-        ("10.244.0.0/16", 1400, {"Network": "10.244.0.0/16", "Backend": {"Type": "vxlan", "MTU": 1400}}),
+        ("10.244.0.0/16", 1400, {"Network": "10.244.0.0/16", "Backend": {"Type": "vxlan", "MTU": 1450}}),
         (
             "10.244.0.0/16, fd00:10::/56",
             0,

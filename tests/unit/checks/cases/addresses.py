@@ -18,7 +18,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import (
     value,
 )
 from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import dual_stack, vip6, with_endpoint
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, behind_a_vip, deployed, world
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import Change, World, behind_a_vip, deployed, world
 
 
 def one_control_plane() -> World:
@@ -31,6 +31,11 @@ def no_api(made: World) -> None:
     for facts in made.facts.values():
         if facts["cluster"]:
             facts["cluster"] = {"api_ready": False, "nodes": [], "etcd": {"members": []}}
+
+
+def link_mtu(size: int, *hosts: str) -> Change:
+    """Set the MTU of all interfaces of these hosts, or of all hosts."""
+    return lambda made: [one.update(mtu=size) for host in hosts or made.facts for one in made.facts[host]["addresses"]]
 
 
 WRONG = [
@@ -171,6 +176,36 @@ WRONG = [
         "kube_network_mtu",
         "1450 for VXLAN, because eth0 on w1",
     ),
+    Case(
+        "E0805",
+        both(link_mtu(1420, "w1"), value("kube_network_mtu", 1500)),
+        "kube_network_mtu",
+        "because eth0 on cp1 has an MTU of 1500. Fix: set it to 1370.",
+    ),
+    *(
+        Case(
+            "E0805",
+            both(link_mtu(1280), value("kube_network_mtu", size)),
+            "cp1",
+            "to at least 1350",
+            dual_stack,
+            fix=link_mtu(1350),
+        )
+        for size in (0, 1280)
+    ),
+    Case(
+        "E0805",
+        both(
+            *(interface(host, "eth1", f"192.0.2.{index}", 24) for index, host in enumerate(world().facts, 1)),
+            lambda made: made.facts["w1"]["addresses"][1].update(mtu=1400),
+            value("kube_flannel_interface", "eth1"),
+            value("kube_network_mtu", 1450),
+        ),
+        "kube_network_mtu",
+        "1350 for VXLAN, because eth1 on w1",
+    ),
+    Case("W0891", both(link_mtu(1420, "w1"), link_mtu(9000, "w2")), "kube_network_mtu", "set it to 1370"),
+    Case("W0891", link_mtu(1420, "w1"), "kube_network_mtu", "set it to 1350", dual_stack),
 ]
 
 RIGHT: dict[str, Callable[[], World]] = {
@@ -187,6 +222,8 @@ RIGHT: dict[str, Callable[[], World]] = {
         interface("w1", "eth1", "192.168.9.9", 24),
         fact("w1", "resolved", {"w1": ["192.168.9.9"]}),
     ),
+    "jumbo frames on all nodes": lambda: changed(world, link_mtu(9000)),
+    "different MTUs, and one for pods": lambda: changed(world, link_mtu(9000, "w1"), value("kube_network_mtu", 1450)),
     "largest MTU": lambda: world().set("kube_network_mtu", 1450),
     "flannel on an interface that all nodes have": lambda: world().set("kube_flannel_interface", "eth0"),
     "the virtual address on its holder": lambda: changed(behind_a_vip, interface("lb1", "eth0", "10.0.0.100", 32)),
