@@ -317,6 +317,11 @@ CNI plugins and add-ons:
     explanation: >-
       keepalived would take the address away from it, for example from the cluster whose inventory you copied.
       Override the check only if your network responds for unused addresses too, as with proxy ARP.
+  W0477:
+    title: cloud-init will remove the API endpoint from /etc/hosts
+    explanation: >-
+      With `manage_etc_hosts`, cloud-init rewrites the file at each boot, and the node may lose the API server. If you have
+      turned that off, delete cloud-init's comment from the file.
 
 Versions:
   E0502:
@@ -748,6 +753,9 @@ Networking, components and operating system:
   W0891:
     title: The nodes have different MTUs
     explanation: Large packets from pods on a node with a larger MTU may be dropped on their way to the other nodes.
+  E0892:
+    title: A node has no /dev/kmsg
+    explanation: The kubelet reads OOM kills from this device, and exits without it. LXC containers lack it by default.
 
 Variables and their values:
   E0901:

@@ -288,6 +288,9 @@ plan:
             family: {type: str, description: "C(debian) or C(redhat)."}
         router_interfaces: {type: list, elements: str, description: "Interfaces that rely on IPv6 router
           advertisements."}
+        cni_modules: {type: list, elements: str, description: "Kernel modules that a new node loads for the CNI
+          plugin."}
+        network_managers: {type: list, elements: str, description: "Services that must leave the pod network alone."}
         packages:
           type: list
           elements: dict

@@ -140,6 +140,10 @@ host:
       type: list
       elements: str
       version_added: 1.1.0
+    missing_kmsg:
+      description: Whether the host lacks C(/dev/kmsg). Always false in a user namespace.
+      type: bool
+      version_added: 1.1.0
     forwarding_overrides:
       description: The forwarding sysctls that another file turns off at each reload, each with that file.
       type: dict
@@ -311,7 +315,9 @@ host:
       description: >-
         Existing configuration. C(managed) says whether this collection has prepared the host, C(distribution) names a
         Kubernetes distribution that does not use kubeadm, C(networks) lists the files in C(/etc/cni/net.d), and
-        C(haproxy) and C(keepalived) describe their configuration.
+        C(haproxy) and C(keepalived) describe their configuration. C(network_managers) lists NetworkManager and
+        systemd-networkd if they are in use, and C(cloud_init_names) the names in C(/etc/hosts) that cloud-init's
+        templates lack, if it manages that file.
       type: dict
     configuration:
       description: >-

@@ -15,7 +15,7 @@ from .._core.architectures import ARCHITECTURES
 from .._core.disk import Disk
 from .._core.runner import RC_TIMEOUT, Runner
 from .._host import apparmor
-from .._host.kernel import forwarding_overrides, swap_devices
+from .._host.kernel import forwarding_overrides, is_kmsg_missing, swap_devices
 from .._host.runtime import CONTAINERD
 from . import os_family
 
@@ -61,6 +61,7 @@ class Machine(TypedDict):
     swap: list[str]
     cgroup_version: int
     missing_cgroups: list[str]
+    missing_kmsg: bool
     forwarding_overrides: dict[str, str]
     apparmor: str
     python: str
@@ -112,6 +113,7 @@ def machine(disk: Disk) -> Machine:
         "swap": swap_devices(disk.read("/proc/swaps")),
         "cgroup_version": 2 if has_v2 else 1,
         "missing_cgroups": [name for name in _REQUIRED_CGROUPS if has_v2 and name not in controllers],
+        "missing_kmsg": is_kmsg_missing(disk),
         "forwarding_overrides": forwarding_overrides(disk),
         "apparmor": apparmor.state(disk),
         "python": platform.python_version(),

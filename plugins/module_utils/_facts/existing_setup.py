@@ -25,6 +25,8 @@ DISTRIBUTIONS = {
     "MicroK8s": ("snap.microk8s.daemon-kubelite",),
 }
 _UNIT_DIRECTORIES = ("/etc/systemd/system", "/usr/local/lib/systemd/system", "/usr/lib/systemd/system")
+_NETWORK_MANAGERS = {"NetworkManager": "/run/NetworkManager", "systemd-networkd": "/run/systemd/netif/state"}
+_CLOUD_INIT = "/etc/cloud/templates"
 
 _PROXY_SECTIONS = ("frontend", "backend", "listen")
 _OTHER_SECTION = re.compile("global|defaults|userlist|peers|resolvers|mailers|program|http-errors|ring|cache")
@@ -44,7 +46,22 @@ def read(disk: Disk) -> ExistingSetup:
         keepalived=parse_keepalived(disk.read(KEEPALIVED)),
         containerd=parse_containerd(containerd_config),
         containerd_edits=containerd_edits.manual_settings(containerd_config),
+        network_managers=[name for name, path in _NETWORK_MANAGERS.items() if disk.exists(path)],
+        cloud_init_names=cloud_init_names(disk),
     )
+
+
+def cloud_init_names(disk: Disk) -> list[str]:
+    """The names in /etc/hosts that no template has, if cloud-init rewrites the file at each boot."""
+    hosts = disk.read("/etc/hosts")
+    if "'manage_etc_hosts' as True" not in hosts:  # from the header of cloud-init's templates
+        return []
+    templates = (disk.read(f"{_CLOUD_INIT}/{name}") for name in disk.names(_CLOUD_INIT) if name.startswith("hosts."))
+    return sorted(_host_names(hosts) - _host_names("\n".join(templates)))
+
+
+def _host_names(text: str) -> set[str]:
+    return {name for line in text.lower().splitlines() for name in line.partition("#")[0].split()[1:]}
 
 
 def distribution(disk: Disk) -> str:

@@ -93,6 +93,8 @@ class ExistingSetup:
     keepalived: Mapping[str, Sequence[str]] = field(default_factory=dict)  # the virtual IPs of each instance
     containerd: Sequence[str] = ()  # additional runtimes, and registries with their own settings
     containerd_edits: Json = field(default_factory=dict)  # manual changes, in the form of kube_containerd_config
+    network_managers: Sequence[str] = ()  # NetworkManager and systemd-networkd, if they have run since the boot
+    cloud_init_names: Sequence[str] = ()  # see `existing_setup.cloud_init_names`
 
 
 @dataclass(frozen=True)

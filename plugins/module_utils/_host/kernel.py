@@ -81,6 +81,12 @@ def forwarding_overrides(disk: Disk) -> dict[str, str]:
     return {name: path for name, (value, path) in last.items() if name in _FORWARDING and value == "0"}
 
 
+def is_kmsg_missing(disk: Disk) -> bool:
+    """Whether the kubelet would lack /dev/kmsg. In a user namespace, KubeletInUserNamespace lets it run without."""
+    is_initial_namespace = disk.read("/proc/self/uid_map").split() == ["0", "0", "4294967295"]
+    return is_initial_namespace and not disk.exists("/dev/kmsg")
+
+
 def same_value(desired: str, current: str) -> bool:
     """Whether two sysctl values are equal; the kernel separates several numbers by tabs."""
     return desired.split() == current.split()

@@ -151,6 +151,16 @@ def check_endpoint_name(context: Context) -> Iterator[Finding]:
             yield about(context.inventory, "E0406", "kube_api_endpoint", problem, fix, observed=endpoint.host)
 
 
+def check_endpoint_name_persists(context: Context) -> Iterator[Finding]:
+    """Warn if the endpoint's name is in an /etc/hosts that cloud-init rewrites."""
+    endpoint = user_endpoint(context.inventory)
+    for host, facts in context.found(context.inventory.nodes):
+        if endpoint and facts.existing_setup and endpoint.host in facts.existing_setup.cloud_init_names:
+            problem = f"is managed by cloud-init, which removes the line for {endpoint.host} at the next boot"
+            fix = "add the line to /etc/cloud/templates/hosts.*.tmpl too, or move the name to DNS"
+            yield Finding("W0477", "/etc/hosts", "", problem, fix, host)
+
+
 def check_stable_endpoint(context: Context) -> Iterator[Finding]:
     """Before the first build, warn if the endpoint would have to move when control planes are added."""
     inventory = context.inventory
@@ -266,6 +276,7 @@ RULES = (
     Rule("E0313", check_ip_families),
     Rule("E0316", check_interface_overlap),
     Rule("E0405", check_endpoint_name),
+    Rule("W0477", check_endpoint_name_persists),
     Rule("W0125", check_stable_endpoint),
     Rule("E0409", check_virtual_ip),
     Rule("E0834", check_flannel_interface),

@@ -137,6 +137,14 @@ def check_cgroup_controllers(context: Context) -> Iterator[Finding]:
             )
 
 
+def check_kmsg(context: Context) -> Iterator[Finding]:
+    """Check that a new node has /dev/kmsg, which LXC containers lack by default."""
+    for host, facts in context.joining():
+        if facts.machine and facts.machine["missing_kmsg"]:
+            fix = "pass the device into the container, or link /dev/kmsg to /dev/console at each boot"
+            yield Finding("E0892", "/dev/kmsg", "", "does not exist, so the kubelet would not start", fix, host)
+
+
 def check_forwarding_overrides(context: Context) -> Iterator[Finding]:
     """Warn of sysctl files that turn forwarding off again, as hardening roles write them."""
     versions_in_use = {network.version for network in context.inventory.pod_networks()}
@@ -305,6 +313,7 @@ RULES = (
     Rule("E0814", check_swap),
     Rule("E0817", check_cgroups),
     Rule("E0862", check_cgroup_controllers),
+    Rule("E0892", check_kmsg),
     Rule("W0863", check_forwarding_overrides),
     Rule("E0832", check_kernel),
     Rule("E0818", check_clocks),

@@ -428,6 +428,8 @@ class _Planner:
             "baseline": node_settings.baseline_steps(inventory, host, host_facts),
             "firewall": self.firewalls.options(host),
             "runtimes": runtimes.handlers(inventory, host),
+            "cni_modules": node_settings.cni_modules(inventory, host_facts),
+            "network_managers": node_settings.network_managers(inventory, host_facts),
             "kubelet_patch": node_settings.patch(inventory, host, host_facts),
             "kubelet_files": node_settings.kubelet_files(inventory, host, host_facts),
             "etcd_directory": host_facts.etcd_member["directory"] if host_facts and host_facts.etcd_member else "",

@@ -252,6 +252,8 @@ class HostPlan(TypedDict):
     kubeadm_version: str  # Version of the installed kubeadm, empty if unknown.
     os: OperatingSystem  # Operating system, empty for an unreachable host.
     router_interfaces: list[str]  # Interfaces that rely on IPv6 router advertisements.
+    cni_modules: list[str]  # Kernel modules that a new node loads for the CNI plugin.
+    network_managers: list[str]  # Services that must leave the pod network alone.
     packages: list[Package]  # Additional packages to install.
     containerd_version: str  # Version pattern that overrides the default of kube_containerd_version, or empty.
     allow_downgrade: bool  # Whether packages may be downgraded.

@@ -44,6 +44,24 @@ def _without_empty(settings: Mapping[str, object]) -> dict[str, object]:
     return {key: value for key, value in cleaned.items() if value not in (None, {})}
 
 
+def cni_modules(inventory: Inventory, facts: HostFacts | None) -> list[str]:
+    """The kernel modules that a new node loads, so that a missing one stops the run before kubeadm.
+
+    The kernel loads them on demand, so they need no entry in modules-load.d.
+    """
+    plugin = inventory.text("kube_network_plugin")
+    cilium = inventory.mapping("kube_cilium_values") if plugin == "cilium" else {}
+    has_tunnel = plugin in ("flannel", "calico", "cilium") and cilium.get("routingMode") != "native"
+    is_new = facts is not None and facts.state != COMPLETE
+    return [str(cilium.get("tunnelProtocol") or "vxlan")] if has_tunnel and is_new else []
+
+
+def network_managers(inventory: Inventory, facts: HostFacts | None) -> list[str]:
+    """The host's network managers that could undo the CNI plugin's work. flannel adds no routing policy rules."""
+    found = facts.existing_setup.network_managers if facts and facts.existing_setup else ()
+    return [name for name in found if name != "systemd-networkd" or inventory.text("kube_network_plugin") != "flannel"]
+
+
 def kubelet_files(inventory: Inventory, host: str, facts: HostFacts | None) -> KubeletFiles:
     """The files that the node role manages for the kubelet. On a running node, kubeadm_config manages the patch."""
     result = KubeletFiles(files=[], absent=[], restart_on=[])

@@ -201,6 +201,7 @@ kube_allow_single_endpoint: false
 kube_allow_resolver_in_ranges: false
 kube_allow_interfaces_in_ranges: false
 kube_allow_vip_outside_subnet: false
+kube_allow_vip_in_use: false
 kube_allow_untested_version: false
 kube_allow_untested_containerd: false
 kube_allow_untested_os: false
@@ -319,5 +320,6 @@ quorum_settings:
   kube_user_lifetime: "{{ '24h' if 'kube_user_lifetime' in __quorum_own_variables else kube_user_lifetime }}"
   kube_user_revoke: "{{ False if 'kube_user_revoke' in __quorum_own_variables else kube_user_revoke }}"
   kube_overwrite_manual_changes: "{{ False if 'kube_overwrite_manual_changes' in __quorum_own_variables else kube_overwrite_manual_changes }}"
+  kube_allow_vip_in_use: "{{ False if 'kube_allow_vip_in_use' in __quorum_own_variables else kube_allow_vip_in_use }}"
   kube_allow_local_resolver: "{{ False if 'kube_allow_local_resolver' in __quorum_own_variables else kube_allow_local_resolver }}"
   kube_allow_closed_ports: "{{ False if 'kube_allow_closed_ports' in __quorum_own_variables else kube_allow_closed_ports }}"

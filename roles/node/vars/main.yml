@@ -1,16 +1,29 @@
 ---
 __node_families:
-  debian: {modules: [], files: [], services: []}
-  redhat:
-    modules: [nf_conntrack]
-    files:
-      - path: &network_manager /etc/NetworkManager/conf.d/90-kubernetes.conf
-        content: |
-          # Ansible managed (quorum.kubernetes)
-          [keyfile]
-          unmanaged-devices+=interface-name:{{ __node_pod_interfaces | join(';interface-name:') }}
-    services: [{name: NetworkManager, reload_on: [*network_manager]}]
+  debian: {modules: [], network_managers: []}
+  redhat: {modules: [nf_conntrack], network_managers: [NetworkManager]}
 __node_family: "{{ __node_families[node_os_family] }}"
+__node_network_manager_files:
+  NetworkManager:
+    path: &network_manager /etc/NetworkManager/conf.d/90-kubernetes.conf
+    content: |
+      # Ansible managed (quorum.kubernetes)
+      [keyfile]
+      unmanaged-devices+=interface-name:{{ __node_pod_interfaces | join(';interface-name:') }}
+  # networkd reads this file when it next starts. It is not restarted, because that reconfigures all links.
+  systemd-networkd:
+    path: /etc/systemd/networkd.conf.d/90-kubernetes.conf
+    content: |
+      # Ansible managed (quorum.kubernetes)
+      [Network]
+      ManageForeignRoutingPolicyRules=no
+__node_network_managers: "{{ (__node_family.network_managers + quorum_host.network_managers | default([])) | unique }}"
+__node_network_files: "{{ __node_network_managers | map('extract', __node_network_manager_files) }}"
+# A running node that gets the file only now uses it from its next boot, so that its pod interfaces are not touched.
+__node_reloaded_managers: >-
+  {{ __node_family.network_managers if quorum_host.state | default('') == 'complete' else __node_network_managers }}
+__node_network_services: "{{ [__node_network_manager_service] if 'NetworkManager' in __node_reloaded_managers else [] }}"
+__node_network_manager_service: {name: NetworkManager, reload_on: [*network_manager]}
 __node_pod_interfaces: [cni0, flannel*, cali*, tunl*, "*.calico", "*.cali", cilium_*, lxc*, kube-ipvs0, nodelocaldns]
 __node_ipvs_modules: [ip_vs, ip_vs_rr, ip_vs_wrr, ip_vs_sh, nf_conntrack]
 __node_modules: "{{ node_kernel_modules + __node_family.modules + (__node_ipvs_modules if node_proxy_mode == 'ipvs' else []) }}"
@@ -77,13 +90,13 @@ __node_route_files: >-
 __node_route_path: /etc/systemd/system/quorum-service-route.service
 __node_route_service: {name: quorum-service-route, state: started, enabled: true, restart_on: ["{{ __node_route_path }}"]}
 __node_settings:
-  kernel_modules: "{{ __node_modules }}"
+  kernel_modules: "{{ __node_modules + quorum_host.cni_modules | default([]) }}"
   sysctls: "{{ __node_router_sysctls | combine(__node_all_sysctls) }}"  # accept_ra must be set before forwarding
   swap_off: "{{ node_swap_off }}"
   files: >-
-    {{ __node_files + __node_family.files + __node_kubelet.files + (__node_router_files if __node_router_sysctls else [])
+    {{ __node_files + __node_network_files + __node_kubelet.files + (__node_router_files if __node_router_sysctls else [])
        + (__node_permissions_files if node_file_permissions | bool else []) + __node_route_files }}
   absent: "{{ __node_kubelet.absent + ([] if node_file_permissions | bool else [__node_permissions_path]) }}"
   services: >-
-    {{ __node_family.services + ([__node_route_service] if __node_route_files else [])
+    {{ __node_network_services + ([__node_route_service] if __node_route_files else [])
        + ([{'name': 'kubelet', 'restart_on': __node_restart_on}] if __node_restart_on else []) }}

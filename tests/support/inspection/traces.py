@@ -17,13 +17,14 @@ from tests.support.hosts.remote import on_all
 KEPT = (
     "/etc/(alternatives|apt|containerd|crictl.yaml|modules-load.d|rc[0-9S].d|sysctl.d|ssl|systemd/system)|/run/(adduser|"
     "containerd|haproxy|nri|quorum|systemd|xtables.lock)|/usr/local/bin/etcdutl|/var/(backups|cache|tmp)|/var/lib/(apt|dpkg|"
-    "haproxy|systemd|ucf)|/var/log/(alternatives.log|apt|dpkg.log|journal)"
+    "haproxy|systemd|ucf)|/var/log/(alternatives.log|apt|dpkg.log|journal)|/etc/(NetworkManager|systemd/networkd.conf.d)"
 )
 
 # With package removal, only kernel settings and the system's own files remain.
 KEPT_WITHOUT_PACKAGES = (
     "/etc/(modules-load.d|sysctl.d)/90-kubernetes.*conf|/run/(adduser|quorum|systemd|xtables.lock)|/var/(backups|cache|tmp)|"
-    "/var/lib/(apt|dpkg|systemd|ucf)|/var/log/(alternatives.log|apt|dpkg.log|journal)"
+    "/var/lib/(apt|dpkg|systemd|ucf)|/var/log/(alternatives.log|apt|dpkg.log|journal)|"
+    "/etc/(NetworkManager|systemd/networkd.conf.d)"
 )
 
 # Firewall rules and user-defined chains, without built-in chains and counters.

@@ -60,6 +60,7 @@ virtual_server 10.0.0.100 443 {
 
 def test_nothing_is_found_on_a_new_host(tmp_path: Path) -> None:
     empty = {"managed": False, "distribution": "", "networks": [], "haproxy": {}, "keepalived": {}, "containerd": []}
+    empty |= {"network_managers": [], "cloud_init_names": []}
     assert to_json(existing_setup.read(Host(tmp_path).disk)) == {**empty, "containerd_edits": {}}
 
 
@@ -109,3 +110,24 @@ def test_runtimes_and_registries_of_containerd_are_listed_without_their_logins()
 )
 def test_other_distributions_are_detected_by_their_units(tmp_path: Path, unit: str, name: str) -> None:
     assert existing_setup.distribution(Host(tmp_path).write(unit).disk) == name
+
+
+def test_names_that_cloud_init_removes_at_the_next_boot(tmp_path: Path) -> None:
+    entries = "127.0.1.1 w1\n10.0.0.100 API.example.com # not.a.name\n10.0.0.9 kept.example.com\n"
+    host = Host(tmp_path).write("/etc/hosts", entries)
+    host.write("/etc/cloud/templates/hosts.debian.tmpl", "127.0.1.1 {{hostname}}\n10.0.0.9 kept.example.com\n")
+    assert list(existing_setup.read(host.disk).cloud_init_names) == []
+    host.write("/etc/hosts", f"# Your system has configured 'manage_etc_hosts' as True.\n{entries}")
+    assert list(existing_setup.read(host.disk).cloud_init_names) == ["api.example.com", "w1"]
+
+
+@pytest.mark.parametrize(
+    ("path", "expected"),
+    [
+        ("/run/NetworkManager/resolv.conf", ["NetworkManager"]),
+        ("/run/systemd/netif/state", ["systemd-networkd"]),
+        ("/etc/NetworkManager/NetworkManager.conf", []),
+    ],
+)
+def test_network_managers_that_have_run_since_boot(tmp_path: Path, path: str, expected: list[str]) -> None:
+    assert list(existing_setup.read(Host(tmp_path).write(path, "x").disk).network_managers) == expected

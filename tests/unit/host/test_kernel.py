@@ -11,6 +11,7 @@ import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils._host.kernel import (
     COMMENT,
     KernelView,
+    is_kmsg_missing,
     same_value,
     swap_devices,
     sysctl_path,
@@ -80,3 +81,10 @@ def test_a_sysctl_is_read_and_set(tmp_path: Path) -> None:
     kernel.set_sysctl("net.ipv4.ip_forward", "1")
     assert kernel.sysctl("net.ipv4.ip_forward") == "1"
     assert kernel.sysctl("net.ipv4.unknown") == ""
+
+
+def test_kmsg_is_required_outside_user_namespaces(tmp_path: Path) -> None:
+    host = Host(tmp_path).write("/proc/self/uid_map", "         0     100000      65536\n")
+    assert not is_kmsg_missing(host.disk)
+    assert is_kmsg_missing(host.write("/proc/self/uid_map", "         0          0 4294967295\n").disk)
+    assert not is_kmsg_missing(host.write("/dev/kmsg", "").disk)

@@ -9,6 +9,7 @@ from typing import Any
 
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils._runtime import registry_mirrors, sandboxes
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, deployed, world
 from ansible_collections.quorum.kubernetes.tests.unit.project.project import load
 from ansible_collections.quorum.kubernetes.tests.unit.roles.rendering import render
 
@@ -28,6 +29,45 @@ def _content(path: str, **given: Any) -> str:
 def test_kernel_modules_are_loaded_at_boot() -> None:
     lines = _content("/etc/modules-load.d/90-kubernetes.conf").splitlines()
     assert lines[-2:] == ["overlay", "br_netfilter"]
+
+
+def _node_settings(made: World, plugin: str, *managers: str, **given: Any) -> Any:
+    made.set("kube_network_plugin", plugin).facts["w1"].setdefault("theirs", {})["network_managers"] = list(managers)
+    return render("node", "__node_settings", quorum_host=made.plan()["hosts"]["w1"], **given)
+
+
+def _network_files(settings: Any) -> list[str]:
+    return [file["path"] for file in settings["files"] if "network" in file["path"].lower()]
+
+
+def test_a_new_node_loads_vxlan_if_the_cni_plugin_needs_it() -> None:
+    new, running = _node_settings(world(), "flannel"), _node_settings(deployed(), "flannel")
+    assert "vxlan" in new["kernel_modules"]
+    assert new["files"][0] == running["files"][0], "the second run must not rewrite modules-load.d"
+    native = _node_settings(world().set("kube_cilium_values", {"routingMode": "native"}), "cilium")
+    assert all("vxlan" not in one["kernel_modules"] for one in (running, native, _node_settings(world(), "none")))
+
+
+def test_network_manager_is_configured_on_debian_and_reloaded_only_on_a_new_node() -> None:
+    new, running = (_node_settings(made, "flannel", "NetworkManager") for made in (world(), deployed()))
+    assert _network_files(new) == _network_files(running) == ["/etc/NetworkManager/conf.d/90-kubernetes.conf"]
+    assert new["services"] == [{"name": "NetworkManager", "reload_on": _network_files(new)}]
+    assert running["services"] == []
+    assert _network_files(_node_settings(world(), "flannel")) == []
+
+
+@pytest.mark.parametrize("managers", [(), ("NetworkManager",)])
+def test_red_hat_always_configures_network_manager(managers: tuple[str, ...]) -> None:
+    settings = _node_settings(deployed(), "flannel", *managers, node_os_family="redhat")
+    assert (len(_network_files(settings)), [one["name"] for one in settings["services"]]) == (1, ["NetworkManager"])
+
+
+def test_networkd_keeps_the_routing_rules_of_the_cni_plugin_without_a_restart() -> None:
+    settings = _node_settings(world(), "cilium", "systemd-networkd")
+    [content] = [file["content"] for file in settings["files"] if file["path"] in _network_files(settings)]
+    assert content.splitlines()[-2:] == ["[Network]", "ManageForeignRoutingPolicyRules=no"]
+    assert settings["services"] == []
+    assert _network_files(_node_settings(world(), "flannel", "systemd-networkd")) == []
 
 
 def test_ipvs_brings_its_modules() -> None:

@@ -146,6 +146,14 @@ WRONG = [
         fix=repaired,
     ),
     Case(
+        "W0477",
+        fact("w2", "theirs", {"cloud_init_names": ["w2", "api.example.com"]}),
+        "w2 /etc/hosts",
+        "api.example.com",
+        with_endpoint,
+        fix=repaired,
+    ),
+    Case(
         "E0409",
         value("kube_api_vip", "10.9.0.5"),
         "lb1 kube_api_vip",
@@ -224,6 +232,9 @@ RIGHT: dict[str, Callable[[], World]] = {
     ),
     "jumbo frames on all nodes": lambda: changed(world, link_mtu(9000)),
     "different MTUs, and one for pods": lambda: changed(world, link_mtu(9000, "w1"), value("kube_network_mtu", 1450)),
+    "cloud-init manages other names": lambda: changed(
+        with_endpoint, fact("w2", "theirs", {"cloud_init_names": ["w2"]})
+    ),
     "largest MTU": lambda: world().set("kube_network_mtu", 1450),
     "flannel on an interface that all nodes have": lambda: world().set("kube_flannel_interface", "eth0"),
     "the virtual address on its holder": lambda: changed(behind_a_vip, interface("lb1", "eth0", "10.0.0.100", 32)),

@@ -22,6 +22,13 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import extern
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import NOW, World, behind_a_vip, deployed, world
 
 WRONG = [
+    Case(
+        "E0892",
+        fact("w1", "missing_kmsg", True),
+        "w1 /dev/kmsg",
+        "does not exist",
+        fix=fact("w1", "missing_kmsg", False),
+    ),
     Case("W0216", fact("w2", "hostname", "w1"), "w1 and w2", "both have the host name 'w1'", fix=repaired),
     Case("W0217", fact("w2", "machine_id", "id-of-w1"), "w1 and w2", "both have the machine ID", fix=repaired),
     Case("E0512", fact("w1", "versions", "containerd", "1.7.28"), "w1 containerd", "is too old", upgrading),
