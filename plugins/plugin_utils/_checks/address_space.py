@@ -106,8 +106,9 @@ def gathered_uses(facts: Mapping[str, HostFacts]) -> Iterator[Use]:
         yield Use(subnet.network_address, f"the network address of {subnet}")
         yield Use(subnet.broadcast_address, f"the broadcast address of {subnet}")
     for host, host_facts in facts.items():
-        for address in filter(None, map(parse_address, host_facts.resolvers or ())):
-            yield Use(address, f"a name server of {host}", is_name_server=True)
+        for text in host_facts.resolvers or ():
+            if address := parse_address(text):
+                yield Use(address, f"a name server of {host}", is_name_server=True)
 
 
 def sources(inventory: Inventory) -> Iterator[tuple[str, str, IPAddress]]:
