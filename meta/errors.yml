@@ -1882,7 +1882,8 @@ Rollouts of host settings:
   E2445:
     title: The bundle cannot be read
     explanation: >-
-      `kube_bundle` must name the uncompressed file that `bundle.yml` wrote. A relative path starts at the current directory.
+      `kube_bundle` must name the uncompressed file that `bundle.yml` wrote. Join the parts of a split file first. A relative
+      path starts at the current directory.
   E2446:
     title: The bundle is damaged
     explanation: >-
@@ -1890,7 +1891,7 @@ Rollouts of host settings:
       again. Do not unpack and repack it.
   E2447:
     title: The bundle has a newer format
-    explanation: Install the collection that the bundle contains.
+    explanation: Verify the bundle's checksum, and install the collection that it contains.
   E2448:
     title: The bundle cannot be built with these settings or on this machine
     explanation: The message names the setting, the missing program or the path. An existing bundle is left unchanged.
@@ -1927,6 +1928,11 @@ Rollouts of host settings:
   W2462:
     title: Some pods always pull their image
     explanation: With `imagePullPolicy` set to `Always`, the kubelet contacts the registry even if the image was imported from a bundle.
+  E2463:
+    title: The bundle is not the expected one
+    explanation: >-
+      Its SHA-256 differs from `kube_bundle_checksum`, or the file was replaced during the run. Take the checksum only from the
+      output of `bundle.yml`, never from the file that arrived. Each build has a new one.
 
 Drains and maintenance:
   E2501:

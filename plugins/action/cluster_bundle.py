@@ -55,9 +55,10 @@ class ActionModule(ControllerAction):
         if self._task.check_mode:
             return {"changed": True}
         with _unwind_on_signal():
-            sha256 = build.build(request, path, _display.display, _display.warning)
-        _display.display(f"SHA-256 of its manifest: {sha256}")
-        return {"changed": True, "sha256": sha256}
+            digests = build.build(request, path, _display.display, _display.warning)
+        checksum = f"sha256:{digests.file}"
+        _display.display(f"Carry this checksum separately from the bundle:\nkube_bundle_checksum: {checksum}")
+        return {"changed": True, "checksum": checksum, "sha256": digests.manifest}
 
     def _request(self, task_vars: TaskVars) -> build.Request:
         inventory = read_inventory(self, task_vars)

@@ -32,6 +32,9 @@ class ActionModule(LockedAction):
             return super().run(tmp, task_vars)
         try:
             bundle = Bundle(needs["path"])
+            # The manifest has the digest of all that is sent, so the whole file need not be read for each host.
+            if bundle.sha256 != needs["manifest"]:
+                raise QuorumError("E2463", f"the bundle {bundle.path} was replaced during this run", "run again")
             self._task.args["offer"] = json.dumps(upload.offer(bundle, needs["system"]))
             if not self._task.check_mode:
                 self._task.args["uploader"] = self._login_uid()

@@ -13,7 +13,7 @@ version_added: 1.1.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Downloads and verifies the packages, images and files that a cluster of this inventory needs, and writes them to one
-    tar archive, together with this collection and the wheels of ansible-core.
+    tar archive, together with this collection and the wheels of ansible-core and pip.
   - Does not connect to any host, and needs no root privileges.
   - Always reports a change. Check mode validates the settings and downloads nothing.
 requirements:
@@ -75,6 +75,10 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
+checksum:
+  description: The SHA-256 of the whole file as C(sha256:HEX), which is the value for C(kube_bundle_checksum).
+  type: str
+  returned: unless in check mode
 sha256:
   description: The SHA-256 of the bundle's manifest, which has the digests of all other members.
   type: str

@@ -32,6 +32,7 @@ class Needs(TypedDict):
     """What one host needs in this run, besides the packages of the role kube_packages."""
 
     path: str  # of the bundle
+    manifest: str  # the SHA-256 of the manifest that preflight verified
     system: str  # the name of the host's system in it
     scope: str  # EVERYTHING, BACKUP or UPDATES
     required: bool  # whether a problem stops the run

@@ -55,8 +55,8 @@ def _is_replaceable(path: Path) -> bool:
         return stream.read(len(MANIFEST) + 1) in (b"", f"{MANIFEST}\0".encode())
 
 
-def build(request: Request, path: Path, report: Callable[[str], None], warn: Callable[[str], None]) -> str:
-    """Write the bundle, and return its manifest's SHA-256. Raises QuorumError or OSError."""
+def build(request: Request, path: Path, report: Callable[[str], None], warn: Callable[[str], None]) -> writer.Digests:
+    """Write the bundle. Raises QuorumError or OSError."""
     # The target may be a removable disk without file modes, so credentials stay in the system's temporary directory.
     with (
         TemporaryDirectory(prefix=".quorum-bundle-", dir=path.parent) as staging,
@@ -69,9 +69,9 @@ def build(request: Request, path: Path, report: Callable[[str], None], warn: Cal
         if large := [name for name, member in manifest.members.items() if member.size >= writer.SIZE_LIMIT]:
             raise QuorumError("E2449", f"{large[0]} has 8 GiB or more", "split this layer, or leave its image out")
         report(f"Writing {sum(member.size for member in manifest.members.values()) >> 20} MiB to {path}")
-        sha256 = writer.pack(workspace.root, manifest, archive)
+        digests = writer.pack(workspace.root, manifest, archive)
         archive.replace(path)
-    return sha256
+    return digests
 
 
 def _trusted_cas(inventory: Inventory) -> str:

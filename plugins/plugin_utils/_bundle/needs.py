@@ -49,14 +49,22 @@ class Demand:
         if self.playbook not in SCOPES:
             return {}, []
         try:
-            bundle = Bundle(os.path.abspath(os.path.expanduser(self.inventory.text("kube_bundle"))))
+            bundle = self._verified_bundle()
             self._require_match(bundle)
-            bundle.verify()
         except QuorumError as error:
             if any(map(self._is_required, self.hosts)):
                 raise
             return {}, [str(QuorumError("W2461", f"kube_bundle is not used: {error.problem}", error.fix))]
         return {host: self._needs(bundle, host) for host in self.hosts}, list(self._pull_warnings(bundle.manifest))
+
+    def _verified_bundle(self) -> Bundle:
+        if "kube_bundle_checksum" in self.inventory.invalid:  # it reads as unset, which would accept any bundle
+            fix = "set it to the value that bundle.yml printed"
+            raise QuorumError("E2463", "kube_bundle_checksum is invalid, so the bundle cannot be verified", fix)
+        path = os.path.abspath(os.path.expanduser(self.inventory.text("kube_bundle")))
+        bundle = Bundle(path, self.inventory.text("kube_bundle_checksum"))
+        bundle.verify()
+        return bundle
 
     @cached_property
     def _recovers(self) -> bool:
@@ -113,6 +121,7 @@ class Demand:
         sets_clock = scope == EVERYTHING and baseline.TIME_SYNC in self.plan["hosts"][host]["baseline"]
         return {
             "path": bundle.path,
+            "manifest": bundle.sha256,
             "system": self._system(host),
             "scope": scope,
             "required": self._is_required(host),

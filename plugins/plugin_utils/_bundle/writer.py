@@ -10,13 +10,35 @@ import json
 import os
 import tarfile
 from pathlib import Path
-from typing import BinaryIO
+from typing import TYPE_CHECKING, BinaryIO, NamedTuple
 
 from ...module_utils._core.disk import sha256_of
 from ...module_utils._facts import records
 from .manifest import CHECKSUM, MANIFEST, Manifest, Member
 
+if TYPE_CHECKING:
+    from _typeshed import ReadableBuffer
+
 SIZE_LIMIT = 8 << 30  # of a member in a ustar archive
+
+
+class Digests(NamedTuple):
+    """SHA-256 in hexadecimal."""
+
+    manifest: str
+    file: str
+
+
+class _HashingWriter(io.BufferedWriter):
+    """Hashes what is written, so that the digest does not depend on what a removable disk returns."""
+
+    def __init__(self, path: Path) -> None:
+        super().__init__(io.FileIO(path, "w"))
+        self.digest = hashlib.sha256()
+
+    def write(self, data: ReadableBuffer, /) -> int:
+        self.digest.update(data)
+        return super().write(data)
 
 
 def members(root: Path) -> dict[str, Member]:
@@ -24,11 +46,11 @@ def members(root: Path) -> dict[str, Member]:
     return {str(path.relative_to(root)): Member(path.stat().st_size, sha256_of(path)) for path in files}
 
 
-def pack(root: Path, manifest: Manifest, archive: Path) -> str:
-    """Move the members from `root` into the archive, and return the manifest's SHA-256."""
+def pack(root: Path, manifest: Manifest, archive: Path) -> Digests:
+    """Move the members from `root` into the archive."""
     content = json.dumps(records.to_json(manifest), indent=1).encode() + b"\n"
     sha256 = hashlib.sha256(content).hexdigest()
-    with archive.open("wb") as stream:
+    with _HashingWriter(archive) as stream:
         with tarfile.open(fileobj=stream, mode="w", format=tarfile.USTAR_FORMAT) as tar:
             for name, data in ((MANIFEST, content), (CHECKSUM, f"{sha256}  {MANIFEST}\n".encode())):
                 _add(tar, name, len(data), io.BytesIO(data))
@@ -38,7 +60,7 @@ def pack(root: Path, manifest: Manifest, archive: Path) -> str:
                 (root / name).unlink()  # so that the disk need not hold everything twice
         stream.flush()
         os.fsync(stream.fileno())
-    return sha256
+    return Digests(sha256, stream.digest.hexdigest())
 
 
 def _add(tar: tarfile.TarFile, name: str, size: int, source: BinaryIO) -> None:

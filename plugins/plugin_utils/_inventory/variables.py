@@ -437,6 +437,12 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "install from it.",
         ),
         Variable(
+            "kube_bundle_checksum",
+            "str",
+            "",
+            "`sha256:HEX` of the whole bundle, as bundle.yml prints it. If set, no other bundle is used.",
+        ),
+        Variable(
             "kube_bundle_systems",
             "list",
             [],

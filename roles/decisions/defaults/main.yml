@@ -80,6 +80,7 @@ kube_containerd_key_fingerprint: 9DC858229FC7DD38854AE2D88D81803C0EBFCD88
 kube_downloads_directory: ''
 kube_downloads_os_family: debian
 kube_bundle: ''
+kube_bundle_checksum: ''
 kube_bundle_systems: []
 kube_bundle_images: []
 kube_http_proxy: ''
@@ -255,6 +256,7 @@ quorum_settings:
   kube_downloads_directory: "{{ '' if 'kube_downloads_directory' in __quorum_own_variables else kube_downloads_directory }}"
   kube_downloads_os_family: "{{ 'debian' if 'kube_downloads_os_family' in __quorum_own_variables else kube_downloads_os_family }}"
   kube_bundle: "{{ '' if 'kube_bundle' in __quorum_own_variables else kube_bundle }}"
+  kube_bundle_checksum: "{{ '' if 'kube_bundle_checksum' in __quorum_own_variables else kube_bundle_checksum }}"
   kube_bundle_systems: "{{ [] if 'kube_bundle_systems' in __quorum_own_variables else kube_bundle_systems }}"
   kube_bundle_images: "{{ [] if 'kube_bundle_images' in __quorum_own_variables else kube_bundle_images }}"
   kube_http_proxy: "{{ '' if 'kube_http_proxy' in __quorum_own_variables else kube_http_proxy }}"

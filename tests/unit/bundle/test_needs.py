@@ -4,13 +4,16 @@
 
 from __future__ import annotations
 
+import hashlib
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.action import cluster_plan
+from ansible_collections.quorum.kubernetes.plugins.action import cluster_plan, host_bundle
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._bundle.manifest import Image, Manifest
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._bundle.needs import Demand
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks import report
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import behind_a_vip, deployed
 from ansible_collections.quorum.kubernetes.tests.unit.modules.test_host_bundle import make_bundle
 
@@ -69,6 +72,48 @@ def test_a_damaged_bundle_stops_only_runs_that_depend_on_it(path):
         needs, (warning,) = check(deployed(), path, playbook, **plan)
         assert (needs, warning[:5]) == ({}, "W2461")
     assert check(deployed(), path, "renew_certs") == ({}, [])
+
+
+def checksum(path):
+    return f"sha256:{hashlib.sha256(path.read_bytes()).hexdigest()}"
+
+
+def rebuild(path):
+    """Change a member together with the manifest, so that the bundle is consistent."""
+    make_bundle(path.parent, path.stem, ["another payload"])
+
+
+def test_a_pinned_bundle_must_have_the_checksum(path):
+    pin = checksum(path)
+    for text in (pin, f"sha256:{pin[7:].upper()}"):
+        assert check(deployed().set("kube_bundle_checksum", text), path)[0]
+    rebuild(path)
+    assert check(deployed(), path)[0]
+    for playbook in ("cluster", "upgrade", "patch"):
+        with pytest.raises(QuorumError, match="E2463"):
+            check(deployed().set("kube_bundle_checksum", pin), path, playbook)
+    needs, (warning,) = check(deployed().set("kube_bundle_checksum", pin), path, "backup")
+    assert (needs, warning[:5]) == ({}, "W2461")
+
+
+@pytest.mark.parametrize("value", ["abc", 5, ["sha256:" + "0" * 64]])
+def test_an_invalid_checksum_does_not_turn_the_pin_off(path, value):
+    """Its error is only a warning in patch.yml, which then plans without the variable."""
+    made = deployed().set("kube_bundle", str(path))
+    facts, plan = made.context.facts, made.plan()
+    made.set("kube_bundle_checksum", value)
+    made.raw.deferred = report.check_inventory(made.raw, made.today, "patch").deferred
+    with pytest.raises(QuorumError, match="E2463"):
+        Demand(made.inventory, facts, plan, "patch", facts).check()
+
+
+def test_a_bundle_that_is_replaced_after_preflight_is_not_transferred(path):
+    needs = check(deployed(), path)[0]["cp1"]
+    rebuild(path)
+    action = object.__new__(host_bundle.ActionModule)
+    action._task = SimpleNamespace(args={"needs": needs})
+    assert action.run()["code"] == "E2463"
+    assert "offer" not in action._task.args
 
 
 def test_pods_that_always_pull_get_a_warning(path):
