@@ -18,7 +18,9 @@ from ansible_collections.quorum.kubernetes.plugins.plugin_utils._bundle.reader i
 
 from lab import oci, sources
 from tests.bundle.upstream import PASSWORD
+from tests.support.failures import bad_bundles
 from tests.support.servers import registries
+from tests.support.sites import offline_controller
 from tests.support.waiting import wait_until
 from tools.collection_link import ROOT
 
@@ -80,9 +82,9 @@ def run(*argv):
 
 def test_the_bundle_has_everything_but_secrets_and_installs_a_controller(site, tmp_path, workspace, monkeypatch):
     log = run(PLAYBOOK, *ARGUMENTS, "-vvv")
-    bundle = Bundle("cluster.tar")
+    checksum = offline_controller.printed_checksum(log)
+    bundle = Bundle("cluster.tar", checksum)
     bundle.verify()
-    assert bundle.sha256 in log
     assert PASSWORD not in log + (site / "cluster.tar").read_text("latin-1")
     assert not list(tmp_path.rglob("*quorum-bundle-*"))
     packages = {package.name for package in bundle.manifest.systems[0].packages}
@@ -92,16 +94,19 @@ def test_the_bundle_has_everything_but_secrets_and_installs_a_controller(site, t
     assert {"image", "rollOutPods"} < json.loads((tmp_path / "values.json").read_text())["operator"].keys()
 
     monkeypatch.delenv("ANSIBLE_CONFIG")
-    monkeypatch.setenv("ANSIBLE_COLLECTIONS_PATH", str(site / "collections"))
-    run("tar", "-xf", "cluster.tar", "controller")
-    run(sys.executable, "-m", "venv", "venv")
-    run("venv/bin/pip", "--isolated", "install", "--no-index", "--find-links", "controller/wheels", "ansible-core")
-    run("venv/bin/ansible-galaxy", "collection", "install", "--offline", bundle.manifest.controller[0].path)
+    monkeypatch.setenv("ANSIBLE_COLLECTIONS_PATH", str(site / "venv/collections"))
+    altered = tmp_path / "altered"
+    altered.mkdir()
+    bad_bundles.changed_byte(site / "cluster.tar", altered / "cluster.tar")
+    assert offline_controller.install(altered, checksum).returncode != 0
+    assert not (altered / "controller").exists()
+    done = offline_controller.install(site, checksum)
+    assert done.returncode == 0, done.stdout + done.stderr
     (site / "cluster.tar").unlink()
     assert "ubuntu-24.04-amd64" in run("venv/bin/ansible-playbook", *ARGUMENTS, "--check")
     assert not (site / "cluster.tar").exists()
 
-    installed = site / "collections/ansible_collections/quorum/kubernetes"
+    installed = site / "venv/collections/ansible_collections/quorum/kubernetes"
     private = {"vault.yml", "playbooks/admin.kubeconfig", "playbooks/group_vars/all.yml", "inventory/hosts.yml"}
     for name in private:
         (installed / name).parent.mkdir(exist_ok=True)

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Adds what installs the controller: the running collection, and the wheels of the running ansible-core."""
+"""Adds what installs the controller: the running collection, and the wheels of the running ansible-core and of pip."""
 
 from __future__ import annotations
 
@@ -48,7 +48,8 @@ def add_wheels(workspace: Workspace) -> list[File]:
     """The wheels for this machine's Python and architecture, from the index that its pip uses."""
     directory, wheels = workspace.directory(), []
     options = ["--only-binary=:all:", "--no-input", "--disable-pip-version-check", f"--dest={directory}"]
-    result = run([sys.executable, "-m", "pip", "download", *options, *REQUIREMENTS])
+    # pip runs from its wheel. A stock Debian or Ubuntu has neither pip nor ensurepip.
+    result = run([sys.executable, "-m", "pip", "download", *options, *REQUIREMENTS, "pip"])
     if not result.ok:
         fix = f"check that {sys.executable} -m pip download ansible-core works"
         raise unavailable("the controller's wheels", result.reason(), fix)

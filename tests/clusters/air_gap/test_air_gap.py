@@ -24,7 +24,7 @@ from tests.support.hosts import air_gap, image_gc, remote
 from tests.support.hosts.inventory import Inventory, read_inventory
 from tests.support.hosts.nodes import ROOT, Lab
 from tests.support.inspection import traces
-from tests.support.sites.air_gapped import ADDON, SETTINGS, AirGappedSite, publish_content
+from tests.support.sites.air_gapped import ADDON, CHECKSUM, SETTINGS, AirGappedSite, publish_content
 from tests.support.sites.restoring import passphrase
 from tests.support.waiting import wait_until
 
@@ -33,7 +33,15 @@ STORE = "/var/lib/quorum-bundle"
 SHELL_IMAGE = sources.ADDONS[ADDON]["images"][1]
 DEFAULT = "/api/v1/namespaces/default"
 CONNECT = "import socket; socket.setdefaulttimeout(3); print(socket.socket().connect_ex(('{}', {})) == 0)"
+
+
+def not_the_pinned_one(source: Path, target: Path) -> None:
+    bad_bundles.other_builder(source, target)
+    shutil.copyfile(source.with_suffix(CHECKSUM), target.with_suffix(CHECKSUM))
+
+
 BAD_BUNDLES = [
+    (not_the_pinned_one, "E2463", "kube_bundle_checksum"),
     (bad_bundles.truncated, "E2446", "is truncated"),
     (bad_bundles.changed_byte, "E2446", "SHA-256"),
     (bad_bundles.outside_path, "E2446", bad_bundles.ESCAPE),

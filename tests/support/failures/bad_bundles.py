@@ -36,6 +36,12 @@ def outside_path(source: Path, target: Path) -> None:
         manifest["members"][ESCAPE] = {"size": 0, "sha256": hashlib.sha256().hexdigest()}
 
 
+def other_builder(source: Path, target: Path) -> None:
+    """Only the file's checksum tells this one from the original."""
+    with _edited(source, target) as manifest:
+        manifest["collection"] = "0.0.0"
+
+
 def other_version(source: Path, target: Path) -> None:
     with _edited(source, target) as manifest:
         manifest["kubernetes"] = "1.35.0"

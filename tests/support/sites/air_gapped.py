@@ -6,7 +6,7 @@ from __future__ import annotations
 
 import json
 import re
-import sys
+import shutil
 from collections.abc import Mapping
 from pathlib import Path
 from types import MappingProxyType
@@ -16,21 +16,16 @@ from bench.memory import Memory
 from lab import addons, build, mirror, oci, sources, system
 from lab.cache import scratch_directory
 from lab.debian import architecture
-from lab.process import run
 from tests.support.hosts.inventory import Inventory, part
 from tests.support.runs.playbook import PlaybookRun
+from tests.support.sites import offline_controller
 from tests.support.sites.restoring import RestoreSite
 from tests.support.sites.site import MINUTE, RUN_MINUTES, Site
 
 ADDON = "local-storage"
 SETTINGS = "group_vars/all/scenario.json"
-_INSTALL_CONTROLLER = """
-"$1" -m venv --clear "$2"
-cd "$2"
-tar -xf "$3" controller
-bin/pip install --no-index --find-links controller/wheels ansible-core
-ANSIBLE_COLLECTIONS_PATH=$2/collections bin/ansible-galaxy collection install --offline controller/*.tar.gz
-"""
+CHECKSUM = ".checksum"
+"""The suffix of the file next to a bundle that has its kube_bundle_checksum."""
 
 
 class Installation(NamedTuple):
@@ -64,7 +59,7 @@ class AirGappedSite(RestoreSite):
 
     def __init__(self, name: str, inventory: Inventory, folder: Path, store: Path) -> None:
         super().__init__(name, inventory, folder)
-        self.store, self.controller = store, store / "controller"
+        self.store, self.controller = store, store / "venv"
         self.version = str(inventory.variable("kube_version"))
         self.archive = store / f"{self.version}.tar"
         self.bundle: Path | None = self.archive
@@ -82,17 +77,24 @@ class AirGappedSite(RestoreSite):
         outcome, errors = outside.run("bundle.yml", f"--extra-vars=kube_bundle={self.archive}")
         assert errors == ""
         assert "SSH: EXEC" not in outside.last_log()
+        self.archive.with_suffix(CHECKSUM).write_text(offline_controller.printed_checksum(outside.last_log()))
         return outcome.seconds
 
     def install_controller(self) -> None:
-        """Install Ansible and the collection from the bundle, in a namespace without a network."""
-        arguments = (sys.executable, str(self.controller), str(self.archive))
-        run(["unshare", "--net", "sh", "-ec", _INSTALL_CONTROLLER, "sh", *arguments], env={"PYTHONPATH": ""})
+        """Install Ansible and the collection from the bundle, as the manual says."""
+        (self.store / "cluster.tar").unlink(missing_ok=True)
+        (self.store / "cluster.tar").symlink_to(self.archive)
+        for leftover in (self.controller, self.store / "controller"):
+            shutil.rmtree(leftover, ignore_errors=True)
+        done = offline_controller.install(self.store, self.archive.with_suffix(CHECKSUM).read_text())
+        assert done.returncode == 0, done.stdout + done.stderr
 
     def start(self, playbook: str, *arguments: str, more: Mapping[str, str] = MappingProxyType({})) -> PlaybookRun:
         log = self.folder / f"{self.name}-{len(self.logs):02d}-{playbook}.log"
         self.logs.append(log)
         arguments += (f"--extra-vars=kube_bundle={self.bundle}",) if self.bundle else ()
+        if self.bundle and (pin := self.bundle.with_suffix(CHECKSUM)).exists():
+            arguments += (f"--extra-vars=kube_bundle_checksum={pin.read_text()}",)
         return PlaybookRun(self.inventory.path, playbook, log, *arguments, more=more, controller=self.controller)
 
     def install(self, record: str) -> Installation:
