@@ -5,7 +5,6 @@
 from __future__ import annotations
 
 import os
-import re
 from collections.abc import Iterator, Mapping
 
 import yaml
@@ -13,11 +12,8 @@ from ansible.errors import AnsibleError
 from ansible.parsing.dataloader import DataLoader
 
 from .._inventory.model import UNLESS_CLUSTER_EXISTS, SkippedSource
-from . import inventory_parser
+from . import inventory_parser, lookalikes
 from .ansible_types import TaskVars
-
-_SPACE = r"[\s\u200b-\u200d\u2060\ufeff]"
-_INDENT_AND_KEY = re.compile(rf"{_SPACE}*(-{_SPACE}+)?([\w./-]+{_SPACE}*[:\uff1a]{_SPACE}?)?")
 
 
 def find(task_vars: TaskVars, loader: DataLoader) -> Iterator[SkippedSource]:
@@ -26,13 +22,19 @@ def find(task_vars: TaskVars, loader: DataLoader) -> Iterator[SkippedSource]:
         try:
             content = loader.load_from_file(path, cache="none")
         except AnsibleError as error:
-            if isinstance(error.__cause__, (yaml.YAMLError, UnicodeError)):
+            if isinstance(error.__cause__, UnicodeError):
                 yield inventory_parser.describe(name, error)
+            elif isinstance(error.__cause__, yaml.YAMLError):
+                cause = lookalikes.cause_of_syntax_error(loader.get_text_file_contents(path))
+                yield cause.in_file(name) if cause else inventory_parser.describe(name, error)
             else:
                 yield SkippedSource(name, 0, "cannot be opened", "make it readable, or provide the vault password")
         else:
             if content and not isinstance(content, Mapping):
-                yield SkippedSource(name, 0, "is not a dictionary of variables", "use NAME: VALUE lines without a dash")
+                # Without a single valid key, the file is one string.
+                cause = next(lookalikes.find(loader.get_text_file_contents(path)), None)
+                problem, fix = "is not a dictionary of variables", "use NAME: VALUE lines without a dash"
+                yield cause.in_file(name) if cause else SkippedSource(name, 0, problem, fix)
 
 
 def invisible_characters(task_vars: TaskVars, loader: DataLoader) -> Iterator[SkippedSource]:
@@ -44,11 +46,8 @@ def invisible_characters(task_vars: TaskVars, loader: DataLoader) -> Iterator[Sk
             continue
         if not isinstance(content, Mapping) or all(str(key).isprintable() for key in content):
             continue
-        for number, line in enumerate(loader.get_text_file_contents(path).removeprefix("\ufeff").splitlines(), 1):
-            start = _INDENT_AND_KEY.match(line)
-            if unexpected := [char for char in (start[0] if start else "") if not (char.isascii() or char.isalnum())]:
-                message = f"has the character U+{ord(unexpected[0]):04X} where YAML needs an ASCII space or colon"
-                yield SkippedSource(name, number, message, "retype this line", blocks=UNLESS_CLUSTER_EXISTS)
+        for found in lookalikes.find(loader.get_text_file_contents(path)):
+            yield found.in_file(name)._replace(blocks=UNLESS_CLUSTER_EXISTS)
 
 
 def _variable_files(task_vars: TaskVars, loader: DataLoader) -> Iterator[tuple[str, str]]:

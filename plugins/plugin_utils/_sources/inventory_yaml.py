@@ -11,7 +11,7 @@ from yaml import MappingNode, Node, SequenceNode
 
 from .._inventory.model import SkippedSource
 from .._inventory.variables import GROUPS, VARIABLES
-from . import inventory_parser
+from . import inventory_parser, lookalikes
 from .inventory_ini import HostValues
 
 _SECTIONS = ("hosts", "children", "vars")
@@ -26,7 +26,8 @@ def problems(path: str, text: str, defined_groups: Collection[str]) -> list[Skip
     try:
         root = yaml.compose(text, _LOADER)
     except (yaml.YAMLError, UnicodeError) as error:
-        return [inventory_parser.describe(path, error)]
+        cause = lookalikes.cause_of_syntax_error(text)
+        return [cause.in_file(path) if cause else inventory_parser.describe(path, error)]
     if not isinstance(root, MappingNode):
         return [SkippedSource(path, 0, "is not an inventory: it has no groups", "pass the file that lists your hosts")]
     if any(key.value == "plugin" for key, _value in root.value):

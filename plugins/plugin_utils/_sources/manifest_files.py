@@ -18,7 +18,7 @@ from .._checks.common import nested
 from .._inventory import reading
 from .._inventory.model import Inventory, RawInventory, Source
 from .._plan import bootstrap
-from . import file_sources
+from . import file_sources, lookalikes
 
 MAX_BYTES = 32 << 20
 _LOADER = getattr(yaml, "CBaseLoader", yaml.BaseLoader)
@@ -47,6 +47,8 @@ def problem(text: str) -> str:
     try:
         documents = [one for one in _documents(text) if one]
     except yaml.YAMLError as error:
+        if cause := lookalikes.cause_of_syntax_error(text):
+            return f"is not valid YAML: line {cause.line} {cause.problem}"
         mark = getattr(error, "problem_mark", None)
         hint = " (templates are not rendered)" if "{{" in text or "{%" in text else ""
         return "is not valid YAML" + (f" in line {mark.line + 1}" if mark else "") + hint

@@ -9,7 +9,11 @@ from pathlib import Path
 
 import pytest
 from ansible.parsing.dataloader import DataLoader
-from ansible_collections.quorum.kubernetes.plugins.plugin_utils._sources import broken_variables
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._sources import (
+    broken_variables,
+    inventory_yaml,
+    manifest_files,
+)
 
 TEXT = "kube_version: 1.37.1\n# Büro\nkube_cluster_name: prod\nkube_api_port: 6443\n"
 NAME = "kube_cluster_name: "
@@ -27,10 +31,10 @@ def variables_with(folder: Path, content: bytes) -> dict[str, object]:
         (TEXT.encode("cp1252"), 0),
         (TEXT.encode("utf-16"), 0),
         (TEXT.encode("utf-16-le"), 0),
-        (TEXT.replace(NAME, "kube_cluster_name:\u00a0").encode(), 4),
-        (TEXT.replace(NAME, "kube_cluster_name:\u3000").encode(), 4),
-        (TEXT.replace(NAME, "kube_cluster_name\uff1a").encode(), 4),
-        ("kube_version:\u00a01.37.1\n".encode(), 0),
+        (TEXT.replace(NAME, "kube_cluster_name:\u00a0").encode(), 3),
+        (TEXT.replace(NAME, "kube_cluster_name:\u3000").encode(), 3),
+        (TEXT.replace(NAME, "kube_cluster_name\uff1a").encode(), 3),
+        ("kube_version:\u00a01.37.1\n".encode(), 1),
     ],
 )
 def test_the_file_is_named(tmp_path: Path, content: bytes, line: int) -> None:
@@ -45,3 +49,20 @@ def test_no_break_spaces_as_indentation_are_found_although_yaml_reads_them(tmp_p
     assert [(one.line, one.is_fatal) for one in broken_variables.invisible_characters(variables, DataLoader())] == [
         (3, False)
     ]
+
+
+@pytest.mark.parametrize("character", ["\u00a0", "\u3000", "\u200b"])
+def test_the_character_is_named_on_its_own_line_in_every_kind_of_file(tmp_path: Path, character: str) -> None:
+    text = f"---\nkube_version:{character}1.37.1\n\n# a comment\n\nkube_api_port: 6443\n"
+    name = f"U+{ord(character):04X}"
+    [variables] = broken_variables.find(variables_with(tmp_path, text.encode()), DataLoader())
+    [inventory] = inventory_yaml.problems("hosts.yml", text, ())
+    assert [(one.line, name in one.message) for one in (variables, inventory)] == [(2, True)] * 2
+    assert name in manifest_files.problem(text)
+    assert "line 2" in manifest_files.problem(text)
+
+
+def test_a_no_break_space_in_a_text_is_not_blamed_for_another_error(tmp_path: Path) -> None:
+    text = "motd: |\n  Attention\u00a0: prod\nkube_version: 1.37.1\n  kube_api_port: 6443\n"
+    [found] = broken_variables.find(variables_with(tmp_path, text.encode()), DataLoader())
+    assert (found.line, "U+" in found.message) == (4, False)
