@@ -30,6 +30,8 @@ class TokenServiceError(ValueError):
 
 def request(method: str, url: str, access: Access | None, headers: Mapping[str, str], timeout: float) -> Message:
     """Return the response's headers. Raises OSError, ValueError or http.client.HTTPException."""
+    from urllib.request import getproxies_environment
+
     from ansible.module_utils.urls import Request  # slow to import, and most runs send no request
 
     context = tls_context(access) if access else None
@@ -37,6 +39,8 @@ def request(method: str, url: str, access: Access | None, headers: Mapping[str, 
         context.load_default_certs()
     basic = access.headers if access else {}
     client = Request(timeout=timeout, unredirected_headers=["Authorization"], use_netrc=not basic, context=context)
+    # Without proxy variables, urllib asks macOS for its settings, which kills a forked worker of the controller.
+    client.use_proxy = bool(getproxies_environment())
     send = partial(_response_headers, client, method, url)
     try:
         return send({**headers, **basic})

@@ -5,8 +5,10 @@
 
 from __future__ import annotations
 
+import os
 import socket
 import threading
+import urllib.request
 from collections.abc import Iterator
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
@@ -68,3 +70,21 @@ def test_an_unreachable_registry_is_not_an_error(monkeypatch: pytest.MonkeyPatch
     with socket.create_server(("127.0.0.1", 0)) as silent:
         url = f"http://127.0.0.1:{silent.getsockname()[1]}/v2/a/manifests/1"
         assert registries.digests([[url]]) == [""]
+
+
+def test_the_system_is_not_asked_for_its_proxies(address: str, monkeypatch: pytest.MonkeyPatch) -> None:
+    """On macOS, that kills a forked process."""
+    for name in [name for name in os.environ if name.lower().endswith("_proxy")]:
+        monkeypatch.delenv(name)
+    for function in ("getproxies", "proxy_bypass"):
+        monkeypatch.setattr(urllib.request, function, lambda *_arguments: pytest.fail("the worker would die"))
+    assert registries.digests([[f"{address}/a/manifests/1"]]) == [DIGEST]
+
+
+def test_proxy_variables_are_used(address: str, monkeypatch: pytest.MonkeyPatch) -> None:
+    for name in [name for name in os.environ if name.lower().endswith("_proxy")]:
+        monkeypatch.delenv(name)
+    with socket.create_server(("127.0.0.1", 0)) as proxy:
+        monkeypatch.setattr(registries, "TIMEOUT", 0.2)
+        monkeypatch.setenv("http_proxy", f"http://127.0.0.1:{proxy.getsockname()[1]}")
+        assert registries.digests([[f"{address}/a/manifests/1"]]) == [""]
