@@ -140,9 +140,10 @@ def write(module: AnsibleModule, runner: Runner, disk: Disk) -> Result:
     os.makedirs(directory, mode=0o700, exist_ok=True)
     snapshots.remove_leftovers(directory, backup_file.SCRATCH)  # of a killed run: this one holds the cluster lock
     source.require_space(directory)
+    warnings: list[str] = []
     with tempfile.TemporaryDirectory(prefix=backup_file.SCRATCH, dir=directory) as scratch:
         database = os.path.join(scratch, backups.SNAPSHOT)
-        snapshot, alarms = survivor.take(source, database, etcd, snapshots.EtcdUtl(runner, etcdutl))
+        snapshot, alarms = survivor.take(source, database, etcd, snapshots.EtcdUtl(runner, etcdutl), warnings.append)
         renewal = member_data.newest_renewal(database)
         manifest = backups.Manifest(
             cluster=params["cluster"],
@@ -154,7 +155,7 @@ def write(module: AnsibleModule, runner: Runner, disk: Disk) -> Result:
         backup = backup_file.Backup(manifest, database, secrets, member_data.kubeadm_configuration(database))
         manifest = backup_file.write(runner, backup, path, params["passphrase"])
     size = snapshot["size"] // snapshots.MIB
-    warnings = [f"etcd had a {one} alarm. The backup has none, and was defragmented to {size} MiB" for one in alarms]
+    warnings += [f"etcd had a {one} alarm. The backup has none, and was defragmented to {size} MiB" for one in alarms]
     warnings += member_data.newer_data(snapshot["revision"], params["revisions"])
     return {"changed": True, "path": path, "manifest": manifest, "newest_renewal": renewal, "warnings": warnings}
 

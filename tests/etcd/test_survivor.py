@@ -8,6 +8,7 @@ import base64
 import multiprocessing
 import os
 import random
+import re
 import shutil
 import time
 from collections.abc import Callable
@@ -42,10 +43,12 @@ def source(etcd: RealEtcd, name: str = "a") -> survivor.Source:
     return survivor.Source(name, str(member / "snap"), str(member / "wal"))
 
 
-def take(etcd: RealEtcd, name: str = "a") -> tuple[str, snapshots.SnapshotInfo, list[str]]:
+def take(
+    etcd: RealEtcd, name: str = "a", warn: Callable[[str], None] = print
+) -> tuple[str, snapshots.SnapshotInfo, list[str]]:
     path = str(etcd.directory / "snapshot.db")
     etcdutl = snapshots.EtcdUtl(SubprocessRunner(), str(etcd.binaries / "etcdutl"))
-    return path, *survivor.take(source(etcd, name), path, str(etcd.binaries / "etcd"), etcdutl)
+    return path, *survivor.take(source(etcd, name), path, str(etcd.binaries / "etcd"), etcdutl, warn)
 
 
 def raise_alarm(etcd: RealEtcd, name: str, alarm: str) -> None:
@@ -93,6 +96,17 @@ def test_writes_that_are_only_in_the_log_are_replayed(etcd: RealEtcd) -> None:
     database.write_bytes(earlier)
     assert snapshot_content.values(take(etcd)[0], b"/k") == written
     assert database.read_bytes() == earlier
+
+
+def test_entries_that_the_survivor_does_not_know_to_be_committed_are_reported(etcd: RealEtcd) -> None:
+    put(etcd, 2)
+    leader, warnings = etcd.leader(), list[str]()
+    for name in set("abc") - {leader}:
+        etcd.kill(name)
+    with pytest.raises(QuorumError):
+        etcd.gateway.call(etcd.nodes[leader].client_url, "/v3/kv/put", {"key": base64.b64encode(b"/late").decode()})
+    assert snapshot_content.values(take(etcd, leader, warnings.append)[0], b"/late") == {}
+    assert [re.findall(r"\d+", warning) for warning in warnings] in ([["1"]], [["2"]])  # 2 with the write before it
 
 
 def test_alarms_do_not_reach_the_restored_cluster_and_a_corrupt_survivor_is_refused(etcd: RealEtcd) -> None:

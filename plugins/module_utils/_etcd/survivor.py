@@ -12,11 +12,12 @@ import contextlib
 import filecmp
 import http.client
 import os
+import re
 import shutil
 import socket
 import subprocess
 import tempfile
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 
 from .._core import log_lines
@@ -36,6 +37,7 @@ _SOCKET = "client:0"
 _URL = f"unix://{_SOCKET}"
 # The copy has the IDs and addresses of its old peers, so it gets no network. It also ends when its parent is killed.
 _ISOLATED = ("unshare", "--net", "setpriv", "--pdeathsig", "KILL")
+_DISCARDED = re.compile(rb'"number-of-discarded-entries":(\d+)')
 
 
 @dataclass(frozen=True)
@@ -55,13 +57,24 @@ class Source:
         snapshots.require_free_space("a backup from the member's data", directory, needed)
 
 
-def take(source: Source, path: str, etcd: str, etcdutl: snapshots.EtcdUtl) -> tuple[snapshots.SnapshotInfo, list[str]]:
+def take(
+    source: Source, path: str, etcd: str, etcdutl: snapshots.EtcdUtl, warn: Callable[[str], None]
+) -> tuple[snapshots.SnapshotInfo, list[str]]:
     """Save a verified snapshot to `path` in a scratch directory. Return its metadata and the alarms that it had."""
     with tempfile.TemporaryDirectory(dir=os.path.dirname(path)) as scratch:
         copy(source, os.path.join(scratch, "data", "member"))
         with _serve(etcd, source.name, scratch) as gateway:
+            if count := _discarded_entries(scratch):
+                problem = f"etcd discarded log entries that {source.name} did not know to be committed: {count}"
+                warn(f"{problem}. The backup lacks these writes, even if they were acknowledged")
             alarms = _clear_alarms(gateway, client.local_member(gateway, _URL))
             return snapshots.take(gateway, client.local_member(gateway, _URL), path, etcdutl), alarms
+
+
+def _discarded_entries(directory: str) -> int:
+    with open(os.path.join(directory, "log"), "rb") as log:
+        found = _DISCARDED.search(log.read())
+    return int(found[1]) if found else 0
 
 
 def copy(source: Source, target: str) -> None:
