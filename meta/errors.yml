@@ -787,7 +787,7 @@ Variables and their values:
     explanation: It must be the same on all hosts. Set it once, in group_vars/all.
   E0910:
     title: Invalid path
-    explanation: The path must be absolute and must not contain `..`.
+    explanation: The path must be absolute and must not contain `..`, or a character that its systemd unit cannot hold.
   E0911:
     title: A file named in the inventory does not exist
     explanation: The path is looked up on the Ansible controller.

@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import contextlib
+import shlex
 from dataclasses import replace
 from datetime import date
 from typing import ClassVar
@@ -76,10 +77,11 @@ class ActionModule(ControllerAction):
         }
         adopted_inventory.write(directory, adopted_inventory.render(description, connections))
         checked = report.check_inventory(description.raw(), date.today(), BUILD)
+        hosts_file = shlex.quote(f"{directory}/hosts.yml")
         lines = [
             *adoption_report.changes(cluster),
             *adoption_report.notes(cluster),
-            f"Review {directory}, then run: ansible-playbook -i {directory}/hosts.yml quorum.kubernetes.adopt",
+            f"Review {directory}, then run: ansible-playbook -i {hosts_file} quorum.kubernetes.adopt",
         ]
         return {**output.report_findings(checked, f"the inventory that was written to {directory}"), "lines": lines}
 

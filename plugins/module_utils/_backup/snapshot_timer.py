@@ -96,9 +96,11 @@ def desired(options: Options) -> timers.Timer:
 
 def _service(options: Options) -> str:
     directory = options.directory.replace("%", "%%")  # a single % starts a specifier
+    escaped = directory.replace("\\", "\\\\").replace('"', '\\"')
+    argument = escaped.replace("$", "$$")  # only commands expand variables
     pki = paths.EXTERNAL_ETCD_PKI if options.external_etcd else paths.STACKED_ETCD_PKI
     client = f"{pki}/{'client' if options.external_etcd else 'healthcheck-client'}"
-    command = [PATHS.program, f"--cluster={options.cluster}", f'"--directory={directory}"', f"--keep={options.keep}"]
+    command = [PATHS.program, f"--cluster={options.cluster}", f'"--directory={argument}"', f"--keep={options.keep}"]
     command += [f"--endpoint={LOCAL_ENDPOINT}", f"--etcdutl={ETCDUTL}"]
     command += [f"--ca-cert={pki}/ca.crt", f"--client-cert={client}.crt", f"--client-key={client}.key"]
     required = [directory, ETCDUTL]
@@ -111,7 +113,7 @@ def _service(options: Options) -> str:
     return _SERVICE.format(
         version=options.etcd_version,
         etcd_ca=f" and the etcd CA {options.etcd_ca_hash}" if options.has_etcd_ca else "",
-        directory=directory,
+        directory=escaped,
         required="\n".join(f"{timers.REQUIRES}{path}" for path in required),
         command=" \\\n  ".join(command),
         access=_UPLOAD_ACCESS if options.repository else _LOCAL_ACCESS,

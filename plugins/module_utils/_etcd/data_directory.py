@@ -15,6 +15,7 @@ import os
 import posixpath
 import pwd
 import re
+import shlex
 import shutil
 import stat
 import tempfile
@@ -146,7 +147,7 @@ def require_not_in_use(directory: str) -> None:
     try:
         fcntl.flock(descriptor, fcntl.LOCK_SH | fcntl.LOCK_NB)
     except BlockingIOError as error:
-        fix = f"stop it (fuser -v {path} shows the process), then run again"
+        fix = f"stop it (fuser -v {shlex.quote(path)} shows the process), then run again"
         raise QuorumError("E2318", f"an etcd process is still using the data in {directory}", fix) from error
     finally:
         os.close(descriptor)

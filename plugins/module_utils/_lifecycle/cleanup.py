@@ -13,6 +13,7 @@ import contextlib
 import json
 import os
 import re
+import shlex
 import shutil
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
@@ -253,7 +254,8 @@ def reset(
     leftovers = find_again(runner, disk)  # the CNI and kube-proxy may have changed their rules until they stopped
     # Unmount the deepest paths first.
     for path in sorted(_mounts(disk), key=len, reverse=True):
-        run_checked(runner, ["umount", path], "E2116", f"find the processes that use the mount: fuser -vm {path}")
+        fix = f"find the processes that use the mount: fuser -vm {shlex.quote(path)}"
+        run_checked(runner, ["umount", path], "E2116", fix)
     for path in leftovers.directories:
         disk.empty(path)
     for path in leftovers.files:

@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import shlex
 from collections.abc import Iterator
 
 from ...module_utils._core.addresses import etcd_peer_url
@@ -123,7 +124,7 @@ def check_old_data_copies(context: Context) -> Iterator[Finding]:
         sizes = facts.etcd_data["copies"] if facts.etcd_data else {}
         if sizes:
             problem = f"a copy from before a restore or rejoin uses {sum(sizes.values())} MiB of disk space"
-            fix = f"when you no longer need it, delete it: rm -r {' '.join(sorted(sizes))}"
+            fix = f"when you no longer need it, delete it: rm -r {shlex.join(sorted(sizes))}"
             yield Finding("W1039", "old etcd data", "", problem, fix, host)
 
 

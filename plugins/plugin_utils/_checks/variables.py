@@ -344,6 +344,20 @@ def check_paths(inventory: Inventory) -> Iterator[Finding]:
                     f"change it to '{_suggested_path(variable, text)}'",
                     observed=show(text),
                 )
+            else:
+                yield from _unit_file_findings(inventory, name, text)
+
+
+def _unit_file_findings(inventory: Inventory, name: str, path: str) -> Iterator[Finding]:
+    """Refuse the characters that cannot be quoted, if the path is written to a systemd unit."""
+    schedule = "kube_etcd_snapshot_schedule"
+    if name == "kube_etcd_data_directory" and inventory.etcd_hosts and re.search(r'[\r\n"\\]', path):
+        problem = "contains a line break, a double quote or a backslash, so etcd's systemd unit would not start"
+        yield about(inventory, "E0910", name, problem, "remove that character")
+    elif name == "kube_backup_directory" and inventory.text(schedule) and re.search(r"[\r\n]", path):
+        # The schedule is the subject, so that backup.yml and restore.yml, which need no unit, still run.
+        problem = f"needs a systemd unit, which cannot hold the line break in {name}"
+        yield about(inventory, "E0910", schedule, problem, f"remove the line break from {name}")
 
 
 def _suggested_path(variable: Variable, text: str) -> str:

@@ -10,6 +10,7 @@ from __future__ import annotations
 import codecs
 import os
 import re
+import shlex
 from collections.abc import Iterator, Sequence
 
 from ansible import constants, context
@@ -137,15 +138,12 @@ class _Checker:
         if kind in (BINARY, UTF_8_BOM, UTF_16):
             message = "is not a UTF-8 text file" if kind == BINARY else "starts with a byte order mark (BOM)"
             return [SkippedSource(path, 0, message, "save it as UTF-8 without a BOM")]
-        debug_fix = f"run `ansible-inventory --list -i {_relative(path)}` to see why"
+        argument = shlex.quote(_relative(path))
+        debug_fix = f"run `ansible-inventory --list -i {argument}` to see why"
         if kind == SCRIPT:
             return [SkippedSource(path, 0, "is an inventory script that failed", debug_fix, code="E0120")]
         if text.startswith("#!"):
-            return [
-                SkippedSource(
-                    path, 0, "is a script that is not executable", f"chmod +x {_relative(path)}", code="E0120"
-                )
-            ]
+            return [SkippedSource(path, 0, "is a script that is not executable", f"chmod +x {argument}", code="E0120")]
         problems = list(inventory_ini.problems(path, text)) if kind == INI and is_parsed else []
         if kind == YAML:
             problems = inventory_yaml.problems(

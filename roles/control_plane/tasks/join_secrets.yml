@@ -23,6 +23,6 @@
 - name: Join secrets | Show the join command
   ansible.builtin.debug:
     msg:
-      - "On {{ inventory_hostname }}, run within 30 minutes: kubeadm join --config {{ control_plane_join_file }}"
+      - "On {{ inventory_hostname }}, run within 30 minutes: kubeadm join --config {{ control_plane_join_file | quote }}"
       - "The CA certificate hash is {{ control_plane_join_token.ca_cert_hash | default('not known yet') }}"
       - "Remove {{ control_plane_join_file }} afterwards"

@@ -32,7 +32,7 @@ __handover_summary:
        + (['install a cluster DNS if you have none: dns.disabled turns off CoreDNS'] if __handover_may_lack_dns else [])
        + (quorum_plan.kubeconfig_hints | default([]) if __handover_kubeconfig.changed | default(false) else [])
        + __handover_health.next | default([])
-       + ['kubectl --kubeconfig ' ~ handover_kubeconfig_path ~ ' get nodes'] }}
+       + ['kubectl --kubeconfig ' ~ handover_kubeconfig_path | expanduser | quote ~ ' get nodes'] }}
 __handover_lines: >-
   {{ [handover_cluster_name ~ ' ' ~ handover_version ~ ' is running at ' ~ handover_endpoint,
       'kubeconfig: ' ~ handover_kubeconfig_path] + __handover_summary.next }}

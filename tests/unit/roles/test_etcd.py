@@ -7,10 +7,12 @@ from __future__ import annotations
 
 import shlex
 import subprocess
+from functools import partial
 from pathlib import Path
 from typing import Any
 
 import pytest
+from ansible_collections.quorum.kubernetes.tests.unit.fakes.unit_files import words
 from ansible_collections.quorum.kubernetes.tests.unit.roles.rendering import render
 
 MEMBERS = [
@@ -119,3 +121,23 @@ def test_a_skipped_host_may_have_data() -> None:
     assert nobody(etcd1=False, etcd2=False) is True
     assert nobody(etcd1=False, etcd2=True) is False
     assert nobody(etcd1=False) is False
+
+
+@pytest.mark.parametrize("name", ["k8s etcd", "it's", "100%n", "$HOME", "${x}", "a;b", "(a)", "[a]", "`a`"])
+def test_the_data_directory_is_one_word_for_systemd_and_the_shell(tmp_path: Path, name: str) -> None:
+    directory = tmp_path / name
+    unit = _template("etcd.service.j2", etcd_data_directory=str(directory))
+    assert words(unit, "RequiresMountsFor") == words(unit, "ReadWritePaths") == [str(directory)]
+    command = [word.replace("/etc/etcd/", f"{tmp_path}/") for word in words(unit, "ExecStartPre")]
+    environment = {"ETCD_DATA_DIR": settings(etcd_data_directory=str(directory))["ETCD_DATA_DIR"]}
+    start = partial(subprocess.run, command, env=environment, capture_output=True, text=True, check=False)
+    assert f"no data in {directory}:" in start().stdout
+    (directory / "member/wal").mkdir(parents=True)
+    (directory / "member/wal/0.wal").touch()
+    assert start().returncode == 0
+
+
+def test_an_ordinary_data_directory_is_not_quoted_because_a_changed_unit_restarts_etcd() -> None:
+    unit = _template("etcd.service.j2", etcd_data_directory="/données/etcd-3.6_a")
+    assert "'ls /données/etcd-3.6_a/member/wal/*.wal " in unit
+    assert '"no data in /données/etcd-3.6_a: ' in unit

@@ -237,3 +237,8 @@ def test_users_without_the_timeline_read_the_summary_too(
 
 def test_the_cni_bypass_of_a_killed_reset_is_removed() -> None:
     assert render("container_runtime", "__container_runtime_settings.absent") == [sandboxes.BYPASS]
+
+
+def test_the_kubectl_command_at_the_end_of_a_run_can_be_pasted() -> None:
+    steps = render("handover", "__handover_summary.next", kube_version="1.37.1", handover_kubeconfig_path="/my site/k")
+    assert steps[-1] == "kubectl --kubeconfig '/my site/k' get nodes"
