@@ -1933,6 +1933,11 @@ Rollouts of host settings:
     explanation: >-
       Its SHA-256 differs from `kube_bundle_checksum`, or the file was replaced during the run. Take the checksum only from the
       output of `bundle.yml`, never from the file that arrived. Each build has a new one.
+  W2467:
+    title: An image that a manifest names outside a pod spec is unavailable
+    explanation: >-
+      In a custom resource or a ConfigMap, the key `image` need not name a container image, so the run continues without it.
+      An image in `kube_bundle_images` is required.
 
 Drains and maintenance:
   E2501:

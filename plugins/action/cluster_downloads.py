@@ -33,7 +33,7 @@ class ActionModule(ControllerAction):
         inventory = read_inventory(self, task_vars)
         all_downloads = download_lists.Downloads(
             packages.find(inventory, play_variables.of_task(self._task, task_vars), self._templar, self._loader),
-            with_digests(inventory, downloads.images(inventory, manifest_files.contents(inventory))),
+            listed_images(inventory, manifest_files.contents(inventory)),
             downloads.files(inventory),
             images.lookup_hints(inventory),
             downloads.optional_images(inventory),
@@ -50,6 +50,17 @@ class ActionModule(ControllerAction):
         except QuorumError as error:
             return {"failed": True, "msg": str(error)}
         return {"changed": False}
+
+
+def listed_images(inventory: Inventory, manifests: list[str]) -> dict[Image, str]:
+    """skopeo sync stops at a name that is not an image, so an uncertain one needs a digest, unless none is known."""
+    digests = with_digests(inventory, downloads.images(inventory, manifests))
+    unknown = [image for image in downloads.uncertain_images(inventory, manifests) if not digests[image]]
+    omitted = unknown if any(digests.values()) else []
+    for image in unknown:
+        outcome = "so it is not listed" if omitted else "so it may not exist"
+        _display.warning(downloads.uncertain_warning(f"no registry returned a digest for {image}, {outcome}"))
+    return {image: digest for image, digest in digests.items() if image not in omitted}
 
 
 def with_digests(inventory: Inventory, pulls: list[Image]) -> dict[Image, str]:

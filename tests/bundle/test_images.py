@@ -53,6 +53,15 @@ def test_an_optional_image_is_skipped_if_the_mirror_lacks_it(workspace, upstream
     assert "app:2" in warnings[0]
 
 
+def test_an_uncertain_image_is_skipped_if_no_source_has_it(workspace, upstream, warnings):
+    upstream.image("app", "1")
+    uncertain = [parse_reference(f"{upstream.host}/app:{tag}") for tag in "21"]
+    mirror = images.Registries({"_default": [f"http://{upstream.host}"]}, [])
+    added = images.add(workspace, [], ["amd64"], mirror, uncertain=uncertain)
+    assert [image.name for image in added] == [str(uncertain[1])]
+    assert [(warning[:5], "app:2" in warning) for warning in warnings] == [("W2467", True)]
+
+
 def test_a_changed_layer_or_index_is_refused(workspace, upstream):
     index = upstream.image("cache/app", "1")
     upstream.put(f"v2/cache/app/manifests/{oci.digest(index)}", index + b" ")

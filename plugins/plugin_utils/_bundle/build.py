@@ -96,8 +96,9 @@ def _collect(workspace: Workspace, request: Request) -> Manifest:
 
     manifests = [*request.manifests, files.network_manifest(workspace, inventory, request.cilium_values)]
     registries = images.Registries(downloads.mirrors(inventory), downloads.private_registries(inventory))
-    required, optional = downloads.images(inventory, manifests), downloads.optional_images(inventory)
-    added_images = images.add(workspace, required, architectures, registries, optional)
+    required = downloads.required_images(inventory, manifests)
+    optional, uncertain = downloads.optional_images(inventory), downloads.uncertain_images(inventory, manifests)
+    added_images = images.add(workspace, required, architectures, registries, optional, uncertain)
     return Manifest(
         format=FORMAT,
         collection=collection.version,

@@ -19,6 +19,7 @@ from urllib.parse import urlsplit
 from ...module_utils._core.errors import QuorumError
 from ...module_utils._runtime import registry_access
 from ...module_utils._runtime.images import Image as Reference
+from .._plan import downloads
 from .manifest import Image, blob_path
 from .workspace import Workspace, run, unavailable
 
@@ -46,20 +47,27 @@ def add(
     architectures: Sequence[str],
     registries: Registries,
     optional: Sequence[Reference] = (),
+    uncertain: Sequence[Reference] = (),
 ) -> tuple[Image, ...]:
-    """Try the mirrors and then the registry, as containerd does. Skip an optional image that its mirrors lack."""
-    images, references = [], dict.fromkeys([*required, *optional])
+    """Try the mirrors and then the registry, as containerd does.
+
+    Skip an optional image that its mirrors lack, and an uncertain one that no source has.
+    """
+    images, references = [], dict.fromkeys([*required, *uncertain, *optional])
     for number, reference in enumerate(references, 1):
         workspace.report(f"Image {number}/{len(references)}: {reference}")
         urls = list(registries.mirrors.get(reference.registry, registries.mirrors.get("_default", ())))
-        if reference in required or not urls:
+        if reference in required or reference in uncertain or not urls:
             urls.append(registry_access.registry_url(reference.registry))
         try:
             images.append(_pull(workspace, reference, urls, architectures, registries))
         except QuorumError as error:
             if reference in required:
                 raise
-            workspace.warn(f"Skipped an image that only upgrades use: {error.problem}")
+            if reference in uncertain:
+                workspace.warn(downloads.uncertain_warning(f"it was skipped: {error.problem}"))
+            else:
+                workspace.warn(f"Skipped an image that only upgrades use: {error.problem}")
             continue
         if absent := [name for name in architectures if name not in images[-1].blobs]:
             workspace.warn(f"The image {reference} is not available for {', '.join(absent)}.")

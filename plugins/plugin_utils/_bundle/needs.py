@@ -55,7 +55,8 @@ class Demand:
             if any(map(self._is_required, self.hosts)):
                 raise
             return {}, [str(QuorumError("W2461", f"kube_bundle is not used: {error.problem}", error.fix))]
-        return {host: self._needs(bundle, host) for host in self.hosts}, list(self._pull_warnings(bundle.manifest))
+        warnings = [*self._pull_warnings(bundle.manifest), *self._uncertain_warnings(bundle.manifest)]
+        return {host: self._needs(bundle, host) for host in self.hosts}, warnings
 
     def _verified_bundle(self) -> Bundle:
         if "kube_bundle_checksum" in self.inventory.invalid:  # it reads as unset, which would accept any bundle
@@ -154,10 +155,10 @@ class Demand:
 
     @cached_property
     def _cluster_images(self) -> list[Image]:
-        return downloads.images(self._planned_inventory, self.manifests)
+        return downloads.required_images(self._planned_inventory, self.manifests)
 
     def _images(self, manifest: Manifest, host: str) -> list[str]:
-        """Any pod but a static one may run on any node. The bundle may know more images, from rendering a chart."""
+        """Any pod but a static one may run on any node. The bundle has more, such as those of a chart."""
         images = [] if self.plan["repair_only"] else list(self._cluster_images)
         if manifest.kubernetes == self._version:
             images += [parse_reference(one.name) for one in manifest.images]
@@ -177,6 +178,14 @@ class Demand:
         )
         files = find(self._planned_inventory, [self._architecture(host)])
         return {file.sha256: os.path.basename(urlsplit(file.url).path) for file in files if file.sha256}
+
+    def _uncertain_warnings(self, manifest: Manifest) -> Iterator[str]:
+        """A name without a tag is rarely an image if the builder could not pull it, so every run need not repeat it."""
+        bundled = {image.name for image in manifest.images}
+        uncertain = downloads.uncertain_images(self._planned_inventory, self.manifests)
+        lacking = [str(image) for image in uncertain if image.tag != "latest" and str(image) not in bundled]
+        if lacking and self.playbook in ("cluster", "upgrade"):
+            yield downloads.uncertain_warning(f"the bundle lacks {', '.join(lacking)}")
 
     def _pull_warnings(self, manifest: Manifest) -> Iterator[str]:
         causes = [f"the default for {image.name}" for image in manifest.images if image.name.endswith(":latest")]

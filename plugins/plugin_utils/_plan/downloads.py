@@ -4,9 +4,8 @@
 
 from __future__ import annotations
 
-import re
 from collections import defaultdict
-from collections.abc import Iterable, Sequence
+from collections.abc import Collection, Sequence
 from typing import Callable, NamedTuple, cast
 
 from ...module_utils._addons import charts
@@ -15,10 +14,9 @@ from ...module_utils._etcd import release
 from ...module_utils._runtime import registry_access
 from ...module_utils._runtime.images import Image, parse_reference
 from .._inventory.model import Inventory
-from . import addons, cluster, container_runtime
+from . import addons, cluster, container_runtime, manifest_images
 from . import images as plan_images
 
-_IMAGE = re.compile(r"""^[ -]*image: *["']?(\w[^\s"'#]*)""", re.MULTILINE)
 ARCHITECTURES = ("amd64", "arm64")
 _TOOL_VARIABLES = {"helm": "kube_helm_archive", "kompose": "kube_kompose", "kustomize": "kube_kustomize_archive"}
 
@@ -30,11 +28,15 @@ class File(NamedTuple):
     sha256: str
 
 
-def images(inventory: Inventory, manifests: Iterable[str]) -> list[Image]:
+def images(inventory: Inventory, manifests: Collection[str]) -> list[Image]:
     """All container images that the cluster uses. `manifests` are the contents of the user's manifests."""
+    return [*required_images(inventory, manifests), *uncertain_images(inventory, manifests)]
+
+
+def required_images(inventory: Inventory, manifests: Collection[str]) -> list[Image]:
     found = [
         *plan_images.all_images(inventory),
-        *(name for text in manifests for name in _IMAGE.findall(text)),
+        *(name for text in manifests for name in manifest_images.find(text).in_workloads),
         *(
             str(name)
             for addon in addons.enabled_addons(inventory).values()
@@ -43,6 +45,18 @@ def images(inventory: Inventory, manifests: Iterable[str]) -> list[Image]:
         *inventory.strings("kube_bundle_images"),
     ]
     return list(dict.fromkeys(map(parse_reference, found)))
+
+
+def uncertain_images(inventory: Inventory, manifests: Collection[str]) -> list[Image]:
+    """What the manifests name as an image only outside the pod specs of built-in workloads. It need not exist."""
+    required = set(required_images(inventory, manifests))
+    found = (parse_reference(name) for text in manifests for name in manifest_images.find(text).anywhere)
+    return [image for image in dict.fromkeys(found) if image not in required]
+
+
+def uncertain_warning(problem: str) -> str:
+    fix = "if pods use it, correct its name or source, and list it in kube_bundle_images; otherwise ignore this"
+    return str(QuorumError("W2467", f"a manifest names an image outside a pod spec, but {problem}", fix))
 
 
 def optional_images(inventory: Inventory) -> list[Image]:

@@ -6,23 +6,18 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Iterator
-from typing import cast
+from pathlib import Path
 
 import yaml
 from ansible.parsing.dataloader import DataLoader
 
-from ...module_utils._api.kubectl import parse_stream
-from ...module_utils._core.errors import QuorumError
 from .._checks.common import nested
 from .._inventory import reading
 from .._inventory.model import Inventory, RawInventory, Source
-from .._plan import bootstrap
+from .._plan import bootstrap, manifest_documents
 from . import file_sources, lookalikes
 
 MAX_BYTES = 32 << 20
-_LOADER = getattr(yaml, "CBaseLoader", yaml.BaseLoader)
-_NULLS = ("", "~", "null", "Null", "NULL")
 
 
 def read(raw: RawInventory, loader: DataLoader) -> dict[str, Source]:
@@ -45,7 +40,7 @@ def _validated(path: str, loader: DataLoader) -> Source:
 def problem(text: str) -> str:
     """Why the text is not a manifest, "" if it is one."""
     try:
-        documents = [one for one in _documents(text) if one]
+        documents = [one for one in manifest_documents.parse(text) if one]
     except yaml.YAMLError as error:
         if cause := lookalikes.cause_of_syntax_error(text):
             return f"is not valid YAML: line {cause.line} {cause.problem}"
@@ -65,50 +60,12 @@ def problem(text: str) -> str:
     return "" if documents else "contains no objects"
 
 
-def _documents(text: str) -> list[object]:
-    """Parse a JSON or YAML stream. PyYAML's loaders reject a reused anchor and a plain `=`, which kubectl accepts."""
-    try:
-        return list(parse_stream(text))
-    except QuorumError:
-        events = yaml.parse(text, _LOADER)
-        return [_value(next(events), events, {}) for event in events if isinstance(event, yaml.DocumentStartEvent)]
-
-
-def _value(event: yaml.Event, events: Iterator[yaml.Event], anchors: dict[str | None, object]) -> object:
-    """The value that starts with `event`. Scalars are strings or None."""
-    value: object
-    if isinstance(event, yaml.ScalarEvent):
-        value = None if not event.style and event.value in _NULLS else event.value
-    elif isinstance(event, yaml.CollectionStartEvent):
-        items = []
-        while not isinstance(inner := next(events), yaml.CollectionEndEvent):
-            items.append(_value(inner, events, anchors))
-        value = _mapping(event, items) if isinstance(event, yaml.MappingStartEvent) else items
-    elif isinstance(event, yaml.AliasEvent) and event.anchor in anchors:
-        return anchors[event.anchor]
-    else:
-        raise yaml.MarkedYAMLError(problem="undefined alias", problem_mark=cast("yaml.Mark", event.start_mark))
-    anchors[event.anchor] = value
-    return value
-
-
-def _mapping(start: yaml.Event, items: list[object]) -> dict[object, object]:
-    """A dict of alternating keys and values, with its merge key resolved."""
-    if any(isinstance(key, list | dict) for key in items[::2]):
-        raise yaml.MarkedYAMLError(problem="invalid key", problem_mark=cast("yaml.Mark", start.start_mark))
-    mapping = dict(zip(items[::2], items[1::2], strict=True))
-    merged = mapping.pop("<<", [])
-    for base in merged if isinstance(merged, list) else [merged]:
-        mapping = base | mapping if isinstance(base, dict) else mapping
-    return mapping
-
-
 def contents(inventory: Inventory) -> list[str]:
     """The contents of kube_manifests and kube_network_manifests. Inventory validation reports a missing file."""
     texts = bootstrap.manifest_texts(inventory)
     if inventory.text("kube_network_plugin") != "manifests":
         return texts
     for path in inventory.strings("kube_network_manifests"):
-        with open(path, encoding="utf-8") as stream:
-            texts.append(stream.read())
+        # A source is decrypted, but is empty for a file above MAX_BYTES.
+        texts.append(inventory.sources.get(path, Source()).text or Path(path).read_text(encoding="utf-8"))
     return texts

@@ -122,6 +122,16 @@ def test_pods_that_always_pull_get_a_warning(path):
     assert check(behind_a_vip(), path, manifests=["  imagePullPolicy: Always\n"])[1][0].startswith("W2462")
 
 
+@pytest.mark.parametrize(("name", "codes"), [("a.io/b:1", []), ("a.io/b:2", ["W2467"]), ("ubuntu", [])])
+def test_an_image_outside_a_pod_spec_is_delivered_only_if_the_bundle_has_it(tmp_path, name, codes):
+    made = behind_a_vip()
+    bundle = make_bundle(tmp_path, made.inventory.text("kube_version"), images=[("a.io/b:1", "b")])
+    pod = '{"apiVersion": "v1", "kind": "Pod", "spec": {"containers": [{"image": "a.io/pod:1"}]}}'
+    needs, warnings = check(made, bundle.path, manifests=[f"kind: App\nspec:\n  image: {name}\n", pod])
+    assert set(needs["w1"]["images"]) - set(made.plan()["images"]["worker"]) == {"a.io/b:1", "a.io/pod:1"}
+    assert [warning[:5] for warning in warnings] == codes
+
+
 def test_the_plan_groups_the_hosts_that_the_run_may_change(path):
     made = deployed().set("kube_bundle", str(path))
     made.delegates = frozenset({"cp1"})

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import pytest
+from ansible_collections.quorum.kubernetes.plugins.action import cluster_downloads
 from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd.release import KNOWN_DIGESTS
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._plan import downloads, images
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, world
@@ -36,6 +37,20 @@ def test_images_of_add_ons_and_of_a_custom_cni() -> None:
     added = names(made.set("kube_addons", ["metrics-server"]), manifest) - before
     addon = "registry.k8s.io/metrics-server/metrics-server:v0.9.1"
     assert added == {addon, "example.com/a:1", "docker.io/library/b:latest"}
+
+
+@pytest.mark.parametrize(("digest", "expected"), [("sha256:0a", {"real", "pod"}), ("", {"real", "pod", "absent"})])
+def test_an_uncertain_image_is_omitted_only_if_registries_respond(monkeypatch, digest, expected) -> None:
+    def digests(inventory, pulls):
+        return {image: digest if image.path == "real" else "" for image in pulls}
+
+    warnings = []
+    monkeypatch.setattr(cluster_downloads, "with_digests", digests)
+    monkeypatch.setattr(cluster_downloads._display, "warning", warnings.append)
+    manifests = ["image: a.io/real", "image: a.io/absent", "kind: Pod\nspec: {containers: [image: a.io/pod]}"]
+    listed = cluster_downloads.listed_images(world().inventory, manifests)
+    assert {image.path for image in listed if image.registry == "a.io"} == expected
+    assert [warning[:5] for warning in warnings if "a.io/absent" in warning] == ["W2467"]
 
 
 @pytest.mark.parametrize(

@@ -6,8 +6,9 @@ import json
 
 import pytest
 from ansible.parsing.dataloader import DataLoader
-from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.model import RawInventory
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.model import RawInventory, Source
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._sources import manifest_files
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import world
 
 TYPE = "apiVersion: v1\nkind: ConfigMap\n"
 OBJECT = TYPE + "metadata: {name: a}\n"
@@ -49,3 +50,11 @@ def test_a_directory_is_named_and_network_manifests_are_read(tmp_path):
     sources = manifest_files.read(raw, DataLoader())
     assert "fileglob" in sources[str(tmp_path)].problem
     assert sources[str(cni)].text == OBJECT
+
+
+def test_an_encrypted_network_manifest_is_searched_in_plain_text(tmp_path):
+    cni = tmp_path / "cni.yaml"
+    cni.write_text("$ANSIBLE_VAULT;1.1;AES256\n")
+    made = world().set("kube_network_plugin", "manifests").set("kube_network_manifests", [str(cni)])
+    made.raw.sources[str(cni)] = Source(OBJECT)
+    assert manifest_files.contents(made.inventory) == [OBJECT]
