@@ -11,7 +11,7 @@ from contextlib import contextmanager
 from pathlib import Path
 
 INDEXES = "/var/lib/apt/lists"
-_HOOKS = ("Post-Invoke", "Post-Invoke-Success", "Post-Invoke-Stats")
+_HOOKS = ("Pre-Invoke", "Post-Invoke", "Post-Invoke-Success", "Post-Invoke-Stats")
 
 
 @contextmanager
@@ -33,7 +33,7 @@ def sources(files: Mapping[str, str], keys: Mapping[str, str]) -> Iterator[list[
 
 @contextmanager
 def indexes(pattern: str, keep_log: bool = False) -> Iterator[list[str]]:
-    """Use a copy of the host's indexes that match the pattern, and run none of its post-update hooks."""
+    """Use a copy of the host's indexes that match the pattern, and run none of its update hooks."""
     with _directory() as directory:
         lists, configuration = directory / "lists", directory / "apt.conf"
         lists.mkdir()
