@@ -62,6 +62,17 @@ def test_an_uncertain_image_is_skipped_if_no_source_has_it(workspace, upstream, 
     assert [(warning[:5], "app:2" in warning) for warning in warnings] == [("W2467", True)]
 
 
+def test_a_rate_limit_has_other_advice_than_a_wrong_name(workspace, upstream):
+    upstream.image("app", "1")
+    fixes = []
+    for name in ("limited/app:1", "app:429"):
+        mirror = images.Registries({"_default": [f"http://{upstream.host}"]}, [])
+        with pytest.raises(QuorumError, match="E2449") as caught:
+            images.add(workspace, [parse_reference(f"{upstream.host}/{name}")], ["amd64"], mirror)
+        fixes.append(caught.value.fix)
+    assert ["rate limit" in fix for fix in fixes] == [True, False]
+
+
 def test_a_changed_layer_or_index_is_refused(workspace, upstream):
     index = upstream.image("cache/app", "1")
     upstream.put(f"v2/cache/app/manifests/{oci.digest(index)}", index + b" ")

@@ -5,6 +5,7 @@
 import base64
 import gzip
 import json
+import subprocess
 import threading
 from contextlib import contextmanager
 from dataclasses import dataclass
@@ -18,14 +19,17 @@ from lab import oci, repository
 
 KEY, OTHER_KEY = repository.KUBERNETES_KEY, repository.CONTAINERD_KEY
 PASSWORD = "Xq7w9KvLm4tR"
+_DATE = "Sat, 01 Jan 2000 00:00:00 UTC"
 LIST, MANIFEST = (f"application/vnd.docker.distribution.manifest.{kind}+json" for kind in ("list.v2", "v2"))
 
 
 class _Handler(SimpleHTTPRequestHandler):
-    """Everything but the registry needs the password."""
+    """Everything but the registry needs the password. Its path `limited` has reached a rate limit."""
 
     def do_GET(self):
         login = "Basic " + base64.b64encode(f"me:{PASSWORD}".encode()).decode()
+        if self.path.startswith("/v2/limited/"):
+            return self.send_error(429)
         if self.path.startswith("/v2/") or self.headers["Authorization"] == login:
             return super().do_GET()
         self.send_response(401)
@@ -54,22 +58,43 @@ class Upstream:
         (self.root / path).write_bytes(content)
         return self.url(path)
 
-    def debs(self, path, *packages, key=KEY):
-        """Publish a flat repository. A package is `NAME VERSION ARCHITECTURE`, then further lines of its record."""
+    def debs(self, path, *packages, key=KEY, kubeadm=""):
+        """Publish a flat repository. A package is `NAME VERSION ARCHITECTURE`, then further lines of its record.
+
+        Its file has that first line. Only with the text of a program in `kubeadm` is that package a real one.
+        """
         entries = []
         for package in packages:
             head, _newline, fields = package.partition("\n")
             control = "Package: {}\nVersion: {}\nArchitecture: {}\nDescription: a\n".format(*head.split()) + fields
-            entries.append(repository.Entry(control, f"{len(entries)}.deb", head.encode()))
+            content = self._deb(control, kubeadm) if kubeadm and head.startswith("kubeadm ") else head.encode()
+            entries.append(repository.Entry(control, f"{len(entries)}.deb", content))
             self.put(f"{path}/{entries[-1].path}", entries[-1].content)
         index = repository.packages_index(entries).encode()
         self.put(f"{path}/Packages", index)
-        release = repository.release_file({}, {"Packages": index}, "Sat, 01 Jan 2000 00:00:00 UTC")
+        release = repository.release_file({}, {"Packages": index}, _DATE)
         self.put(f"{path}/Release", release.encode())
         if key:
             key.sign_inline(self.root / path / "Release", self.root / path / "InRelease")
         key_url = self.put(f"{path}/Release.key", (key or KEY).armored().encode() + KEY.armored().encode())
         return Repository(path, [self.url(path)], ["/"], [], key_url, KEY.fingerprint())
+
+    def suite(self, path, architecture, *names):
+        """Publish Ubuntu 24.04 as its mirrors do: the Release file lists two architectures, but one is absent."""
+        flat = self.debs(path, *(f"{name} 1 {architecture}" for name in names))
+        index, suite = (self.root / path / "Packages").read_bytes(), f"{path}/dists/noble"
+        self.put(f"{suite}/main/binary-{architecture}/Packages", index)
+        indexes = {f"main/binary-{name}/Packages": index for name in ("amd64", "arm64")}
+        fields = {"Codename": "noble", "Architectures": "amd64 arm64", "Components": "main"}
+        self.put(f"{suite}/Release", repository.release_file(fields, indexes, _DATE).encode())
+        KEY.sign_inline(self.root / suite / "Release", self.root / suite / "InRelease")
+        return flat._replace(name="ubuntu", suites=["{codename}"], components=["main"])
+
+    def _deb(self, control, kubeadm):
+        self.put("tree/DEBIAN/control", control.encode())
+        self.put("tree/usr/bin/kubeadm", kubeadm.encode())
+        subprocess.run(["dpkg-deb", "--nocheck", "--build", self.root / "tree"], check=True)
+        return (self.root / "tree.deb").read_bytes()
 
     def image(self, path, tag, architectures=("amd64", "arm64", "s390x")):
         """Publish a Docker manifest list in a formatting that no tool would reproduce, and return it."""

@@ -11,11 +11,14 @@ from __future__ import annotations
 import hashlib
 import json
 import os
+import re
 import shutil
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from typing import NamedTuple
 from urllib.parse import urlsplit
 
+from ...module_utils._core import versions
 from ...module_utils._core.errors import QuorumError
 from ...module_utils._runtime import registry_access
 from ...module_utils._runtime.images import Image as Reference
@@ -24,6 +27,8 @@ from .manifest import Image, blob_path
 from .workspace import Workspace, run, unavailable
 
 PROGRAMS = ("skopeo",)
+_OLDEST_SKOPEO = versions.Version(1, 6, 0)  # for --preserve-digests
+_RATE_LIMIT = re.compile(r"too ?many ?requests|status\D{0,24}429", re.IGNORECASE)
 _INDEX, _MANIFEST = "application/vnd.oci.image.index.v1+json", "application/vnd.oci.image.manifest.v1+json"
 
 
@@ -39,6 +44,14 @@ class _Source(NamedTuple):
 
 class _PullError(Exception):
     """One source cannot provide the image."""
+
+
+def check_version() -> None:
+    with suppress(OSError):  # the first pull reports a program that does not start
+        version = versions.parse_package(run(["skopeo", "--version"]).stdout.removeprefix("skopeo version "))
+        if version and version < _OLDEST_SKOPEO:
+            problem = f"bundle.yml needs skopeo {_OLDEST_SKOPEO.line} or later, but this machine has {version}"
+            raise QuorumError("E2448", problem, "build the bundle on Debian or Ubuntu 24.04, or in such a container")
 
 
 def add(
@@ -102,6 +115,8 @@ def _pull(
         except (ValueError, KeyError, TypeError):
             reasons.append("its manifest is neither OCI nor Docker schema 2")
     fix = "check its name, kube_registry_mirrors and kube_registries"
+    if any(map(_RATE_LIMIT.search, reasons)):
+        fix = "wait until the registry's rate limit resets, or set a login in kube_registries or a mirror for it"
     raise unavailable(f"the image {reference}", "; ".join(reasons), fix)
 
 
