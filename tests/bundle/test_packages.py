@@ -7,12 +7,14 @@ import subprocess
 
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.versions import SUPPORTED
 from ansible_collections.quorum.kubernetes.plugins.module_utils._distro.package_manager import Package, Repository
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._bundle import debs, rpms, systems
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._bundle.manifest import System
 
 from lab import rpms as lab_rpms
 from lab.debian import architecture
+from lab.openpgp import ExpiredKey
 from tests.bundle.upstream import KEY, OTHER_KEY, PASSWORD
 
 DEBS = (
@@ -69,15 +71,28 @@ def test_an_unverified_or_missing_deb_is_refused(workspace, upstream, key, name,
     assert PASSWORD not in str(caught.value)
 
 
+def test_an_expired_key_is_reported_with_the_urls_that_were_tried(workspace, upstream, tmp_path):
+    if not subprocess.check_output(["apt-get", "--version"]).startswith(b"apt 2."):
+        pytest.skip("sqv accepts what was signed before the expiry")
+    key, own, newest = ExpiredKey(KEY, tmp_path / "gpg"), *(f"v{SUPPORTED[index]}/deb" for index in (0, -1))
+    repository = upstream.debs(own, "app 1 all", key=key)._replace(name="kubernetes")
+    upstream.put(f"{own}/Release.key", key.expired.encode())
+    with pytest.raises(QuorumError, match=f"E2428 .*{KEY.fingerprint()}.*{newest}/Release.key") as caught:
+        add_debs(workspace, repository, "app")
+    assert PASSWORD not in str(caught.value)
+    upstream.put(f"{newest}/Release.key", key.extended.encode())
+    assert add_debs(workspace, repository, "app").packages
+
+
 def test_a_key_is_downloaded_only_if_this_machines_keyring_lacks_it(workspace, upstream, monkeypatch):
     monkeypatch.setattr(systems, "KEYRINGS", upstream.root)
     repository = upstream.debs("debian")
     upstream.put("debian-archive-keyring.gpg", systems.openpgp.dearmor(OTHER_KEY.armored().encode()))
-    key = systems.signing_key(workspace, repository).read_bytes()
+    key = systems.signing_key(workspace, repository)[0].read_bytes()
     assert list(systems.openpgp.keys(key)) == [KEY.fingerprint()]
     upstream.put("debian-archive-keyring.gpg", systems.openpgp.dearmor(key))
     (upstream.root / "debian/Release.key").unlink()
-    assert systems.signing_key(workspace, repository).read_bytes() == key
+    assert systems.signing_key(workspace, repository)[0].read_bytes() == key
 
 
 @pytest.fixture

@@ -91,8 +91,8 @@ _ERROR_PREFIXES = ("E:", "dpkg: error", "W: GPG", "W: OpenPGP", "W: Failed to fe
 
 EXPIRED_KEY_FIX = (
     "add the Release.key of the newest Kubernetes minor version to your mirror, or set kube_package_key_url (for "
-    "containerd.io, kube_containerd_key_url) to an extended copy of the expired key. If there is none, use a mirror "
-    "that you sign yourself (docs/offline.md#signing-keys)"
+    "containerd.io, kube_containerd_key_url) to an extended copy of the expired key. If there is none, build a bundle "
+    "on Debian 13, or use a mirror that you sign yourself (docs/offline.md#signing-keys)"
 )
 _WRONG_KEY_FIX = (
     "the repository is not signed with the expected key: correct its URL, or the URL and fingerprint of its key"

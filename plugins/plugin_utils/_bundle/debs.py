@@ -18,7 +18,7 @@ from ...module_utils._distro import apt
 from ...module_utils._distro.package_manager import Package
 from . import systems
 from .manifest import File, System
-from .workspace import Workspace, pool_path, public_url, run, unavailable
+from .workspace import Workspace, pool_path, public_text, public_url, run, unavailable
 
 PROGRAMS = ("apt-get",)
 # All other settings of this machine are ignored, including its hooks and any that allow unsigned repositories.
@@ -41,9 +41,11 @@ class _Apt:
         for directory in ("etc/apt/sources.list.d", "var/lib/apt/lists/partial", "var/cache/apt/archives/partial"):
             (self.root / directory).mkdir(parents=True)
         (self.root / "status").touch()
+        self._key_warnings: list[str] = []
         for number, repository in enumerate(target.repositories):
-            key = str(systems.signing_key(workspace, repository))
-            text = apt.sources(repository).replace(apt.key_path(repository.name), key)
+            key, warnings = systems.signing_key(workspace, repository)
+            self._key_warnings += warnings
+            text = apt.sources(repository).replace(apt.key_path(repository.name), str(key))
             (self.root / f"etc/apt/sources.list.d/{number}.sources").write_text(text, encoding="utf-8")
         settings = {
             "Dir": self.root,
@@ -68,9 +70,12 @@ class _Apt:
     def run(self, *argv: str) -> str:
         result = run(argv, env={"APT_CONFIG": str(self.root / "apt.conf")}, cwd=self.root)
         if not result.ok:
-            unmet = "".join(result.stdout.partition(" unmet dependencies:")[1:])
-            reason = apt.apt_error(" ".join(argv[:2]), result).problem + unmet
-            fix = "check the packages, repositories and keys in the inventory, and kube_bundle_systems"
+            error = apt.apt_error(" ".join(argv[:2]), result)
+            if error.fix == apt.EXPIRED_KEY_FIX:
+                details = public_text(" ".join(self._key_warnings) or error.problem)
+                raise QuorumError("E2428", f"apt on this machine rejects an expired key. {details}", error.fix)
+            reason = error.problem + "".join(result.stdout.partition(" unmet dependencies:")[1:])
+            fix = "check the inventory's packages, repositories and keys, kube_bundle_systems and bundle_repositories"
             raise unavailable(f"the packages for {self._system.name}", reason, fix)
         return result.stdout
 

@@ -48,7 +48,8 @@ def add(workspace: Workspace, target: systems.Target) -> System:
 
 
 def _available(workspace: Workspace, repository: Repository, machine: str) -> Iterator[_Rpm]:
-    base, key = repository.uris[0].replace("$basearch", machine).rstrip("/"), systems.signing_key(workspace, repository)
+    base = repository.uris[0].replace("$basearch", machine).rstrip("/")
+    key, _warnings = systems.signing_key(workspace, repository)
     try:
         repomd = _read_xml(workspace, f"{base}/repodata/repomd.xml")
         primary = _attributes(repomd, "data[@type='primary']/{*}location")["href"]

@@ -81,15 +81,17 @@ def distribution_repositories(system: System, configured: Sequence[Repository] =
     return []
 
 
-def signing_key(workspace: Workspace, repository: Repository) -> Path:
-    """A file with only the pinned keys. They are downloaded unless this machine has the distribution's keyring."""
+def signing_key(workspace: Workspace, repository: Repository) -> tuple[Path, list[str]]:
+    """A file with only the pinned keys. They are downloaded unless this machine has the distribution's keyring.
+
+    The warnings are about their expiry. That matters only if this machine's verifier rejects them.
+    """
     keyring = KEYRINGS / f"{repository.name}-archive-keyring.gpg"
     installed = openpgp.armor(keyring.read_bytes()) if keyring.is_file() else ""
     try:
-        # Its warnings are about a key that will expire, which does not affect a finished bundle.
-        text, _warnings = signing_keys.renew(repository, installed, for_install=False, now=time.time())
+        text, warnings = signing_keys.renew(repository, installed, for_install=False, now=time.time())
     except QuorumError as error:
         raise unavailable(f"the packages of {public_url(repository.uris[0])}", error.problem, error.fix) from error
     path = workspace.directory() / "key.asc"
     path.write_text(text, encoding="ascii")
-    return path
+    return path, warnings

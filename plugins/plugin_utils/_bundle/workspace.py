@@ -97,10 +97,15 @@ def public_url(url: str) -> str:
     return f"{parts.scheme}://{parts.netloc.rpartition('@')[2]}{parts.path}"
 
 
+def public_text(text: str) -> str:
+    """The text without the secrets in its URLs."""
+    return _QUERY.sub(r"\1", redact(text))
+
+
 def unavailable(
     item: str, reason: str, fix: str = "check its source in the inventory, and this machine's network and proxy"
 ) -> QuorumError:
-    reason = log_lines.sanitized(_QUERY.sub(r"\1", redact(reason)), 700)
+    reason = log_lines.sanitized(public_text(reason), 700)
     return QuorumError("E2449", f"cannot add {item} to the bundle: {reason}", fix)
 
 
