@@ -17,6 +17,7 @@ from ..module_utils._core.module import Result
 from ..module_utils._distro.package_manager import Repository
 from ..plugin_utils._actions.controller_action import ControllerAction, read_inventory
 from ..plugin_utils._bundle import build, systems
+from ..plugin_utils._plan.downloads import ARCHITECTURES
 from ..plugin_utils._sources import manifest_files, packages, play_variables, role_variables
 from ..plugin_utils._sources.ansible_types import TaskVars
 
@@ -26,6 +27,7 @@ _REPOSITORY = {
     "uris": {"type": "list", "elements": "str", "required": True},
     "suites": {"type": "list", "elements": "str", "required": True},
     "components": {"type": "list", "elements": "str", "default": []},
+    "architectures": {"type": "list", "elements": "str", "default": [], "choices": list(ARCHITECTURES)},
     "key_url": {"type": "str", "required": True},
     "key_fingerprint": {"type": "str", "required": True},
 }
@@ -63,11 +65,19 @@ class ActionModule(ControllerAction):
     def _request(self, task_vars: TaskVars) -> build.Request:
         inventory = read_inventory(self, task_vars)
         roles = role_variables.Roles(play_variables.of_task(self._task, task_vars), self._templar, self._loader)
-        configured = [Repository(**entry) for entry in self.arguments["repositories"]]
         selected = systems.parse(inventory.strings("kube_bundle_systems"), inventory.text("kube_downloads_os_family"))
-        targets = [packages.target(inventory, roles, system, configured) for system in selected]
+        targets = [
+            packages.target(inventory, roles, system, self._repositories(system.architecture)) for system in selected
+        ]
         values = role_variables.cilium_values(inventory, roles)
         return build.Request(inventory, targets, manifest_files.contents(inventory), values)
+
+    def _repositories(self, architecture: str) -> list[Repository]:
+        return [
+            Repository(**{name: value for name, value in entry.items() if name != "architectures"})
+            for entry in self.arguments["repositories"]
+            if architecture in (entry["architectures"] or ARCHITECTURES)
+        ]
 
 
 @contextmanager

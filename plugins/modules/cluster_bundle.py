@@ -53,6 +53,14 @@ options:
         type: list
         elements: str
         default: []
+      architectures:
+        description:
+          - The architectures that the repository has, by default all.
+          - An architecture for which the distribution has no entry uses its public repositories.
+        type: list
+        elements: str
+        default: []
+        choices: [amd64, arm64]
       key_url:
         description: URL of the signing key.
         type: str
