@@ -1848,7 +1848,7 @@ Packages and images:
   E2428:
     title: A repository's signing key has expired
     explanation: >-
-      apt rejects the key, and no extended copy was found. The host's repositories were not changed. See
+      apt rejects the key, and no extended copy was found. The host's repositories, or an existing bundle, were not changed. See
       [signing keys](offline.md#signing-keys).
   W2429:
     title: The Kubernetes repository was skipped
@@ -1938,6 +1938,12 @@ Rollouts of host settings:
     explanation: >-
       In a custom resource or a ConfigMap, the key `image` need not name a container image, so the run continues without it.
       An image in `kube_bundle_images` is required.
+  W2468:
+    title: The bundle's images were not compared with kubeadm's
+    explanation: >-
+      `bundle.yml` runs the bundled kubeadm to list its images. That needs a system of the build machine's architecture in
+      `kube_bundle_systems`, and a `TMPDIR` without `noexec`. Without it, the bundle has the etcd, CoreDNS and pause images of
+      the newest patch release that the collection knows.
 
 Drains and maintenance:
   E2501:

@@ -34,13 +34,16 @@ OTHER_PACKAGES = ("openssl", "chrony", "restic", "ca-certificates", "nfs-common"
 def site(tmp_path, upstream, monkeypatch):
     """An inventory whose sources are all on the local server. Its Helm prints one image, and saves the values."""
     host, release = upstream.host, sources.release_of("1.37.3")
-    for name in (*registries.kubeadm_images(release), "cilium:1", "workload:1"):
+    for name in (*registries.kubeadm_images(release), "cilium:1", "workload:1", "pause:next"):
         upstream.image(*name.split(":"))
     rendered = f"{host}/rendered:1@{oci.digest(upstream.image('rendered', '1'))}"
     (tmp_path / "helm").write_text(f"#!/bin/sh\ncat > {tmp_path}/values.json\necho '  image: {rendered}'\n")
     helm = gzip.compress(oci.tar_of({"helm": tmp_path / "helm"}))
-    nodes = upstream.debs("nodes", *(f"{name} 1.37.3-1 amd64" for name in NODE_PACKAGES))
+    kubeadm = f"#!/bin/sh\necho {host}/pause:next\n"
+    nodes = upstream.debs("nodes", *(f"{name} 1.37.3-1 amd64" for name in NODE_PACKAGES), kubeadm=kubeadm)
     runtime = upstream.debs("runtime", "containerd.io 2.4.3-1 amd64")
+    app = {"apiVersion": "a.io/v1", "kind": "App", "metadata": {"name": "a"}, "spec": {"image": f"{host}/absent:1"}}
+    (tmp_path / "app.json").write_text(json.dumps(app))
     cilium, tag = {"image": {"override": f"{host}/cilium:1"}}, {"imageTag": registries.TAG}
     variables = {
         "ansible_ssh_executable": "/bin/false",
@@ -48,6 +51,7 @@ def site(tmp_path, upstream, monkeypatch):
         "kube_bundle_systems": ["ubuntu-24.04"],
         "kube_bundle_images": [f"{host}/workload:1"],
         "bundle_repositories": [upstream.debs("ubuntu", *(f"{name} 1 all" for name in OTHER_PACKAGES))._asdict()],
+        "kube_manifests": [str(tmp_path / "app.json")],
         "kube_package_repository": nodes.uris[0],
         "kube_containerd_repository": {"url": runtime.uris[0], "suite": "/"},
         "kube_host_packages": ["nfs-common"],
@@ -85,12 +89,14 @@ def test_the_bundle_has_everything_but_secrets_and_installs_a_controller(site, t
     checksum = offline_controller.printed_checksum(log)
     bundle = Bundle("cluster.tar", checksum)
     bundle.verify()
+    assert "W2467" in log
     assert PASSWORD not in log + (site / "cluster.tar").read_text("latin-1")
     assert not list(tmp_path.rglob("*quorum-bundle-*"))
     packages = {package.name for package in bundle.manifest.systems[0].packages}
     assert packages == {*NODE_PACKAGES, *OTHER_PACKAGES, "containerd.io"}
     images = {image.name.split("/")[1].partition(":")[0] for image in bundle.manifest.images}
     assert images > {"kube-apiserver", "pause", "cilium", "workload", "rendered@sha256"}
+    assert "next" in {image.name.rpartition(":")[2] for image in bundle.manifest.images}
     assert {"image", "rollOutPods"} < json.loads((tmp_path / "values.json").read_text())["operator"].keys()
 
     monkeypatch.delenv("ANSIBLE_CONFIG")
@@ -127,3 +133,20 @@ def test_an_interrupted_build_leaves_nothing(site, tmp_path):
             play.wait(60)
     wait_until(lambda: " ".join(map(str, tmp_path.rglob("*quorum-bundle-*"))), timeout=10, what="the cleanup")
     assert not (site / "cluster.tar").exists()
+
+
+def test_each_architecture_can_have_its_own_mirror(site, upstream):
+    variables = json.loads((site / "group_vars/all.json").read_text())
+    variables["kube_bundle_systems"].append("ubuntu-24.04-arm64")
+    upstream.debs("nodes", *(f"{name} 1.37.3-1 all" for name in NODE_PACKAGES))
+    upstream.debs("runtime", "containerd.io 2.4.3-1 all")
+    trees = {"amd64": "ubuntu", "arm64": "ubuntu-ports"}
+    variables["bundle_repositories"] = [
+        {**upstream.suite(tree, architecture, *OTHER_PACKAGES)._asdict(), "architectures": [architecture]}
+        for architecture, tree in trees.items()
+    ]
+    (site / "group_vars/all.json").write_text(json.dumps(variables))
+    run(PLAYBOOK, *ARGUMENTS)
+    systems = Bundle("cluster.tar").manifest.systems
+    sources = {system.architecture: one.source for system in systems for one in system.packages if one.name == "jq"}
+    assert {architecture: source.split("/")[3] for architecture, source in sources.items()} == trees

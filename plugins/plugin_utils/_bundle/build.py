@@ -16,7 +16,7 @@ from ...module_utils._pki import trust_store
 from .._inventory.model import Inventory
 from .._plan import container_runtime, downloads
 from .._plan import images as plan_images
-from . import controller, debs, files, images, rpms, writer
+from . import controller, debs, files, images, kubeadm, rpms, writer
 from .manifest import FORMAT, MANIFEST, Manifest
 from .systems import Target
 from .workspace import Workspace
@@ -42,6 +42,7 @@ def check(request: Request, path: Path) -> None:
     if missing := sorted({name for backend in backends for name in backend.PROGRAMS if not shutil.which(name)}):
         fix = "install what is missing, or build the bundle in a Debian or Ubuntu container"
         raise QuorumError("E2448", f"bundle.yml needs {', '.join(missing)} on this machine", fix)
+    images.check_version()
     if not path.parent.is_dir():
         raise QuorumError("E2448", f"the directory {path.parent} does not exist", "create it, or change kube_bundle")
     if path.exists() and not _is_replaceable(path):
@@ -96,7 +97,7 @@ def _collect(workspace: Workspace, request: Request) -> Manifest:
 
     manifests = [*request.manifests, files.network_manifest(workspace, inventory, request.cilium_values)]
     registries = images.Registries(downloads.mirrors(inventory), downloads.private_registries(inventory))
-    required = downloads.required_images(inventory, manifests)
+    required = [*downloads.required_images(inventory, manifests), *kubeadm.images(workspace, inventory, systems)]
     optional, uncertain = downloads.optional_images(inventory), downloads.uncertain_images(inventory, manifests)
     added_images = images.add(workspace, required, architectures, registries, optional, uncertain)
     return Manifest(

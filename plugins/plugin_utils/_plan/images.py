@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from ...module_utils._core import versions
+from ...module_utils._core import releases, versions
 from .._inventory.model import Inventory
 from . import dns, stacked_etcd
 from .model import Images, Versions
@@ -129,12 +129,37 @@ def all_images(inventory: Inventory) -> list[str]:
     return list(dict.fromkeys(images))
 
 
+def may_differ_from_kubeadm(inventory: Inventory) -> bool:
+    """Whether kubeadm may need more than `all_images`. It pulls its own pause image, whichever the runtime uses."""
+    version = versions.parse(inventory.text("kube_version"))
+    if version is None or version.line not in releases.READ or inventory.text("kube_sandbox_image"):
+        return True
+    is_candidate = versions.parse(releases.READ[version.line]) is None
+    return is_candidate or version > (versions.parse(versions.example(version.line)) or version)
+
+
+def kubeadm_configuration(inventory: Inventory) -> dict[str, object]:
+    """A ClusterConfiguration with only the fields that select images. kubeadm treats an empty string as unset."""
+    etcd = {
+        "imageRepository": _nested_text(inventory, _CONFIGURATION, "etcd.local.imageRepository"),
+        "imageTag": stacked_etcd.pin(inventory).tag,
+    }
+    coredns = {key: _nested_text(inventory, _CONFIGURATION, f"dns.{key}") for key in ("imageRepository", "imageTag")}
+    return {
+        "kind": "ClusterConfiguration",
+        "kubernetesVersion": component_versions(inventory)["kubernetes"],
+        "imageRepository": repository(inventory),
+        "dns": {**coredns, "disabled": dns.is_disabled(inventory)},
+        "etcd": {"external": {"endpoints": ["https://192.0.2.1:2379"]}} if inventory.etcd_hosts else {"local": etcd},
+    }
+
+
 def lookup_hints(inventory: Inventory) -> list[str]:
     """Where to look up the images that `all_images` lacks because their version is unknown."""
     plugin, kubernetes = inventory.text("kube_network_plugin"), inventory.text("kube_version")
     calico, cilium = inventory.text("kube_calico_version"), inventory.text("kube_cilium_version")
     hints = []
-    if not required_images(inventory)["worker"]:
+    if may_differ_from_kubeadm(inventory):
         hints.append(f"Kubernetes {kubernetes}: kubeadm config images list --kubernetes-version {kubernetes}")
     if plugin == "calico" and calico.rpartition(".")[0] not in _CALICO_NODE_IMAGES:
         hints.append(f"Calico {calico}: see the images in its manifest")

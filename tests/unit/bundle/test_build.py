@@ -3,6 +3,7 @@
 """The parts of a build that need no other program. tests/bundle has those with skopeo, apt, rpm and pip."""
 
 import time
+from contextlib import nullcontext
 
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
@@ -71,6 +72,15 @@ def test_all_missing_programs_are_named(tmp_path, monkeypatch):
     targets = [systems.Target(system, [], []) for system in systems.parse([], "debian")]
     with pytest.raises(QuorumError, match="needs apt-get, skopeo on"):
         build.check(build.Request(world().inventory, targets, [], {}), tmp_path / "cluster.tar")
+
+
+@pytest.mark.parametrize(("version", "is_refused"), [("1.4.1", True), ("1.6.0", False), ("1.18.0-dev", False)])
+def test_an_old_skopeo_is_refused_before_any_download(tmp_path, monkeypatch, version, is_refused):
+    (tmp_path / "skopeo").write_text(f"#!/bin/sh\necho skopeo version {version}\n")
+    (tmp_path / "skopeo").chmod(0o755)
+    monkeypatch.setenv("PATH", str(tmp_path))
+    with pytest.raises(QuorumError, match=f"E2448.*{version}") if is_refused else nullcontext():
+        build.check(build.Request(world().inventory, [], [], {}), tmp_path / "cluster.tar")
 
 
 def test_a_wrong_checksum_leaves_the_previous_bundle_and_nothing_else(tmp_path):

@@ -132,6 +132,14 @@ def test_an_image_outside_a_pod_spec_is_delivered_only_if_the_bundle_has_it(tmp_
     assert [warning[:5] for warning in warnings] == codes
 
 
+def test_hosts_receive_the_images_that_only_kubeadm_knew(tmp_path):
+    made = behind_a_vip()
+    names = {f"registry.k8s.io/{name}:next" for name in ("etcd", "coredns/coredns", "pause")}
+    bundle = make_bundle(tmp_path, made.inventory.text("kube_version"), images=[(name, name) for name in names])
+    needs, _warnings = check(made, bundle.path)
+    assert [names - set(needs[host]["images"]) for host in ("cp1", "w1")] == [set(), {"registry.k8s.io/etcd:next"}]
+
+
 def test_the_plan_groups_the_hosts_that_the_run_may_change(path):
     made = deployed().set("kube_bundle", str(path))
     made.delegates = frozenset({"cp1"})

@@ -105,6 +105,12 @@ def test_unknown_downloads_are_reported() -> None:
     assert "Cilium 1.21.0: see the images in the default values of its chart" in images.lookup_hints(made.inventory)
 
 
+@pytest.mark.parametrize(("name", "value"), [("kube_version", "1.37.99"), ("kube_sandbox_image", "a.io/pause:1")])
+def test_kubeadm_may_have_images_that_are_not_listed(name: str, value: str) -> None:
+    (hint,) = images.lookup_hints(world().set(name, value).inventory)
+    assert "kubeadm config images list" in hint
+
+
 def test_manifests_of_add_ons_come_from_their_mirror() -> None:
     made = world().set("kube_addons", ["load-balancer"]).set("kube_addons_mirror", "https://mirror.example.com")
     found = {file.url: file.sha256 for file in downloads.files(made.inventory)}
