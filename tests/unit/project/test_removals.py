@@ -50,6 +50,8 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
         "plugin_utils/_bundle/debs.py add: shutil.rmtree",
         "plugin_utils/_bundle/images.py _copy_platform: shutil.rmtree",
         "plugin_utils/_bundle/images.py _source: write_text",
+        "plugin_utils/_bundle/kubeadm.py _extract: unlink",
+        "plugin_utils/_bundle/kubeadm.py images: write_text",
         "plugin_utils/_bundle/systems.py signing_key: write_text",
         "plugin_utils/_bundle/workspace.py Workspace.move: shutil.move",
         "plugin_utils/_bundle/writer.py pack: unlink",
