@@ -266,7 +266,7 @@ CNI plugins and add-ons:
     explanation: The chart accepts them, but they do not work with the rest of the cluster's configuration.
   W0455:
     title: The Cilium values contradict the inventory
-    explanation: They override the pod CIDR or the API endpoint that the role would set.
+    explanation: They override or do not match the pod CIDR or the API endpoint that the role would set.
   E0456:
     title: Unknown Calico IP autodetection method
     explanation: Calico takes a method such as `interface=eth1`, not a bare interface name.

@@ -30,6 +30,7 @@ MIN_MTU = {4: 576, 6: 1280}  # RFC 791, RFC 8200
 _LEADER_ELECTION_DEFAULTS = {"leaseDuration": 15.0, "renewDeadline": 10.0, "retryPeriod": 2.0}
 _RETRY_JITTER = 1.2
 
+_PROXY_VARIABLES = ("kube_http_proxy", "kube_https_proxy")
 _NO_PROXY_ENTRY = re.compile(r"\*|(\*?\.)?(?![0-9.]+$)[\w-]+(\.[\w-]+)*(:[0-9]+)?")  # "*" or a domain
 
 _URL_VARIABLES = (
@@ -138,7 +139,7 @@ def check_mirrors(inventory: Inventory) -> Iterator[Finding]:
 
 
 def _suggested_mirrors(registry: str, urls: object) -> str:
-    key = corrected(registry, _is_registry)
+    key = "_default" if registry == "*" else corrected(registry, _is_registry)  # "*" is the spelling of k3s and RKE2
     listed = urls if isinstance(urls, list) else [urls]
     found = [_suggested_url(url, "https") if isinstance(url, str) else "" for url in listed]
     return f"{{{key}: [{', '.join(found)}]}}" if key and found and all(found) else ""
@@ -194,7 +195,7 @@ def _suggested_url(text: str, scheme: str) -> str:
 
 def check_proxies(inventory: Inventory) -> Iterator[Finding]:
     """Check that the proxies have http or https URLs."""
-    for name in ("kube_http_proxy", "kube_https_proxy"):
+    for name in _PROXY_VARIABLES:
         for host in inventory.holders(name):
             if inventory.text(name, host) and not is_url(inventory.text(name, host)):
                 found = _suggested_url(inventory.text(name, host), "http")
@@ -212,6 +213,9 @@ def check_no_proxy(inventory: Inventory) -> Iterator[Finding]:
                 yield about(
                     inventory, "W0944", name, "is not a domain, IP address or CIDR", fix, host=host, observed=show(part)
                 )
+            elif part.startswith("*.") and any(inventory.text(one, host) for one in _PROXY_VARIABLES):
+                problem, fix = "is ignored when packages and files are downloaded", f"use {part[1:]} without the *"
+                yield about(inventory, "W0944", name, problem, fix, host=host, observed=show(part))
 
 
 def check_leader_election(inventory: Inventory) -> Iterator[Finding]:

@@ -277,7 +277,9 @@ def check_unique_identity(context: Context) -> Iterator[Finding]:
     machine_ids = ((host, facts.machine["machine_id"]) for host, facts in context.found(nodes) if facts.machine)
     for host, other, machine_id in duplicates(machine_ids):
         problem = f"both have the machine ID {show(machine_id)}"
-        fix = "remove /etc/machine-id and run systemd-machine-id-setup on one of the two hosts"
+        fix = (
+            "on one of the two, remove /etc/machine-id and /var/lib/dbus/machine-id, then run systemd-machine-id-setup"
+        )
         yield Finding("W0217", f"{other} and {host}", "", problem, fix)
 
 

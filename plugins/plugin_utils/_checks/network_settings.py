@@ -9,7 +9,7 @@ import re
 from collections.abc import Iterator
 
 from ...module_utils._core import versions
-from .._inventory.model import Inventory, parse_networks
+from .._inventory.model import Inventory, IPNetwork, parse_networks
 from .._inventory.variables import default_of
 from .._plan import endpoint
 from .._plan.cni_takeover import as_text, cilium_value, has_kube_proxy
@@ -43,6 +43,8 @@ _REMOVED_VALUES = {
     "ciliumEndpointSlice.sliceMode": 18,
     "enableCiliumEndpointSlice": 18,
 }
+_POOL = "ipam.operator.clusterPoolIPv{}PodCIDRList"
+_MASK_VARIABLES = {4: "kube_node_cidr_mask", 6: "kube_node_cidr_mask_ipv6"}
 _BOOLEAN_REPLACEMENT_SINCE = 16
 _AUTODETECTION = re.compile(r"first-found|kubernetes-internal-ip|(can-reach|interface|skip-interface|cidr)=\S.*")
 
@@ -77,6 +79,8 @@ def check_cilium_values(inventory: Inventory) -> Iterator[Finding]:
             _check_kube_proxy_replacement,
             _check_api_address,
             _check_pod_cidrs,
+            _check_unused_pool,
+            _check_native_routing_cidr,
         ):
             yield from check(inventory)
 
@@ -89,6 +93,10 @@ def _finding(inventory: Inventory, code: str, path: str, problem: str, fix: str)
 
 def _pod_cidrs(inventory: Inventory) -> dict[int, str]:
     return {network.version: str(network) for network in inventory.pod_networks()}
+
+
+def _networks(inventory: Inventory, path: str) -> list[IPNetwork]:
+    return list(parse_networks(as_text(cilium_value(inventory, path, "")).replace(" ", ",")))
 
 
 def _check_rejected_values(inventory: Inventory) -> Iterator[Finding]:
@@ -155,8 +163,8 @@ def _check_pod_cidrs(inventory: Inventory) -> Iterator[Finding]:
         if cilium_value(inventory, path, family in cidrs) != (family in cidrs):
             yield _finding(inventory, "W0455", path, "contradicts kube_pod_subnet", "delete this value")
     for family, cidr in cidrs.items() if cilium_value(inventory, "ipam.mode") == "cluster-pool" else ():
-        path = f"ipam.operator.clusterPoolIPv{family}PodCIDRList"
-        pools = parse_networks(as_text(cilium_value(inventory, path, "")).replace(" ", ","))
+        path = _POOL.format(family)
+        pools = _networks(inventory, path)
         pod_cidr = parse_networks(cidr)[0]
         if not pools or any(
             pool.network_address not in pod_cidr or pool.prefixlen < pod_cidr.prefixlen for pool in pools
@@ -164,6 +172,32 @@ def _check_pod_cidrs(inventory: Inventory) -> Iterator[Finding]:
             problem = "assigns pod IPs outside kube_pod_subnet, so they may overlap with host or Service addresses"
             fix = f"before you build the cluster, add {path}: [{cidr}]"
             yield _finding(inventory, "W0455", "ipam.mode", problem, fix)
+
+
+def _check_unused_pool(inventory: Inventory) -> Iterator[Finding]:
+    if cilium_value(inventory, "ipam.mode", "kubernetes") != "kubernetes":
+        return
+    problem = "has no effect, because ipam.mode is kubernetes"
+    for family, cidr in _pod_cidrs(inventory).items():
+        fix = "delete this value; before you build the cluster, {} can be changed instead"
+        if _networks(inventory, _POOL.format(family)) not in ([], list(parse_networks(cidr))):
+            yield _finding(inventory, "W0455", _POOL.format(family), problem, fix.format("kube_pod_subnet"))
+        path, name = f"ipam.operator.clusterPoolIPv{family}MaskSize", _MASK_VARIABLES[family]
+        if as_text(cilium_value(inventory, path, "")) not in ("", str(inventory.number(name))):
+            yield _finding(inventory, "W0455", path, problem, fix.format(name))
+
+
+def _check_native_routing_cidr(inventory: Inventory) -> Iterator[Finding]:
+    mode = cilium_value(inventory, "ipam.mode", "kubernetes")
+    if cilium_value(inventory, "routingMode") != "native" or mode not in ("kubernetes", "cluster-pool"):
+        return
+    for family, cidr in _pod_cidrs(inventory).items():
+        path = f"ipv{family}NativeRoutingCIDR"
+        pools = _networks(inventory, _POOL.format(family)) if mode == "cluster-pool" else parse_networks(cidr)
+        for native in _networks(inventory, path):
+            if any(pool.network_address not in native or pool.prefixlen < native.prefixlen for pool in pools):
+                problem = "does not contain all pod IPs, so traffic between pods can be masqueraded"
+                yield _finding(inventory, "W0455", path, problem, f"use {cidr} (kube_pod_subnet) or a wider CIDR")
 
 
 RULES = (

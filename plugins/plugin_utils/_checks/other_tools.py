@@ -7,6 +7,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
+from ...module_utils._core.paths import ETCD_DATA
 from .._inventory.model import Inventory, parse_networks
 from .._inventory.other_tools import (
     UNAMBIGUOUS_IMMUTABLE,
@@ -106,6 +107,8 @@ def _finding(inventory: Inventory, host: str, setting: Setting) -> Finding:
         fix = f"set {variable}: '{{{{ {name} }}}}' in group_vars/all"
     elif variable in UNAMBIGUOUS_IMMUTABLE:
         fix = f"set {variable}: {setting.value}"
+    elif variable == "kube_etcd_data_directory" and not inventory.etcd_hosts:
+        fix = f"mount the disk at {ETCD_DATA} and delete the variable, because only external etcd has that setting"
     if variable == "kube_api_endpoint":
         fix += ", or kube_api_vip if it is a virtual IP for the hosts in load_balancer"
     if not has_kube_prefix:

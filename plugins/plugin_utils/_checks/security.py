@@ -105,7 +105,9 @@ def check_issuers(inventory: Inventory) -> Iterator[Finding]:
         yield about(inventory, "E0751", OIDC, f"has {len(issuers)} issuers", f"list at most {MAX_ISSUERS}", observed="")
         return
     for item, entry in issuers.items():
-        for problem, fix in records.problems(entry, _ISSUER_FIELDS):
+        # Templates yield "" for an unset value, and the generated configuration omits these keys.
+        unset = {key: None for key, field in _ISSUER_FIELDS.items() if field.nullable and entry.get(key) == ""}
+        for problem, fix in records.problems({**entry, **unset}, _ISSUER_FIELDS):
             yield about(inventory, "E0751", OIDC, problem, fix, observed=item)
     default_issuer = f"https://kubernetes.default.svc.{inventory.text('kube_dns_domain')}"
     urls = [("the service account issuer", hardening.user_flag(inventory, "service-account-issuer") or default_issuer)]

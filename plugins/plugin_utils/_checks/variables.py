@@ -28,6 +28,10 @@ _ROLE_PREFIXES = ("kube_packages_",)  # variables of the kube_packages role
 # Advice for users who set a cluster-wide variable differently on purpose.
 _ADVICE_IF_DIFFERENT = {
     "kube_kubelet_config": "for single hosts or groups, use kube_node_kubelet_config; otherwise ",
+    "kube_flannel_interface": (
+        "if the interface names differ, remove it: flannel then uses the interface of each host's kube_node_ip;"
+        " otherwise "
+    ),
     **dict.fromkeys(
         ("kube_cluster_name", "kube_api_endpoint", "kube_api_vip", "kube_dns_domain", *CIDR_VARIABLES),
         "if these are several clusters, use one inventory for each cluster; otherwise ",

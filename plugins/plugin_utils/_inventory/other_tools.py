@@ -93,6 +93,12 @@ _API_ARGS = "kube_apiserver_extra_args"
 _IN_CONTAINERD_CONFIG = "in kube_containerd_config"
 
 FEATURES: dict[str, str] = {
+    "containerd_download_url runc_download_url": "mirror the package containerd.io, and set kube_containerd_repository",
+    "kubeadm_download_url kubelet_download_url kubectl_download_url crictl_download_url cni_download_url": (
+        "mirror the Kubernetes packages, and set kube_package_repository"
+    ),
+    "etcd_download_url": "set kube_etcd_archive_url",
+    "cri_dockerd_download_url": "set kube_cri_dockerd_archive_url",
     "kubernetes_audit kubernetes_audit_webhook audit_log_path audit_log_max* audit_policy_* audit_webhook_*": (
         f"use kube_audit and kube_audit_policy, and put other audit flags into {_API_ARGS}"
     ),
@@ -182,7 +188,8 @@ FEATURES: dict[str, str] = {
     ),
     "flannel_backend_type flannel_vxlan_*": "use kube_network_manifests for anything but flannel's default VXLAN",
     "flannel_interface_regexp": "set kube_flannel_interface",
-    "metallb_config": "set kube_load_balancer_addresses",
+    "metallb_config metallb_ip_range metal_lb_ip_range": "set kube_load_balancer_addresses",
+    "calico*_download_url cilium*_download_url helm_download_url": "set the download URLs, as in docs/offline.md",
     "files_repo gcr_image_repo quay_image_repo docker_image_repo github_image_repo": (
         "set kube_registry_mirrors and the download URLs, as in docs/offline.md"
     ),

@@ -94,6 +94,20 @@ WRONG = [
         "kube_http_proxy",
         "is not an http or https URL. Fix: set it to http://proxy.example.com:3128",
     ),
+    Case(
+        "W0944",
+        both(value("kube_http_proxy", "http://proxy.example.com:3128"), value("kube_no_proxy", "*.corp.example")),
+        "kube_no_proxy",
+        ".corp.example without",
+        fix=value("kube_no_proxy", ".corp.example"),
+    ),
+    Case(
+        "E0825",
+        value("kube_registry_mirrors", {"*": ["https://mirror.example.com"]}),
+        "kube_registry_mirrors",
+        "{_default: [https://mirror.example.com]}",
+        fix=value("kube_registry_mirrors", {"_default": ["https://mirror.example.com"]}),
+    ),
     Case("W0944", value("kube_no_proxy", "10.0.*,a.example.com", "w1"), "w1 kube_no_proxy", "'10.0.*'"),
     Case("E0849", value("kube_https_proxy", "socks5://me:hunter2@proxy:1080", "w1"), "w1 kube_https_proxy", "(hidden)"),
     Case(

@@ -52,6 +52,10 @@ WRONG = [
     wrong("W0455", "k8sServicePort: 7445", {"k8sServiceHost": "api.example.com", "k8sServicePort": 7445}),
     wrong("W0455", "clusterPoolIPv4PodCIDRList: [10.244.0.0/16]", {"ipam": {"mode": "cluster-pool"}}),
     wrong("W0455", "outside kube_pod_subnet", pool("10.244.0.0/17", "10.0.0.0/8")),
+    wrong("W0455", "has no effect", {"ipam": {"operator": {"clusterPoolIPv4PodCIDRList": ["10.42.0.0/16"]}}}),
+    wrong("W0455", "kube_node_cidr_mask", {"ipam": {"operator": {"clusterPoolIPv4MaskSize": 26}}}),
+    wrong("W0455", "does not contain", {"routingMode": "native", "ipv4NativeRoutingCIDR": "10.200.0.0/16"}),
+    wrong("W0455", "10.244.0.0/17", {"routingMode": "native", "ipv4NativeRoutingCIDR": "10.244.0.0/17"}),
     wrong("W0455", "ipv6.enabled: true", {"ipv6": {"enabled": True}}),
     Case(
         "E0456",
@@ -67,6 +71,15 @@ WRONG = [
 ]
 
 RIGHT = {
+    "native routing in a wider CIDR": lambda: on_cilium().set(
+        VALUES, {"routingMode": "native", "ipv4NativeRoutingCIDR": "10.0.0.0/8"}
+    ),
+    "native routing for a cluster pool that is part of the pod CIDR": lambda: on_cilium().set(
+        VALUES, {**pool("10.244.0.0/17"), "routingMode": "native", "ipv4NativeRoutingCIDR": "10.244.0.0/17"}
+    ),
+    "an unused cluster pool that equals the pod CIDR": lambda: on_cilium().set(
+        VALUES, {"ipam": {"operator": {"clusterPoolIPv4PodCIDRList": ["10.244.0.0/16"]}}}
+    ),
     "native routing with its CIDR": lambda: on_cilium().set(
         VALUES, {"routingMode": "native", "ipv4NativeRoutingCIDR": "10.244.0.0/16"}
     ),

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Callable
 
 from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import Case, both, changed, value
-from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import with_endpoint
+from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import external_etcd, with_endpoint
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, behind_a_vip, world
 
 BALANCER = {"address": "10.0.0.100", "port": 8383}
@@ -74,11 +74,21 @@ WRONG = [
             ("remove_anonymous_access", True, "kube_hardening"),
             ("flannel_backend_type", "wireguard", "VXLAN"),
             ("ntp_servers", ["ntp.example.com"], "chrony"),
+            ("containerd_download_url", "https://m.example.com/c.tar.gz", "kube_containerd_repository"),
+            ("runc_download_url", "https://m.example.com/runc", "kube_containerd_repository"),
+            ("kubeadm_download_url", "https://m.example.com/kubeadm", "kube_package_repository"),
+            ("kubelet_download_url", "https://m.example.com/kubelet", "kube_package_repository"),
+            ("etcd_download_url", "https://m.example.com/etcd.tar.gz", "kube_etcd_archive_url"),
+            ("calico_crds_download_url", "https://m.example.com/crds.tar.gz", "offline.md"),
+            ("metal_lb_ip_range", "10.0.0.80-10.0.0.90", "kube_load_balancer_addresses"),
         )
     ),
+    Case("W0925", value("etcd_data_dir", "/data/etcd"), "etcd_data_dir", "mount the disk at /var/lib/etcd"),
+    Case("W0925", value("etcd_data_dir", "/data/etcd"), "etcd_data_dir", "to kube_etcd_data_directory", external_etcd),
 ]
 
 RIGHT: dict[str, Callable[[], World]] = {
+    "a download of another application": lambda: world().set("grafana_download_url", "https://m.example.com/g.deb"),
     "kubespray's settings that hold here too": lambda: (
         world().set("drain_nodes", True).set("flannel_backend_type", "vxlan")
     ),

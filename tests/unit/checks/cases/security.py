@@ -107,6 +107,9 @@ WRONG = [
 ]
 
 RIGHT = {
+    "an issuer whose optional keys are empty": lambda: world().set(
+        OIDC, [{**ISSUER, "ca": "", "groups_claim": "", "required_claims": ""}]
+    ),
     "an audit policy with empty keys": lambda: hardened().set(
         POLICY,
         {

@@ -276,6 +276,13 @@ WRONG = [
     ),
     Case(
         "E0909",
+        both(value("kube_flannel_interface", "eth0"), value("kube_flannel_interface", "eno1", "cp1")),
+        "kube_flannel_interface",
+        "kube_node_ip",
+        fix=lambda made: made.unset("kube_flannel_interface"),
+    ),
+    Case(
+        "E0909",
         value(KUBELET, {"maxPods": 50}, "w2"),
         KUBELET,
         "kube_node_kubelet_config",
