@@ -63,7 +63,7 @@ pulled:
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils._core.errors import QuorumError
+from ..module_utils._core.module import Result, finish
 from ..module_utils._core.runner import SubprocessRunner
 from ..module_utils._host import options
 from ..module_utils._runtime.pulls import pull_missing
@@ -71,11 +71,12 @@ from ..module_utils._runtime.pulls import pull_missing
 
 def main() -> None:
     module = AnsibleModule(argument_spec=options.IMAGES, supports_check_mode=True)
-    try:
+
+    def pull() -> Result:
         pulled = pull_missing(SubprocessRunner(), module.params, module.check_mode)
-    except QuorumError as error:
-        module.fail_json(msg=str(error))
-    module.exit_json(changed=bool(pulled), pulled=pulled)
+        return {"changed": bool(pulled), "pulled": pulled}
+
+    finish(module, pull)
 
 
 if __name__ == "__main__":

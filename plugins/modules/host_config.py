@@ -186,6 +186,7 @@ services:
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils._core.errors import QuorumError
+from ..module_utils._core.module import Result, finish
 from ..module_utils._core.runner import SubprocessRunner
 from ..module_utils._host import options
 from ..module_utils._host.configuration import HostConfig, configure
@@ -199,11 +200,15 @@ def main() -> None:
         supports_check_mode=True,
     )
     host = HostConfig(SubprocessRunner(), KernelView(), module.check_mode, around_reload=haproxy.around_reload)
-    try:
-        configure(host, module.params)
-    except QuorumError as error:
-        module.fail_json(msg=str(error), changes=host.changes)
-    module.exit_json(changed=bool(host.changes), changes=host.changes, services=host.services, diff=host.diff)
+
+    def apply() -> Result:
+        try:
+            configure(host, module.params)
+        except QuorumError as error:
+            return {"failed": True, "code": error.code, "msg": str(error), "changes": host.changes}
+        return {"changed": bool(host.changes), "changes": host.changes, "services": host.services, "diff": host.diff}
+
+    finish(module, apply)
 
 
 if __name__ == "__main__":

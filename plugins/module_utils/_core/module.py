@@ -5,9 +5,12 @@
 
 from __future__ import annotations
 
+import errno
 from collections.abc import Mapping, Sequence
 from typing import Any, Callable, Protocol, cast
 
+from . import full_disk
+from .disk import Disk
 from .errors import QuorumError
 
 Json = dict[str, Any]
@@ -48,15 +51,29 @@ def warn(warning: str) -> None:
 
 
 def finish(module: Reporter, work: Callable[[], Mapping[str, object]]) -> None:
-    """Call `work` and exit the module with its result; a QuorumError becomes the failure message and its code."""
+    """Call `work` and exit the module with its result; a QuorumError becomes the failure message and its code.
+
+    Every failure message also names the file systems that are full.
+    """
     _deferred_warnings.clear()
     try:
-        result = dict(work())
+        result = _result_of(work)
     except QuorumError as error:
         for warning in _deferred_warnings:
             module.warn(warning)
-        module.fail_json(msg=str(error), code=error.code)
+        module.fail_json(msg=full_disk.explain(str(error), Disk()), code=error.code)
     else:
         for warning in (*_deferred_warnings, *cast("Sequence[str]", result.pop("warnings", ()))):
             module.warn(warning)
+        if result.get("failed") and "msg" in result:
+            result["msg"] = full_disk.explain(str(result["msg"]), Disk())
         module.exit_json(**result)
+
+
+def _result_of(work: Callable[[], Mapping[str, object]]) -> Result:
+    try:
+        return dict(work())
+    except OSError as error:
+        if error.errno not in (errno.ENOSPC, errno.EDQUOT):
+            raise
+        raise QuorumError("E2472", f"cannot write {error.filename or 'a file'}: {error.strerror}") from error
