@@ -634,7 +634,7 @@ Networking, components and operating system:
     explanation: Another process listens on a port that a cluster component needs.
   E0821:
     title: A file system has too little free space
-    explanation: Container images, the kubelet or etcd would fill it.
+    explanation: Packages, container images, the kubelet or etcd would fill it, or the kubelet would evict pods.
   W0823:
     title: A host has static pods that kubeadm did not create
     explanation: The kubelet runs every manifest in /etc/kubernetes/manifests. The playbooks leave these alone.
@@ -729,7 +729,7 @@ Networking, components and operating system:
     explanation: The component starts, but the flag does not have the intended effect.
   W0858:
     title: The kubelet root directory is not /var/lib/kubelet
-    explanation: This collection checks free space and cleans up only there. Mount the disk at /var/lib/kubelet instead.
+    explanation: This collection cleans up only there. Mount the disk at /var/lib/kubelet instead.
   W0859:
     title: A file URL ends with a slash
     explanation: Most servers treat it as a directory and do not return the file.
@@ -756,6 +756,14 @@ Networking, components and operating system:
   E0892:
     title: A node has no /dev/kmsg
     explanation: The kubelet reads OOM kills from this device, and exits without it. LXC containers lack it by default.
+  W0894:
+    title: A node runs without its data disk
+    explanation: >-
+      fstab or a mount unit lists the disk, but the node's services use the directory below the mount point. Mounting the disk
+      hides those files, so drain the node and stop the services first.
+  W0895:
+    title: A download may fill a file system
+    explanation: The sizes are estimates. The run continues, because it may be a repair, or may download less.
 
 Variables and their values:
   E0901:
@@ -939,8 +947,8 @@ The existing cluster:
     title: The control plane nodes belong to different clusters
     explanation: One of them may have lost its data and started an empty cluster. Find out which data you need before you reset a host.
   E1032:
-    title: The etcd data disk is not mounted
-    explanation: fstab or a mount unit lists it. Without it, etcd would start with an empty data directory.
+    title: A data disk is not mounted
+    explanation: fstab or a mount unit lists it. Without it, etcd, the kubelet or containerd would start with an empty data directory.
   W1033:
     title: An etcd member has lost its data and rejoins
     explanation: The run removes the member and adds it again, provided that the other members have quorum.

@@ -304,6 +304,10 @@ plan:
         baseline: {type: list, elements: str, description: "The steps of host_baseline that the host needs."}
         firewall: {type: dict, description: "Options of host_firewall, empty unless the host has a firewall to open."}
         runtimes: {type: dict, description: "containerd's tables of additional runtimes, by name."}
+        containerd_directories: {type: dict, description: "containerd's current C(root) and C(state), unless they are
+          the defaults."}
+        mount_guards: {type: list, elements: dict, description: "Drop-ins that require the data disks, as files for
+          host_config."}
         kubelet_patch: {type: dict, description: "Kubelet settings that override those of the cluster."}
         kubelet_files:
           type: dict

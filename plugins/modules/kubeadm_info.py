@@ -197,7 +197,8 @@ host:
     disk:
       description: >-
         C(free_mib), C(available_mib), C(total_mib), C(inodes), C(free_inodes) and C(read_only) for each path in
-        O(paths).
+        O(paths), with its C(device) and C(real_path). The default directories of the kubelet and the container
+        runtime stand for those that the host uses.
       type: dict
     unmounted:
       description: Mount points in C(/etc/fstab) or in mount units where nothing is mounted.

@@ -97,7 +97,8 @@ def reset(params: Params, check_mode: bool, runner: Runner, disk: Disk, long_com
         cleanup.reset(runner, disk, long_command, leftovers, params["timeout"])
     host = HostConfig(runner, KernelView(disk.path("/")), check_mode)
     host.remove_files([disk.path(paths.KUBELET_PERMISSIONS)])
-    for path in (kubelet_patch.PATH, kubelet_shutdown.MASK, kubelet_shutdown.KUBELET_DROP_IN):
+    mount_guards = (paths.KUBELET_MOUNTS, paths.CONTAINERD_MOUNTS)
+    for path in (kubelet_patch.PATH, kubelet_shutdown.MASK, kubelet_shutdown.KUBELET_DROP_IN, *mount_guards):
         host.remove_files([disk.path(path)])
         if not check_mode and disk.path(path) in host.touched_paths:
             disk.remove_if_empty(os.path.dirname(path))

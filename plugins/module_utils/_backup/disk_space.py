@@ -14,7 +14,7 @@ from .._core.disk import Disk
 from .._core.errors import QuorumError
 from .._etcd import data_directory, snapshots
 from .._etcd.snapshots import MIB
-from .._kubeadm import disk_limits
+from .._kubeadm import data_directories, disk_limits
 
 #: Snapshots that take a smaller share of a file system are not what fills it.
 NEGLIGIBLE_PERCENT = 1
@@ -66,6 +66,7 @@ def measure(disk: Disk, directory: str) -> Space:
         return os.path.isdir(disk.path(path)) and os.stat(disk.path(path)).st_dev == os.stat(directory).st_dev
 
     usage, limits = shutil.disk_usage(directory), disk_limits.configured_thresholds(disk.read(paths.KUBELET_CONFIG))
-    shared = filter(is_shared_with, disk_limits.SIGNALS)
+    moved = data_directories.relocated(disk)
+    shared = (path for path in disk_limits.SIGNALS if is_shared_with(moved.get(path, path)))
     eviction = max((disk_limits.threshold_mib(limits, path, usage.total / MIB) for path in shared), default=0)
     return Space(directory, usage.total, usage.free, int(eviction * MIB), is_shared_with(data_directory.of_host(disk)))

@@ -30,6 +30,10 @@ class Disk:
         """The path with the root directory prepended."""
         return os.path.join(self._root, path.lstrip("/"))
 
+    def resolve(self, path: str) -> str:
+        """The path without symbolic links. It need not exist."""
+        return os.path.join("/", os.path.realpath(self.path(path)).removeprefix(os.path.realpath(self._root)))
+
     def exists(self, path: str) -> bool:
         """Whether the path exists. A broken symbolic link counts."""
         return os.path.lexists(self.path(path))

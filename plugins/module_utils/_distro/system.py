@@ -71,8 +71,11 @@ class DiskSpace(TypedDict):
     """The capacity of a file system. `inodes` is 0 if their number is unlimited.
 
     `free_mib` includes the blocks reserved for root. `available_mib` excludes them, as the kubelet does.
+    `real_path` is the directory that was measured, without symbolic links. `device` identifies the file system.
     """
 
+    real_path: str
+    device: int
     free_mib: int
     available_mib: int
     total_mib: int
@@ -130,14 +133,16 @@ def disk_space(paths: Sequence[str], disk: Disk) -> dict[str, DiskSpace]:
     """The file system of each path, or of its nearest existing parent."""
     space: dict[str, DiskSpace] = {}
     for path in paths:
-        real_path = disk.path(path)
+        real_path = os.path.realpath(disk.path(path))
         while not os.path.exists(real_path) and real_path != os.path.dirname(real_path):
             real_path = os.path.dirname(real_path)
         try:
-            status = os.statvfs(real_path)
+            status, device = os.statvfs(real_path), os.stat(real_path).st_dev
         except OSError:
             continue
         space[path] = {
+            "real_path": disk.resolve(path),
+            "device": device,
             "free_mib": status.f_bfree * status.f_frsize // MIB,
             "available_mib": status.f_bavail * status.f_frsize // MIB,
             "total_mib": status.f_blocks * status.f_frsize // MIB,

@@ -12,7 +12,7 @@ from .._distro import os_family
 from .._distro.package_manager import HEADER
 from .._host.runtime import CONTAINERD
 from .._network.balancer_files import HAPROXY, KEEPALIVED
-from .._runtime import containerd_edits
+from .._runtime import containerd_edits, directories
 from .model import ExistingSetup, HaproxySection
 
 CNI_DIRECTORY = "/etc/cni/net.d"
@@ -48,6 +48,7 @@ def read(disk: Disk) -> ExistingSetup:
         containerd_edits=containerd_edits.manual_settings(containerd_config),
         network_managers=[name for name, path in _NETWORK_MANAGERS.items() if disk.exists(path)],
         cloud_init_names=cloud_init_names(disk),
+        containerd_directories=directories.to_preserve(disk),
     )
 
 

@@ -34,6 +34,7 @@ from .._kubeadm import (
     cluster_objects,
     config_facts,
     control_plane_files,
+    data_directories,
     derived_config,
     disk_facts,
     host_state,
@@ -133,7 +134,7 @@ def host(runner: Runner, disk: Disk, options: Options) -> HostFacts:
                 "packet_filter", lambda: {} if disk.has_content(paths.KUBELET_CONFIG) else packet_filter.chains(runner)
             ),
             firewall=probe("firewall", lambda: firewall.state(firewall.firewalls(runner, disk), disk)),
-            disk=probe("disk", lambda: system.disk_space(options["paths"], disk)),
+            disk=probe("disk", lambda: data_directories.space([*options["paths"], *runtime.extra_directories], disk)),
             unmounted=probe("unmounted", lambda: system.unmounted(disk)),
             missing_baseline=probe("missing_baseline", lambda: baseline.missing(KernelView(disk.path("/")))),
             trusted_cas=probe("trusted_cas", lambda: trust_store.installed(disk)),

@@ -30,7 +30,17 @@ from .._etcd.service import Service
 from .._host import apparmor, dns, network, services
 from .._host.kernel import KernelView
 from .._host.runtime import CONTAINERD, Runtime
-from .._kubeadm import cluster_facts, cluster_objects, disk_facts, disk_limits, drift, host_state, kubelet_config, trial
+from .._kubeadm import (
+    cluster_facts,
+    cluster_objects,
+    data_directories,
+    disk_facts,
+    disk_limits,
+    drift,
+    host_state,
+    kubelet_config,
+    trial,
+)
 from .._kubeadm.kubelet_config import KubeletConfig
 from .._network import balancer_files, haproxy, overlay, pod_probe
 from .._pki import certificates, kubeconfigs
@@ -104,6 +114,8 @@ def collect(runner: Runner, disk: Disk, options: Options) -> HealthFacts:
     endpoint_probe = _only_if(endpoint, probe)
     cluster = cluster_probes(probe, runner, disk, on_disk.api, options) if on_disk.api else None
 
+    measured = [*options.paths, *on_disk.runtime.extra_directories]
+
     def build() -> HealthFacts:
         return HealthFacts(
             started=started,
@@ -118,7 +130,7 @@ def collect(runner: Runner, disk: Disk, options: Options) -> HealthFacts:
             machine=probe("machine", lambda: system.machine(disk)),
             memory=probe("memory", lambda: memory(disk.read("/proc/meminfo"))),
             addresses=probe("addresses", lambda: [one["address"] for one in addresses()]),
-            disk=probe("disk", lambda: system.disk_space([*options.paths, *on_disk.runtime.extra_directories], disk)),
+            disk=probe("disk", lambda: data_directories.space(measured, disk)),
             unmounted=probe("unmounted", lambda: system.unmounted(disk)),
             services=probe("services", lambda: units(runner, on_disk.runtime)),
             certificates=probe("certificates", lambda: certificate_expiry(disk)),

@@ -95,6 +95,7 @@ class ExistingSetup:
     containerd_edits: Json = field(default_factory=dict)  # manual changes, in the form of kube_containerd_config
     network_managers: Sequence[str] = ()  # NetworkManager and systemd-networkd, if they have run since the boot
     cloud_init_names: Sequence[str] = ()  # see `existing_setup.cloud_init_names`
+    containerd_directories: Mapping[str, str] = field(default_factory=dict)  # `root` and `state`, unless the defaults
 
 
 @dataclass(frozen=True)

@@ -24,6 +24,7 @@ class Runtime(NamedTuple):
     depends_on: tuple[str, ...] = ()  # the services below `service`, the lowest first
     extra_packages: tuple[str, ...] = ()  # in addition to those of every node
     extra_directories: tuple[str, ...] = ()  # they can fill up too
+    directory_key: str = ""  # the key in `config`, a JSON file, that moves the first of them
     disabled_gates: tuple[tuple[str, str], ...] = ()  # kubelet feature gates that break it, with their first release
     credentials: str = ""  # the file with registry passwords, if its clients have to send them with each pull
     time_resolution: int = 1  # of `createdAt` in its list of containers, in nanoseconds
@@ -68,6 +69,7 @@ DOCKER = Runtime(
     depends_on=(CONTAINERD.service, "docker"),
     extra_packages=("docker-ce", "docker-ce-cli", "socat"),  # cri-dockerd forwards ports with socat
     extra_directories=("/var/lib/docker",),
+    directory_key="data-root",
     # With it, the kubelet connects to cri-dockerd's plain HTTP streaming server with TLS, and kubectl exec fails.
     disabled_gates=(("ExtendWebSocketsToKubelet", "1.36.0"),),
     credentials="/.docker/config.json",  # the last place in which the kubelet and cri-dockerd look

@@ -10,6 +10,7 @@ a file, the next run still restarts the service.
 from __future__ import annotations
 
 import functools
+import re
 import time
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
@@ -65,6 +66,19 @@ def is_kubelet_active(runner: Runner) -> bool:
     return runner.run(["systemctl", "is-active", "--quiet", "kubelet.service"], timeout=30).ok
 
 
+def drop_ins(disk: Disk, name: str) -> list[str]:
+    """The texts of a service's local drop-ins, in the order in which systemd applies them."""
+    directory = f"/etc/systemd/system/{name}.service.d"
+    return [disk.read(f"{directory}/{file}") for file in disk.names(directory) if file.endswith(".conf")]
+
+
+def path_flag(texts: Iterable[str], flag: str) -> str:
+    """The last absolute path that these unit or environment files give to a flag, "" if there is none."""
+    lines = (line for text in texts for line in text.splitlines() if not line.lstrip().startswith(("#", ";")))
+    values = re.findall(rf"""--{flag}[= ]["']?(/[^\s"'\\]*)""", "\n".join(lines))
+    return values[-1] if values else ""
+
+
 def log_tail(runner: Runner, unit: str) -> str:
     """The most relevant recent log line of a service. Avoids `--unit`, which would include systemd's own messages."""
     argv = ["journalctl", f"_SYSTEMD_UNIT={unit}.service", "--lines", LOG_LINES, "--output", "cat", "--quiet"]
@@ -98,10 +112,11 @@ def parse_show(text: str, booted: float) -> ServiceStatus:
 
 def needs_daemon_reload(desired: DesiredService, current: ServiceStatus, changed: Iterable[str]) -> bool:
     """Whether systemd has to reread the unit. It does not notice a drop-in in a new directory by itself."""
-    drop_ins = [path for path in desired.restart_on if f"/{desired.name}.service.d/" in path]
+    listed = [path for path in desired.restart_on if f"/{desired.name}.service.d/" in path]
     # A service that stays stopped would remain older than its files in every run.
     mtimes = file_times(desired) if current.running or desired.state == "started" else {}
-    return current.needs_daemon_reload or _is_newer(drop_ins, current.started_at, changed, mtimes)
+    has_new_drop_in = any(f"/{desired.name}.service.d/" in path for path in changed)
+    return current.needs_daemon_reload or has_new_drop_in or _is_newer(listed, current.started_at, changed, mtimes)
 
 
 def actions(

@@ -21,6 +21,7 @@ from .._host.bundle_inbox import PIECE, Inbox
 from .._host.bundle_store import Delivery, Store, StoredPackage, merged, retained
 from .._host.kernel import KernelView
 from .._host.runtime import CONTAINERD
+from .._runtime import directories
 from .._runtime.image_import import Importer, names
 
 EVERYTHING, BACKUP, UPDATES = "everything", "backup", "updates"
@@ -93,7 +94,7 @@ class Receiver:
         packages = {package["sha256"] for package in self._wanted.packages}
         space = {
             BUNDLE_STORE: (len(self.inbox.outstanding()) + 1) * PIECE,
-            CONTAINERD.data_directory: self._size(layers) * _UNPACKED_RATIO,
+            directories.images(self._store.disk): self._size(layers) * _UNPACKED_RATIO,
             "/usr": self._size(packages) * _UNPACKED_RATIO,
         }
         return found + (list(space_problems(self._store.disk, space)) if self.inbox.outstanding() else [])
@@ -169,16 +170,16 @@ class Receiver:
 
 def space_problems(disk: Disk, sizes: Mapping[str, int]) -> Iterator[QuorumError]:
     """An error for each file system that cannot hold the bytes of its directories, which need not exist yet."""
-    directories: dict[int, list[str]] = {}
+    by_device: dict[int, list[str]] = {}
     free = {}
     for directory in (directory for directory, size in sizes.items() if size):
         path = disk.path(directory)
         while not os.path.exists(path):
             path = os.path.dirname(path)
         device = os.stat(path).st_dev
-        directories.setdefault(device, []).append(directory)
+        by_device.setdefault(device, []).append(directory)
         free[device] = shutil.disk_usage(path).free
-    for device, paths in directories.items():
+    for device, paths in by_device.items():
         if (needed := sum(sizes[path] for path in paths)) > free[device]:
             problem = f"the bundle needs about {needed >> 20} MiB in {', '.join(paths)}"
             yield QuorumError("E2457", f"{problem}, but {free[device] >> 20} MiB are free", "free up disk space")

@@ -25,10 +25,11 @@ DROP_INS = "/etc/containerd/conf.d/*.toml"
 _RUNTIME = ("plugins", "io.containerd.cri.v1.runtime", "containerd")
 _IMAGES = ("plugins", "io.containerd.cri.v1.images")
 _VERSION_2 = ("plugins", "io.containerd.grpc.v1.cri")
+#: The settings that name containerd's directories, with their defaults. A run preserves them.
+DIRECTORIES = {"root": CONTAINERD.data_directory, "state": "/run/containerd"}
 # Each setting maps to its default values, or to None if it is ignored. The first match wins; * matches any key.
 _TRACKED_SETTINGS: Mapping[Path, tuple[object, ...] | None] = {
-    ("root",): (CONTAINERD.data_directory,),
-    ("state",): ("/run/containerd",),
+    **{(key,): (default,) for key, default in DIRECTORIES.items()},
     (*_IMAGES, "snapshotter"): ("overlayfs",),
     (*_IMAGES, "registry", "configs", "*"): (),
     (*_RUNTIME, "default_runtime_name"): ("runc",),
@@ -71,9 +72,19 @@ def lost_settings(edits: Mapping[str, object], config: Json) -> Json:
         if path == ("imports",) and isinstance(value, list):
             extra_imports = [pattern for pattern in value if pattern not in (config.get("imports") or ())]
             result.update({"imports": extra_imports} if extra_imports else {})
-        elif _setting_of(path) not in settings:
+        elif _setting_of(path) not in settings and path[0] not in DIRECTORIES:
             _set_nested(result, path, value)
     return result
+
+
+def top_level_settings(text: str) -> Json:
+    """The settings that are in no table."""
+    return {path[0]: value for path, value in _parse_settings(text) if len(path) == 1}
+
+
+def is_managed(text: str) -> bool:
+    """Whether the container_runtime role wrote the file. It may have been edited since."""
+    return bool(_CHECKSUM.search(text))
 
 
 def names(edits: Mapping[str, object]) -> list[str]:

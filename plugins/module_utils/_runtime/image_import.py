@@ -23,6 +23,7 @@ from .._core.runner import Runner, run_checked
 from .._host import writeback
 from .._host.bundle_store import CHUNK, Delivery, Store, StoredImage, merged, not_delivered
 from .._host.runtime import CONTAINERD
+from . import directories
 from .images import crictl, parse_reference
 
 PINNED, OWNER = "io.cri-containerd.pinned", "quorum.kubernetes/bundle"
@@ -84,7 +85,7 @@ class Importer:
         return absent, [image["name"] for image in imports if image not in found.values()]
 
     def add(self, images: Sequence[StoredImage], parallel: int = 1) -> None:
-        syncing = writeback.batched_sync(self._runner, self._store.disk, CONTAINERD.data_directory)
+        syncing = writeback.batched_sync(self._runner, self._store.disk, directories.images(self._store.disk))
         with syncing, ThreadPoolExecutor(max_workers=max(1, parallel)) as pool:
             for number, _done in enumerate(pool.map(self._import, images), 1):
                 progress.report(f"Imported {number} of {len(images)} images")

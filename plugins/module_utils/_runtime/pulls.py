@@ -15,8 +15,8 @@ from .._core.runner import Result, Runner
 from .._host import writeback
 from .._host.options import ImageOptions
 from .._host.runtime import by_socket
+from . import directories, registry_credentials
 from . import images as host_images
-from . import registry_credentials
 
 PAUSE = 5.0
 """Seconds before the first retry of a pull. The pause grows by this much with every retry."""
@@ -68,6 +68,6 @@ def pull_missing(runner: Runner, options: ImageOptions, check_mode: bool) -> lis
         remote, others = Importer(runner, Store(Disk()), options["cri_socket"]).provide(missing, options["parallel"])
         missing = [*missing, *others]
     if remote and not check_mode:
-        with writeback.batched_sync(runner, Disk(), runtime.data_directory):
+        with writeback.batched_sync(runner, Disk(), directories.images(Disk())):
             pull_all(runner, remote, options)
     return missing

@@ -22,6 +22,8 @@ from .systems import Target
 from .workspace import Workspace
 
 _BACKENDS = {"debian": debs, "redhat": rpms}
+# The downloads and the archive exist side by side. Their size is not known in advance, so this is a lower bound.
+_MINIMUM_MIB = 600
 
 
 class Request(NamedTuple):
@@ -47,6 +49,9 @@ def check(request: Request, path: Path) -> None:
         raise QuorumError("E2448", f"the directory {path.parent} does not exist", "create it, or change kube_bundle")
     if path.exists() and not _is_replaceable(path):
         raise QuorumError("E2448", f"{path} exists and is not a bundle", "set kube_bundle to another path")
+    if (free := shutil.disk_usage(path.parent).free >> 20) < _MINIMUM_MIB:
+        problem = f"{path.parent} has {free} MiB available, but building a bundle needs at least {_MINIMUM_MIB} MiB"
+        raise QuorumError("E2448", problem, "free up disk space, or set kube_bundle to another file system")
 
 
 def _is_replaceable(path: Path) -> bool:

@@ -257,9 +257,7 @@ def check_kubelet_requirements(inventory: Inventory) -> Iterator[Finding]:
             problem = "disables the kubelet's health endpoint, which kubeadm checks"
             yield port.finding(inventory, "E0837", problem, "remove it")
         if (root := configured.get("root-dir")) and _differs(root, paths.KUBELET):
-            problem = (
-                "is not fully supported: its free space is not checked, and reset.yml leaves the pods' volumes there"
-            )
+            problem = "is not fully supported: reset.yml leaves the pods' volumes there"
             yield root.finding(inventory, "W0858", problem, f"remove it, and mount the disk at {paths.KUBELET}")
 
 

@@ -73,7 +73,7 @@ def check_immediate_eviction(context: Context) -> Iterator[Finding]:
                     f"so adding the default threshold {signal}<{added[signal]} would evict pods"
                 )
                 fix = f"free up disk space, or add {signal} to evictionHard in {KUBELET_CONFIG}"
-                yield Finding("E0821", path, "", problem, fix, host)
+                yield Finding("E0821", space["real_path"] or path, "", problem, fix, host)
 
 
 def _format_thresholds(limits: dict[str, str]) -> str:

@@ -18,7 +18,7 @@ from ...module_utils._kubeadm.host_state import NONE
 from .._inventory.model import Inventory
 from .._inventory.values import show
 from .._inventory.variables import default_of
-from .._plan import addons, endpoint, etcd_settings, node_settings, predicates
+from .._plan import addons, data_directories, endpoint, etcd_settings, node_settings, predicates
 from . import settings
 from .common import Rule, about, duplicates, nested
 from .context import Context
@@ -224,8 +224,9 @@ def check_free_disk_space(context: Context) -> Iterator[Finding]:
     variable, quota = etcd_settings.desired_quota(context.inventory)
     has_quota = not context.inventory.etcd_hosts and (variable, quota) != (etcd_settings.QUOTA, DEFAULT_QUOTA)
     for host, facts in context.joining():
-        for path, needed_mib in _DISK_MIB.items():
-            disk, is_etcd = (facts.disk or {}).get(path), path == "/var/lib/etcd"
+        for default, needed_mib in _DISK_MIB.items():
+            path, disk = data_directories.locate(context.inventory, host, facts, default)
+            is_etcd = default == "/var/lib/etcd"
             if disk is None or (is_etcd and not context.inventory.is_control_plane(host)):
                 continue
             if disk["free_mib"] < needed_mib:
@@ -243,12 +244,12 @@ def check_disk_pressure(context: Context) -> Iterator[Finding]:
         configured = node_settings.kubelet_config(context.inventory, host)
         limits = defaults.with_default_thresholds(configured).get("evictionHard", disk_limits.DEFAULTS)
         variable = settings.kubelet_variable(context.inventory, host, "evictionHard")
-        for path, signal in disk_limits.SIGNALS.items():
-            disk = (facts.disk or {}).get(path)
+        for default, signal in disk_limits.SIGNALS.items():
+            path, disk = data_directories.locate(context.inventory, host, facts, default)
             if disk is None or not isinstance(limits, Mapping):
                 continue
             available, total = disk["available_mib"], disk["total_mib"]
-            if available < disk_limits.threshold_mib(limits, path, total):
+            if available < disk_limits.threshold_mib(limits, default, total):
                 problem = f"has {available} of {total} MiB available, below the eviction threshold of {limits[signal]}"
                 fix = f"free up space, or lower evictionHard's {signal} in {variable}"
                 yield Finding("E0821", path, "", problem, fix, host)

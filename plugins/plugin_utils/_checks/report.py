@@ -29,6 +29,7 @@ from . import (
     containerd_edits,
     control_plane_files,
     current_endpoint,
+    disks,
     dns,
     docker,
     documents,
@@ -146,6 +147,7 @@ _CHANGE_RULES: tuple[Rule[Context], ...] = (
 )
 HOST_RULES: tuple[Rule[Context], ...] = (
     *machines.RULES,
+    *disks.RULES,
     *packages.RULES,
     *addresses.RULES,
     *virtual_ip.RULES,

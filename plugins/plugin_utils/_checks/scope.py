@@ -167,7 +167,7 @@ SCOPES: dict[str, Scope] = {
     ),
     "patch": Scope(
         MAINTAIN,
-        _codes(_GROUP_ERRORS, _HOST_ERRORS, _MEMBERSHIP_ERRORS, _ADDRESS_ERRORS, "E1015 E1102 E1342"),
+        _codes(_GROUP_ERRORS, _HOST_ERRORS, _MEMBERSHIP_ERRORS, _ADDRESS_ERRORS, "E0821 E1015 E1102 E1342"),
         _variables(
             _FACT_VARIABLES,
             _DRAIN_VARIABLES,

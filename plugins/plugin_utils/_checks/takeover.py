@@ -53,7 +53,7 @@ def check_unmanaged_settings(context: Context) -> Iterator[Finding]:
     common = unmanaged_settings.settings(drift.Running(), stored, documents, ())
     found = {"": common}
     for host, facts in unmanaged:
-        flags = bootstrap.kubelet_args(context.inventory, host)
+        flags = bootstrap.kubelet_args(context.inventory, host, facts)
         patch = node_settings.patch(context.inventory, host, facts)
         patched = [merge(one, patch) if one["kind"] == "KubeletConfiguration" else one for one in documents]
         found[host] = unmanaged_settings.settings(facts.running_config, drift.Configuration(), patched, flags)

@@ -56,7 +56,7 @@ def full_disks(cluster: Cluster) -> Iterator[Fault]:
     """File systems that are read-only, or short of space or inodes. Paths on one file system are reported together."""
     for host, facts in cluster.facts_of(cluster.hosts):
         disks = facts.disk or {}
-        if read_only := [path for path, disk in disks.items() if disk["read_only"]]:
+        if read_only := [disk["real_path"] or path for path, disk in disks.items() if disk["read_only"]]:
             fix = "check dmesg: the kernel remounts a file system read-only after a disk error"
             yield Fault(f"the file system of {', '.join(read_only)} is read-only", (host,), fix=fix)
         full_paths: dict[tuple[int, int], list[str]] = {}
@@ -65,8 +65,8 @@ def full_disks(cluster: Cluster) -> Iterator[Fault]:
             threshold = disk_limits.threshold_mib(facts.disk_limits, path, total) or total * MIN_DISK_PERCENT / 100
             if _is_below(MIN_INODES_PERCENT, disk["free_inodes"], disk["inodes"]) or disk["available_mib"] < threshold:
                 full_paths.setdefault((total, disk["inodes"]), []).append(path)
-        for paths in full_paths.values():
-            disk = disks[paths[0]]
+        for keys in full_paths.values():
+            disk, paths = disks[keys[0]], [disks[key]["real_path"] or key for key in keys]
             free = f"{disk['available_mib']} of {disk['total_mib']} MiB"
             if _is_below(MIN_INODES_PERCENT, disk["free_inodes"], disk["inodes"]):
                 free = f"{disk['free_inodes']} of {disk['inodes']} inodes"

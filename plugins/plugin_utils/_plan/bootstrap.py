@@ -9,6 +9,7 @@ from ...module_utils._addons import user_manifests
 from ...module_utils._facts.model import HostFacts
 from .._inventory.codes import OVERWRITE
 from .._inventory.model import Inventory, Source
+from . import data_directories
 
 CLOUD_FLAG = "cloud-provider"
 
@@ -27,11 +28,12 @@ def cloud_flags(inventory: Inventory) -> dict[str, str]:
     return {CLOUD_FLAG: "external"} if inventory.text("kube_cloud_provider") == "external" else {}
 
 
-def added_kubelet_args(inventory: Inventory, host: str) -> list[dict[str, object]]:
+def added_kubelet_args(inventory: Inventory, host: str, facts: HostFacts | None = None) -> list[dict[str, object]]:
     """The flags that a kubelet needs in addition to kube_kubelet_extra_args."""
     names = [one.get("name") for one in inventory.records("kube_kubelet_extra_args", host)]
-    return [{"name": name, "value": value} for name, value in cloud_flags(inventory).items() if name not in names]
+    flags = {**cloud_flags(inventory), **data_directories.kubelet_flags(facts)}
+    return [{"name": name, "value": value} for name, value in flags.items() if name not in names]
 
 
-def kubelet_args(inventory: Inventory, host: str) -> list[dict[str, object]]:
-    return [*inventory.records("kube_kubelet_extra_args", host), *added_kubelet_args(inventory, host)]
+def kubelet_args(inventory: Inventory, host: str, facts: HostFacts | None = None) -> list[dict[str, object]]:
+    return [*inventory.records("kube_kubelet_extra_args", host), *added_kubelet_args(inventory, host, facts)]

@@ -109,5 +109,5 @@ def kubelet_canary(
 
 
 def _for_host(inventory: Inventory, host: str, facts: HostFacts, desired: Configuration) -> Configuration:
-    flags = bootstrap.kubelet_args(inventory, host)
+    flags = bootstrap.kubelet_args(inventory, host, facts)
     return replace(desired, kubelet_args=flags, kubelet_patch=node_settings.patch(inventory, host, facts))

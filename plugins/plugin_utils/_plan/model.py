@@ -261,6 +261,8 @@ class HostPlan(TypedDict):
     baseline: list[str]  # The steps of host_baseline that the host needs.
     firewall: dict[str, object]  # Options of host_firewall, empty unless the host has a firewall to open.
     runtimes: dict[str, dict[str, object]]  # containerd's tables of additional runtimes, by name.
+    containerd_directories: dict[str, str]  # containerd's current C(root) and C(state), unless they are the defaults.
+    mount_guards: list[dict[str, str]]  # Drop-ins that require the data disks, as files for host_config.
     kubelet_patch: dict[str, object]  # Kubelet settings that override those of the cluster.
     kubelet_files: KubeletFiles  # The patch of a new node, and the drop-in for graceful shutdown.
     etcd_directory: str  # Where the host's external etcd member has its data, empty if it has none.

@@ -18,8 +18,12 @@ __container_runtime_runc:
     options:
       SystemdCgroup: true
 __container_runtime_imports: "{{ (['/etc/containerd/conf.d/*.toml'] + container_runtime_config.imports | default([], true)) | unique }}"
+# containerd would lose its images and containers in another directory.
+__container_runtime_directories: >-
+  {{ quorum_host.containerd_directories | default({}) | dict2items | rejectattr('key', 'in', container_runtime_config) | items2dict }}
 __container_runtime_config: >-
-  {{ __container_runtime_base_config | combine(container_runtime_config, {'imports': __container_runtime_imports}, recursive=true) }}
+  {{ __container_runtime_base_config
+     | combine(__container_runtime_directories, container_runtime_config, {'imports': __container_runtime_imports}, recursive=true) }}
 __container_runtime_toml: "{{ __container_runtime_config | quorum.kubernetes.to_toml }}"
 # Registry passwords and tokens.
 __container_runtime_secrets: >-
@@ -60,8 +64,9 @@ __container_runtime_proxy_files:
       [Service]
       EnvironmentFile=-/etc/containerd/proxy.env
 __container_runtime_settings:
+  # The mount guards matter only when a service starts, so they are not in restart_on.
   files: >-
-    {{ container_runtime_files + __container_runtime_files
+    {{ container_runtime_files + __container_runtime_files + quorum_host.mount_guards | default([])
        + (container_runtime_mirrors | quorum.kubernetes.containerd_hosts_files('/etc/containerd/certs.d', __container_runtime_logins))
        + (__container_runtime_proxy_files if quorum_proxy else []) }}
   absent: [/etc/cni/net.d/00-0-quorum-reset.conflist]  # left by a killed reset, it would hide the pod network

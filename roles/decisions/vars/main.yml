@@ -14,6 +14,14 @@ __quorum_proxy:
   https_proxy: "{{ quorum_settings.kube_https_proxy or quorum_settings.kube_http_proxy }}"
   no_proxy: "{{ quorum_host.no_proxy | default(quorum_settings.kube_no_proxy) }}"
 
+# The data directories that the inventory sets. A restore continues with invalid settings, so these may have any type.
+__quorum_data_directories: >-
+  {{ ([kube_containerd_config.root | default(0), kube_containerd_config.state | default(0)]
+      + __quorum_kubelet_args | selectattr('name', 'defined') | selectattr('name', 'equalto', 'root-dir')
+        | map(attribute='value', default=0) | list) | select('string') | list }}
+__quorum_kubelet_args: >-
+  {{ kube_kubelet_extra_args if kube_kubelet_extra_args | default(0) is sequence else [] }}
+
 # What roles need to know about this host's container runtime. The counterpart in Python is _host/runtime.py.
 quorum_runtime: "{{ __quorum_runtimes[quorum_settings.kube_container_runtime | string] | default(__quorum_runtimes.containerd) }}"
 __quorum_runtimes:

@@ -17,6 +17,8 @@ __preflight_ports:
   - 10256
   - 10257
   - 10259
+# Where packages and kernels are downloaded and installed, and containerd's state.
+__preflight_system_paths: [/, /boot, /usr, /var/cache, /run/containerd]
 __preflight_endpoint_name: "{{ [preflight_endpoint | regex_replace(':[0-9]+$', '')] if preflight_endpoint else [] }}"
 __preflight_names: "{{ [inventory_hostname, ansible_host | default(inventory_hostname)] + __preflight_endpoint_name }}"
 __preflight_control_planes: "{{ quorum_plan.hosts | dict2items | selectattr('value.roles', 'contains', 'control_plane') }}"

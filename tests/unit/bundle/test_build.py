@@ -67,6 +67,14 @@ def test_only_a_bundle_in_an_existing_directory_is_replaced(tmp_path, monkeypatc
         build.check(request, tmp_path / name)
 
 
+def test_a_full_disk_is_refused_before_the_first_download(tmp_path, monkeypatch):
+    usage = build.shutil.disk_usage(tmp_path)._replace(free=100 << 20)
+    monkeypatch.setattr(build.shutil, "which", str)
+    monkeypatch.setattr(build.shutil, "disk_usage", lambda _path: usage)
+    with pytest.raises(QuorumError, match=r"E2448 .* 100 MiB"):
+        build.check(build.Request(world().inventory, [], [], {}), tmp_path / "cluster.tar")
+
+
 def test_all_missing_programs_are_named(tmp_path, monkeypatch):
     monkeypatch.setenv("PATH", str(tmp_path))
     targets = [systems.Target(system, [], []) for system in systems.parse([], "debian")]

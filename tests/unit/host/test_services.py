@@ -83,3 +83,9 @@ def test_an_old_drop_in_of_a_stopped_service_is_reloaded_only_for_a_start(
     desired, stopped = DesiredService("x", state, restart_on=[str(drop_in)]), ServiceStatus(exists=True)
     assert needs_daemon_reload(desired, stopped, []) is expected
     assert needs_daemon_reload(desired, stopped, [str(drop_in)])
+
+
+def test_a_drop_in_that_restarts_nothing_is_still_loaded() -> None:
+    desired, running = DesiredService("x", "started"), ServiceStatus(exists=True, running=True, started_at=1.0)
+    changed = ["/etc/systemd/system/x.service.d/a.conf"]
+    assert (needs_daemon_reload(desired, running, changed), actions(desired, running, changed, {})) == (True, [])

@@ -85,3 +85,11 @@ def test_a_stopped_member_is_kept_while_etcd_has_no_quorum(tmp_path, monkeypatch
     assert host.files() == before
     for option in ("leave_cluster", "quorum_lost"):
         assert reset({**lost, option: False}, True, FakeRunner(), host.disk, FakeLongCommand())["changed"]
+
+
+def test_the_mount_guards_are_removed(tmp_path: Path) -> None:
+    host = Host(tmp_path)
+    for service in ("kubelet", "containerd"):
+        host.write(f"/etc/systemd/system/{service}.service.d/data-disks.conf")
+    reset(PARAMS, False, FakeRunner(), host.disk, FakeLongCommand())
+    assert host.disk.names("/etc/systemd/system") == []

@@ -162,6 +162,15 @@ WRONG = [
         "w1 /var/lib/containerd",
         "threshold of 5Gi",
     ),
+    Case(
+        "E0821",
+        both(
+            value("kube_containerd_config", {"root": "/srv/containerd"}),
+            fact("w1", "disk", "/srv/containerd", {"free_mib": 900, "available_mib": 900, "total_mib": 1000}),
+        ),
+        "w1 /srv/containerd",
+        "900 MiB free",
+    ),
     Case("W0823", fact("w1", "kubeadm", "unknown_manifests", ["vip.yaml"]), "w1 static pod", "vip.yaml", fix=repaired),
     Case(
         "E0832",
