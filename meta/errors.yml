@@ -885,7 +885,7 @@ The existing cluster:
     explanation: Its CA certificate differs from this cluster's. Reset the host only if the other cluster no longer needs it.
   E1008:
     title: The host is already in the cluster with another role
-    explanation: A node cannot switch between worker and control plane in place. Remove it with remove_node.yml, then add it again.
+    explanation: A node cannot switch between worker and control plane in place. remove_node.yml removes it, and cluster.yml adds it again.
   E1010:
     title: A node is NotReady
     explanation: Changing the other nodes now would reduce the cluster's capacity further. Repair or remove the node first.
@@ -923,7 +923,7 @@ The existing cluster:
     explanation: Restore the previous value, or build a new cluster and migrate the workloads.
   E1024:
     title: A node cannot be renamed
-    explanation: Its Node object and its kubelet certificate contain the name. Remove the node and add it again.
+    explanation: Its Node object and its kubelet certificate contain the name. remove_node.yml removes it, and cluster.yml adds it again.
   W1025:
     title: The cluster differs from the inventory in a setting that is not applied
     explanation: cluster.yml does not change this setting on an existing cluster.
@@ -1093,6 +1093,11 @@ The existing cluster:
     explanation: Only an explicit `false` decrypts them, so that a missing variable cannot expose them.
 
 Hooks and hosts to patch:
+  E1098:
+    title: The host is a clone of a joined node
+    explanation: >-
+      Its kubelet acts as the original's. reset.yml with `--limit` cleans only the clone, whereas remove_node.yml would remove the
+      original from the cluster.
   E1100:
     title: Unknown hook point
     explanation: >-

@@ -37,8 +37,9 @@
         name: quorum.kubernetes.remove_node
         tasks_from: speaker
 
+# A host that the inventory has moved to kube_node is a control plane until it is removed.
 - name: Plan the removal
-  hosts: kube_control_plane
+  hosts: "{{ groups['kube_control_plane'] | default([]) + groups['quorum_remaining_control_plane'] | default([]) }}"
   gather_facts: false
   become: true
   ignore_unreachable: true

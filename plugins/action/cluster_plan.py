@@ -14,7 +14,7 @@ from ..plugin_utils._actions.controller_action import ControllerAction, read_inv
 from ..plugin_utils._checks import report, scope
 from ..plugin_utils._checks.context import BUILD, MAINTAIN, RESTORE, UPGRADE, Context
 from ..plugin_utils._output import output
-from ..plugin_utils._plan import cluster, restore
+from ..plugin_utils._plan import cluster, identity, restore
 from ..plugin_utils._sources import manifest_files
 from ..plugin_utils._sources.ansible_types import HostVars, TaskVars
 
@@ -46,6 +46,7 @@ class ActionModule(ControllerAction):
         if not cluster.existing_control_planes(inventory, gathered | delegated):
             delegated = {}
         facts = cluster.correct_states(inventory, gathered | delegated)
+        inventory = identity.as_joined(inventory, facts)
         in_play = set(task_vars["ansible_play_hosts_all"])
         failure_reasons = {
             host: "is unreachable" if info.get("unreachable") else "failed to report its facts"

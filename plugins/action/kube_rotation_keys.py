@@ -18,7 +18,7 @@ from ..module_utils._rotation.layout import Pair
 from ..module_utils._rotation.stages import ETCD_CA, PREPARE
 from ..module_utils._rotation.store import Generations
 from ..plugin_utils._actions import new_keys
-from ..plugin_utils._actions.controller_action import ControllerAction, read_inventory, registered
+from ..plugin_utils._actions.controller_action import ControllerAction, planned_inventory, registered
 from ..plugin_utils._actions.shared_keys import SharedKeys
 from ..plugin_utils._inventory.model import Inventory
 from ..plugin_utils._sources.ansible_types import TaskVars
@@ -31,7 +31,7 @@ class ActionModule(ControllerAction):
     }
 
     def execute(self, task_vars: TaskVars) -> Result:
-        inventory, step = read_inventory(self, task_vars), self.arguments["step"]
+        inventory, step = planned_inventory(self, task_vars), self.arguments["step"]
         exports = {host: Generations.from_json(*keys) for host, keys in self.arguments["exports"].items()}
         shared = SharedKeys(exports, inventory.control_planes, inventory.etcd_hosts)
         try:

@@ -16,7 +16,7 @@ from ..module_utils._pki import authority
 from ..module_utils._rotation import planner
 from ..module_utils._rotation.host import Inspection, fingerprint
 from ..module_utils._rotation.stages import ETCD
-from ..plugin_utils._actions.controller_action import ControllerAction, read_inventory, registered
+from ..plugin_utils._actions.controller_action import ControllerAction, planned_inventory, registered
 from ..plugin_utils._inventory.model import Inventory, split_list
 from ..plugin_utils._plan import predicates, rotation
 from ..plugin_utils._sources.ansible_types import TaskVars
@@ -31,7 +31,7 @@ class ActionModule(ControllerAction):
     }
 
     def execute(self, task_vars: TaskVars) -> Result:
-        inventory, arguments = read_inventory(self, task_vars), self.arguments
+        inventory, arguments = planned_inventory(self, task_vars), self.arguments
         facts = {host: HostFacts.from_json(one) for host, one in registered(task_vars, "__preflight_info", "host")}
         hosts = {
             host: records.from_json(Inspection, one) for host, one in registered(task_vars, "__rotate_host", "host")

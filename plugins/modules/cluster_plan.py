@@ -275,6 +275,8 @@ plan:
           V(change_worker), V(none)."}
         groups: {type: list, elements: str, description: "The C(quorum_*) groups by which later plays select the host."}
         clean: {type: bool, description: "Whether to clean up an incomplete init or join first."}
+        must_rejoin: {type: bool, description: "Whether the inventory asks for another role or node name than the host
+          has joined with."}
         forget_member: {type: bool, description: "Whether to remove a stale etcd member of this name first."}
         schedulable: {type: bool, description: "Whether workloads can be scheduled on the host."}
         version: {type: str, description: "Kubelet version if it is older than the cluster's, otherwise empty."}

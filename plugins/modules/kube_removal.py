@@ -94,6 +94,7 @@ class PlannedHost(TypedDict):
     roles: list[str]
     node_name: str
     node_ip: str
+    must_rejoin: bool
 
 
 def etcd_members(disk: Disk) -> list[MemberView]:
@@ -134,7 +135,11 @@ def balancers(host: str, removed: list[str], planned: dict[str, PlannedHost]) ->
 
 
 def next_steps(removed: list[str], planned: dict[str, PlannedHost]) -> list[str]:
-    steps = [f"remove {', '.join(removed)} from the inventory, then run cluster.yml"]
+    rejoining = [host for host in removed if planned[host].get("must_rejoin")]
+    leaving = ", ".join(host for host in removed if host not in rejoining)
+    steps = [f"remove {leaving} from the inventory, then run cluster.yml"] if leaving else []
+    if rejoining:
+        steps.append(f"run cluster.yml to join {', '.join(rejoining)} with the new role or name")
     if unreachable := ", ".join(host for host in removed if planned[host]["state"] == UNREACHABLE_STATE):
         steps.append(f"wipe {unreachable} before it is powered on again: it still has this cluster's keys")
     return steps

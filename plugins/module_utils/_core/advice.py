@@ -40,13 +40,14 @@ def restore_backup(cluster_name: str = "CLUSTER", lost: Iterable[str] = (), keep
 
 @dataclass(frozen=True)
 class SetVariable:
-    """Set a variable in the inventory."""
+    """Set a variable in the inventory, for one host or for all."""
 
     name: str
     value: str
+    host: str = ""
 
     def __str__(self) -> str:
-        return f"set {self.name} to '{self.value}'"
+        return f"set {self.name} to '{self.value}'" + (f" for {self.host}" if self.host else "")
 
 
 class HostAction(Enum):
@@ -56,6 +57,8 @@ class HostAction(Enum):
     REPLACE = "reinstall or replace {}"
     ADD_TO_INVENTORY = "add {} to the inventory"
     REMOVE_FROM_INVENTORY = "remove {} from the inventory"
+    PROMOTE = "move {} to kube_control_plane"
+    DEMOTE = "move {} from kube_control_plane to kube_node"
 
     def of(self, *hosts: str) -> HostStep:
         return HostStep(self, hosts)

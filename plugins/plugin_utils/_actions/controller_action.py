@@ -7,13 +7,13 @@ from __future__ import annotations
 from abc import abstractmethod
 from collections.abc import Iterator, Mapping
 from datetime import date
-from typing import ClassVar
+from typing import ClassVar, cast
 
 from ansible.plugins.action import ActionBase
 
 from ...module_utils._core.module import Json, Result
 from .._inventory import reading
-from .._inventory.model import Inventory
+from .._inventory.model import Inventory, Joined
 from .._sources import inventory_reader, play_variables
 from .._sources.ansible_types import TaskVars
 
@@ -40,6 +40,12 @@ def read_inventory(action: ActionBase, task_vars: TaskVars) -> Inventory:
     variables_of = play_variables.of_task(action._task, task_vars)
     raw = inventory_reader.read(task_vars, action._templar, action._loader, variables_of=variables_of)
     return reading.inventory_of(raw, date.today())
+
+
+def planned_inventory(action: ActionBase, task_vars: TaskVars) -> Inventory:
+    """The inventory with the node names that the run's plan has read from the hosts."""
+    hosts = cast("Json", task_vars.get("quorum_plan") or {}).get("hosts") or {}
+    return read_inventory(action, task_vars).with_joined(Joined({host: hosts[host]["node_name"] for host in hosts}))
 
 
 def registered(task_vars: TaskVars, variable: str, key: str) -> Iterator[tuple[str, Json]]:

@@ -15,9 +15,8 @@ from ...module_utils._facts.model import HostFacts
 from ...module_utils._host.runtime import RUNTIMES
 from ...module_utils._kubeadm.documents import DUAL_STACK_MASKS, find
 from ...module_utils._kubeadm.drift import flag_value
-from ...module_utils._kubeadm.host_state import COMPLETE, CONTROL_PLANE, NONE, WORKER
+from ...module_utils._kubeadm.host_state import COMPLETE, NONE
 from .._inventory.model import parse_networks
-from .._inventory.values import show
 from .._plan import authorities, changes, cluster, container_runtime, documents, predicates
 from .._plan import images as plan_images
 from .._plan.quorum_loss import FROM_MEMBER
@@ -133,26 +132,6 @@ def _reference_control_plane(context: Context) -> HostFacts | None:
 
 def _short_digest(digest: str) -> str:
     return digest[:15] + "..."
-
-
-def check_role_unchanged(context: Context) -> Iterator[Finding]:
-    """Check that a node keeps its role. kubeadm cannot change it."""
-    for host, facts in context.found(context.inventory.nodes):
-        desired = CONTROL_PLANE if context.inventory.is_control_plane(host) else WORKER
-        if facts.state == COMPLETE and facts.role and facts.role != desired:
-            problem = f"is already a {facts.role.replace('_', ' ')}, and kubeadm cannot change a node's role"
-            fix = f"remove it (remove_node.yml) before adding it as a {desired.replace('_', ' ')}"
-            yield Finding("E1008", "", "", problem, fix, host)
-
-
-def check_name_unchanged(context: Context) -> Iterator[Finding]:
-    """Check that a node keeps its name, which is in its certificates and its Node object."""
-    for host, facts in context.found(context.inventory.nodes):
-        name = context.inventory.node_name(host)
-        if facts.state == COMPLETE and facts.node_name and facts.node_name != name:
-            problem = f"differs from the name of its Node object, '{facts.node_name}'"
-            fix = f"set kube_node_name: {facts.node_name}, or remove the node and add it again"
-            yield Finding("E1024", "node name", show(name), problem, fix, host)
 
 
 def check_runtime_unchanged(context: Context) -> Iterator[Finding]:
@@ -293,8 +272,6 @@ RULES = (
     Rule("E1031", check_single_cluster),
     Rule("E1032", check_etcd_data_present),
     Rule("E1007", check_cluster_ca),
-    Rule("E1008", check_role_unchanged),
-    Rule("E1024", check_name_unchanged),
     Rule("E1028", check_runtime_unchanged),
     Rule("E1020", check_immutable_settings),
     Rule("E1026", check_port_unchanged),

@@ -44,6 +44,7 @@ from . import (
     firewalls,
     flags,
     groups,
+    identity,
     kubespray,
     lists,
     lost_quorum,
@@ -159,6 +160,7 @@ HOST_RULES: tuple[Rule[Context], ...] = (
     *reachability.RULES,
     *restore.RULES,
     *patching.HOST_RULES,
+    *identity.RULES,
     *existing_cluster.RULES,
     *unfinished.RULES,
     *stale_keys.RULES,
@@ -319,6 +321,11 @@ def _check_all(context: Context) -> Report:
     """
     context = unfinished.restrict(context)
     inventory, operation = context.inventory, context.operation
+    run_scope = scope.on_hosts(operation, context)
+    # The other checks would take a host for a node that it is not, and their advice could harm that node.
+    conflicts = run_rules([rule for rule in HOST_RULES if rule in identity.RULES], context)
+    if (mistaken := report(inventory, conflicts, run_scope, operation)).errors:
+        return mistaken
     # The keys and flags of an unfinished operation would be mistaken for manual changes.
     first = run_rules([rule for rule in HOST_RULES if rule.code in ("E1222", stale_keys.STALE)], context)
     if refusal := tuple(one for one in first if one.code in unfinished.CODES.values()):
@@ -329,7 +336,6 @@ def _check_all(context: Context) -> Report:
     rules = [rule for rule in HOST_RULES if not (context.repair_only and rule in _CHANGE_RULES)]
     if context.action == upgrade_plan.Action.ROLLBACK:
         rules = list(trial.ROLLBACK_RULES)
-    run_scope = scope.on_hosts(operation, context)
     deferred = scope.downgrade_errors(
         (Finding(**one) for one in inventory.deferred.get("findings", ())), run_scope, inventory
     )

@@ -38,11 +38,9 @@ _FIXES = {
 
 
 def as_observed(cluster: Cluster) -> Cluster:
-    """The cluster with its own node names and add-ons, which a kubespray inventory states in other variables."""
-    names = {host: one.kubeadm.node_name for host, one in cluster.facts_of(cluster.nodes) if one.kubeadm}
+    """The cluster with its own etcd topology and add-ons, which a kubespray inventory states in other variables."""
     return replace(
         cluster,
-        node_names={host: names.get(host) or name for host, name in cluster.node_names.items()},
         etcd_hosts=tuple(host for host in cluster.etcd_hosts if not cluster.has_etcd_pod(host)),
         load_balancers=(),  # they are set up during the adoption
         vip="",

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
@@ -143,21 +144,32 @@ def common_hosts(cluster: Cluster, broken_links: Sequence[set[str]]) -> tuple[st
 
 def cluster_of(inventory: Inventory, results: Mapping[str, CheckInfo], now: float) -> Cluster:
     """Combine the inventory with the results of check_info. A host without a result was not checked."""
+    facts = {host: HealthFacts.from_json(result["host"]) for host, result in results.items() if result.get("host")}
     return Cluster(
-        facts={host: HealthFacts.from_json(result["host"]) for host, result in results.items() if result.get("host")},
+        facts=facts,
         errors={host: str(result["silent"]) for host, result in results.items() if result.get("silent")},
         timed_out=frozenset(host for host, result in results.items() if result.get("late")),
         control_planes=inventory.control_planes,
         nodes=inventory.nodes,
         load_balancers=inventory.load_balancers,
         etcd_hosts=inventory.etcd_hosts,
-        node_names={host: inventory.node_name(host) for host in inventory.nodes},
+        node_names=_node_names(inventory, facts),
         vip=inventory.text("kube_api_vip") if inventory.load_balancers else "",
         now=now,
         inventory=inventory,
         disabled_addons=tuple(repair.disabled_phases(inventory)),
         unmanaged_network=repair.has_unmanaged_network(inventory),
     )
+
+
+def _node_names(inventory: Inventory, facts: Mapping[str, HealthFacts]) -> dict[str, str]:
+    """The names that the hosts have joined with. A name that two hosts have does not count: one is a clone."""
+    joined = {host: one.kubeadm.node_name for host, one in facts.items() if one.kubeadm and one.kubeadm.node_name}
+    counts = Counter(joined.values())
+    return {
+        host: joined[host] if counts[joined.get(host, "")] == 1 else inventory.node_name(host)
+        for host in inventory.nodes
+    }
 
 
 def abridged(names: Sequence[str], limit: int = 5) -> str:

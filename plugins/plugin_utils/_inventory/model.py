@@ -109,6 +109,13 @@ class Output(NamedTuple):
     deleted_with: str = ""  # what it does not outlive, such as "this CI job"
 
 
+class Joined(NamedTuple):
+    """What the cluster says about the inventory's nodes. It takes precedence over the inventory."""
+
+    names: Mapping[str, str] = {}  # the node name of each host that has joined
+    regrouped: frozenset[str] = frozenset()  # the hosts that were put back into the group of their current role
+
+
 class Deferred(TypedDict, total=False):
     """The result of validate_inventory that later tasks of the run need."""
 
@@ -180,6 +187,7 @@ class Inventory:
         addons: Mapping[str, Mapping[str, object]] | None = None,
         deferred: Deferred | None = None,
         sources: Mapping[str, Source] | None = None,
+        joined: Joined | None = None,
     ) -> None:
         self.groups: dict[str, tuple[str, ...]] = {name: tuple(members) for name, members in groups.items()}
         self.values = values
@@ -201,6 +209,7 @@ class Inventory:
         self.addons: Mapping[str, Mapping[str, object]] = addons or {}
         self.deferred: Deferred = deferred or {}
         self.sources: Mapping[str, Source] = sources or {}
+        self.joined = joined or Joined()
         self.invalid = frozenset(self.deferred.get("invalid", ()))
         """Variables with an error that did not stop this run. They read as unset on the hosts with the error."""
         self._first_host_by_variable = {name: host for host in reversed(self.hosts) for name in values.get(host, {})}
@@ -224,8 +233,23 @@ class Inventory:
     def with_value(self, name: str, value: object) -> Inventory:
         """A copy in which all hosts have this value."""
         values = {host: {**self.values.get(host, {}), name: value} for host in (*self.values, *self.hosts)}
+        return self._copy(self.groups, values, self.joined)
+
+    def with_joined(self, joined: Joined) -> Inventory:
+        """A copy with these node names, in which the regrouped hosts have the other role."""
+        promoted = [host for host in self.control_planes if host in joined.regrouped]
+        demoted = [host for host in self.workers if host in joined.regrouped]
+        groups: dict[str, Sequence[str]] = dict(self.groups)
+        if joined.regrouped:
+            groups["kube_control_plane"] = [host for host in (*self.control_planes, *demoted) if host not in promoted]
+            groups["kube_node"] = list(dict.fromkeys((*self.groups.get("kube_node", ()), *promoted)))
+        return self._copy(groups, self.values, joined)
+
+    def _copy(
+        self, groups: Mapping[str, Sequence[str]], values: Mapping[str, Mapping[str, object]], joined: Joined
+    ) -> Inventory:
         rest = (self.origins, self.plain, self.today, self.secrets, self.addons, self.deferred, self.sources)
-        return Inventory(self.groups, values, *rest)
+        return Inventory(groups, values, *rest, joined)
 
     def has(self, host: str, name: str) -> bool:
         """Whether the inventory sets a valid value of the variable for this host."""
@@ -289,7 +313,15 @@ class Inventory:
         return "" if value is None else str(value)
 
     def node_name(self, host: str) -> str:
+        """The name that the host has joined with, or else the one that it will get."""
+        return self.joined.names.get(host) or self.desired_node_name(host)
+
+    def desired_node_name(self, host: str) -> str:
         return self.text("kube_node_name", host) or host
+
+    def renames(self, host: str) -> bool:
+        """Whether the inventory asks for another node name. Only kube_node_name does, not a new inventory name."""
+        return self.text("kube_node_name", host) not in ("", self.node_name(host))
 
     def takes_pods(self, host: str) -> bool:
         """Whether workloads can be scheduled on the host, which is the case for all hosts in kube_node."""

@@ -475,7 +475,7 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "kube_node_name",
             "str",
             "",
-            "Name of the node. Defaults to `inventory_hostname`.",
+            "Name of the node. Defaults to the name that it has joined with, or else to `inventory_hostname`.",
             scope=HOST,
             flags=("kubelet --hostname-override",),
         ),

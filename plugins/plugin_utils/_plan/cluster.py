@@ -176,6 +176,11 @@ def first_control_plane(inventory: Inventory, facts: Mapping[str, HostFacts]) ->
     return candidates[0] if candidates else ""
 
 
+def _original_name(inventory: Inventory, host: str) -> str:
+    """The inventory name that a host had when it joined, as far as its node name shows it."""
+    return host if inventory.text("kube_node_name", host) else inventory.node_name(host)
+
+
 def etcd_version(inventory: Inventory) -> str:
     """The version of external etcd and of the etcd tools."""
     return inventory.text("kube_etcd_version") or default_version(inventory.text("kube_version"))
@@ -268,7 +273,10 @@ class _Planner:
             [],  # no control planes: kubeadm adds each one's own name, so scaling does not change this list
             str(endpoint),
             inventory.text("kube_api_vip"),
-            [{"name": host, "address": addresses[host]} for host in inventory.load_balancers],
+            [
+                {"name": _original_name(inventory, host), "address": addresses[host]}
+                for host in inventory.load_balancers
+            ],
             plan_endpoint.extra_sans(inventory),
             endpoint_move.old_sans(self.former_endpoints, facts[first]) if initialized else [],
         )
@@ -416,6 +424,7 @@ class _Planner:
             "action": action,
             "groups": self._groups(host, action),
             "clean": clean,
+            "must_rejoin": host in inventory.joined.regrouped or inventory.renames(host),
             "forget_member": self.initialized and host_facts is not None and (clean or host_facts.state == NONE),
             "schedulable": inventory.takes_pods(host),
             "version": older_kubelet(inventory, host_facts) if self.is_build else "",

@@ -246,6 +246,7 @@ class HostPlan(TypedDict):
     action: str  # V(init), V(join_control_plane), V(join_worker), V(change_control_plane), V(change_worker), V(none).
     groups: list[str]  # The C(quorum_*) groups by which later plays select the host.
     clean: bool  # Whether to clean up an incomplete init or join first.
+    must_rejoin: bool  # Whether the inventory asks for another role or node name than the host has joined with.
     forget_member: bool  # Whether to remove a stale etcd member of this name first.
     schedulable: bool  # Whether workloads can be scheduled on the host.
     version: str  # Kubelet version if it is older than the cluster's, otherwise empty.

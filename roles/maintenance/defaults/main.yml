@@ -1,6 +1,6 @@
 ---
 # quorum_plan comes from the preflight role, which plans the run (see the cluster_plan module).
-maintenance_node_name: "{{ kube_node_name | default(inventory_hostname, true) }}"
+maintenance_node_name: "{{ quorum_host.node_name | default(kube_node_name) | default(inventory_hostname, true) }}"
 # The control plane to which API calls are delegated.
 maintenance_speaker: "{{ quorum_plan.first_control_plane | default(inventory_hostname) }}"
 maintenance_hosts: "{{ kube_maintenance_hosts }}"

@@ -14,6 +14,7 @@ from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks import r
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks.context import Context
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks.findings import Finding
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._plan.cluster import correct_states
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._plan.identity import as_joined
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._plan.model import Plan
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import NOW
 
@@ -32,7 +33,9 @@ class Preflight(NamedTuple):
 
 def run(cluster: Cluster, operation: str, variables: Mapping[str, str], roles: tuple[str, ...]) -> Preflight:
     """`roles` are those of the queried hosts. Clusters that differ only in what no host reports share a result."""
-    hosts = tuple(one if one.is_up else Host(one.name, False, kubelet=one.kubelet) for one in cluster.hosts)
+    hosts = tuple(
+        one if one.is_up else Host(one.name, False, kubelet=one.kubelet, is_moved=one.is_moved) for one in cluster.hosts
+    )
     visible = replace(cluster, hosts=hosts, backup=initial(cluster.layout).backup)
     given = tuple(item for item in variables.items() if item[0] != "kube_restore_backup")
     return check(visible, operation, given, roles)
@@ -43,6 +46,7 @@ def check(cluster: Cluster, operation: str, variables: Variables, roles: tuple[s
     validation = _validate(cluster.layout, cluster.inventory, operation)
     inventory, hosts = _inventory(cluster.layout, cluster.inventory, operation, variables), cluster.listed(*roles)
     found = correct_states(inventory, {one.name: facts.gather(cluster, one) for one in hosts if one.is_up})
+    inventory = as_joined(inventory, found)
     lost = {one.name: "is unreachable" for one in hosts if not one.is_up}
     skipped = cluster.inventory.hosts - {one.name for one in hosts}
     context = unfinished.restrict(Context(inventory, found, scope.SCOPES[operation].purpose, NOW, skipped, lost))

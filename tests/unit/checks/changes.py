@@ -130,6 +130,19 @@ def moved(host: str, address: str) -> Change:
     return change
 
 
+def cloned(original: str, host: str, address: str = "10.0.0.31") -> Change:
+    """A copy of a joined machine, with another address, is added to the original's group."""
+
+    def change(made: World) -> None:
+        made.add(host, address)
+        made.raw.values[host] = dict(made.raw.values[original])
+        made.raw.groups["kube_control_plane" if made.inventory.is_control_plane(original) else "kube_node"].append(host)
+        own = {name: made.facts[host][name] for name in ("addresses", "hostname", "machine_id")}
+        made.facts[host] = copy.deepcopy(made.facts[original]) | own
+
+    return change
+
+
 def joins(host: str, address: str = "10.0.0.31", **facts: Any) -> Change:
     """A new worker."""
 

@@ -59,11 +59,16 @@ def write(made: World, finding: Finding, name: str, key: str, value: Any) -> Non
         made.set(name, new, host)
 
 
+def set_variable(step: SetVariable) -> Change:
+    hosts = [step.host] if step.host else []
+    return lambda made: made.set(step.name, "unused" if step.value == "NAME" else step.value, *hosts)
+
+
 def ways(finding: Finding, made: World) -> Iterator[Change]:
     """Yield what the message itself says to write, rename, remove or add, each as a change."""
     if routes := routes_of(finding.fix):  # tests/dead_ends follows those that run playbooks
         for route in (one for one in routes if all(isinstance(step, SetVariable) for step in one.steps)):
-            yield both(*(partial(World.set, name=step.name, value=step.value) for step in route.steps))
+            yield both(*map(set_variable, route.steps))
         return
     subject = finding.subject if finding.subject in (*VARIABLES, "ansible_host") else ""
     whole = made.inventory.value(subject) if subject in VARIABLES else None

@@ -487,6 +487,13 @@ def test_a_questionable_name_stops_only_the_first_build(
     assert [line.split()[0] for line in site.lines if line.startswith("E")] == errors
 
 
+def test_the_plan_has_the_name_that_a_node_joined_with(tmp_path: Path) -> None:
+    made = deployed(world(1, 0).set("kube_node_name", "former", "cp1"))
+    check = {"ansible.builtin.assert": {"that": "quorum_plan.hosts.cp1.node_name == 'former'"}}
+    site = site_of(made, tmp_path, "build", "", {"hosts": "cp1", "gather_facts": False, "tasks": [check]})
+    assert site.run() == 0, site.output
+
+
 def test_the_end_of_a_restore_changes_no_host_if_a_setting_is_wrong(tmp_path: Path) -> None:
     [end] = [play for play in load(ROOT / "playbooks/restore.yml") if play.get(IMPORT) == "cluster.yml"]
     end = {**end, IMPORT: str(ROOT / "playbooks/cluster.yml")}

@@ -19,7 +19,7 @@ from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks import r
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks.context import BUILD, Context
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory import reading
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.model import Inventory, RawInventory
-from ansible_collections.quorum.kubernetes.plugins.plugin_utils._plan import cluster
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._plan import cluster, identity
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._sources import addons
 
 TODAY = date(2026, 11, 29)
@@ -124,7 +124,8 @@ class World:
         """What the rules about hosts see."""
         found = {host: HostFacts.from_json(facts) for host, facts in self.facts.items()}
         facts, lost = cluster.correct_states(self.inventory, found), dict.fromkeys(self.unreachable, "is unreachable")
-        return Context(self.inventory, facts, self.purpose, self.now, lost=lost, delegates=self.delegates)
+        inventory = identity.as_joined(self.inventory, facts)
+        return Context(inventory, facts, self.purpose, self.now, lost=lost, delegates=self.delegates)
 
     def check(self) -> checks_report.Report:
         """Return the inventory's findings and, unless they stop the run, the hosts' findings."""

@@ -17,3 +17,10 @@ def test_hosts_have_their_roles_and_facts() -> None:
     assert (cluster.host_of("b"), cluster.host_of("x")) == (("b",), ())
     assert (cluster.vip, cluster.now) == ("10.0.0.10", 5.0)
     assert [(host, facts.epoch) for host, facts in cluster.facts_of(("a", "b"))] == [("a", 1.0)]
+
+
+def test_a_host_has_the_name_that_it_joined_with_unless_a_clone_has_it_too() -> None:
+    joined = {"a": "former", "b": "b", "copy": "b"}
+    results = {host: {"host": {"kubeadm": {"node_name": name}}} for host, name in joined.items()}
+    cluster = cluster_of(Inventory({"kube_node": list(joined)}, {}), results, 5.0)
+    assert cluster.node_names == {"a": "former", "b": "b", "copy": "copy"}

@@ -70,6 +70,14 @@ def test_a_locked_cluster_is_not_reset() -> None:
     assert around == ["lock", "members", "unlock"]
 
 
+def test_a_control_plane_that_the_inventory_has_demoted_can_plan_a_removal(tmp_path: Path) -> None:
+    (play,) = [play for play in load(ROOT / "playbooks/remove_node.yml") if play["name"] == "Plan the removal"]
+    tasks = [{"ansible.builtin.debug": {"msg": "{{ inventory_hostname }} plans"}}]
+    groups = {"kube_control_plane": {"hosts": {"w1": {}}}, "quorum_remaining_control_plane": {"hosts": {"cp1": {}}}}
+    done = run_plays([{**play, "become": False, "tasks": tasks}], groups, tmp_path)
+    assert done.stdout.count("cp1 plans") == 1, done.stdout + done.stderr
+
+
 def host(state: str, *roles: str) -> dict[str, Any]:
     """One host of a plan."""
     return {"state": state, "roles": list(roles), "node_name": "n", "node_ip": ""}

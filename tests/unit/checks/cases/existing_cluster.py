@@ -96,22 +96,6 @@ WRONG = [
         fix=reset("w1"),
     ),
     Case(
-        "E1008",
-        lambda w: w.group("kube_control_plane", "cp1", "cp2", "cp3", "w1", "w2"),
-        "w1",
-        "is already a worker",
-        deployed,
-        fix=reset("w1", "w2"),
-    ),
-    Case(
-        "E1008",
-        lambda w: [w.group("kube_control_plane", "cp1", "cp2"), w.group("kube_node", "w1", "cp3")],
-        "cp3",
-        "is already a control plane",
-        deployed,
-        fix=reset("cp3"),
-    ),
-    Case(
         "E1013",
         lambda w: [c.update(api_ready=False, nodes=[], cluster_configuration=None) for c in clusters(w)],
         "cluster",
@@ -186,7 +170,6 @@ WRONG = [
     Case("E1022", value("kube_dns_domain", "other.local"), "kube_dns_domain", "(cluster.local)", deployed),
     Case("E1023", value("kube_cluster_name", "other"), "kube_cluster_name", "(kubernetes)", deployed),
     Case("E1029", value("kube_node_cidr_mask", 25), "kube_node_cidr_mask", "(24)", deployed),
-    Case("E1024", value("kube_node_name", "worker1", "w1"), "w1 node name", "set kube_node_name: w1", deployed),
     Case(
         "W1025",
         configured("imageRepository", "registry.example.com/k8s"),
