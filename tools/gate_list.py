@@ -40,7 +40,7 @@ LONG = {
     "air_gap": ("hosts that reach only each other are installed, restored and upgraded from bundles", 40),
     "debian13": ("Debian 13 and 12 form a dual-stack cluster, move to a private registry, and are purged", 25),
     "rpm": ("stand-ins for Red Hat hosts are built, upgraded and reset with real dnf", 30),
-    "addons": ("each add-on works after a Kubernetes upgrade, and its removal keeps users' data", 45),
+    "addons": ("add-ons survive an upgrade, their removal keeps users' data, and a worker is cloned and promoted", 55),
     "calico": ("dual-stack Calico enforces policies, serves during an upgrade, and leaves nothing after a reset", 30),
     "cilium": ("Cilium enforces policies, serves while Kubernetes is upgraded, and leaves nothing after a reset", 45),
     "etcd_recovery": (

@@ -1,4 +1,4 @@
-# All add-ons work after a Kubernetes upgrade, and their removal keeps users' data.
+# All add-ons work after a Kubernetes upgrade, and their removal keeps users' data. Then a worker is cloned and promoted.
 ---
 ansible:
   env:
@@ -18,4 +18,5 @@ scenario:
     - verify
     - verify ../../tests/clusters/served
     - verify ../../tests/clusters/addons
+    - verify ../../tests/clusters/identity
     - destroy

@@ -88,5 +88,29 @@ def test_no_dead_end_during_the_jwks_pause(search, layout):
             assert search.dead_end(cluster) == "", name
 
 
+@pytest.mark.parametrize("layout", LAYOUTS)
+def test_no_dead_end_for_a_new_role_a_new_name_or_a_clone(search, layout):
+    def has_enough_control_planes(cluster):
+        """The only control plane cannot leave, and the model has no endpoint move."""
+        listed = {one.name for one in cluster.listed("cp")}
+        return len(listed) > (layout == STACKED) and listed - dict(cluster.inventory.node_names).keys()
+
+    states = {}
+    for event in events.of_identity(layout):
+        start = after(search, initial(layout), event)
+        states |= {one: (event.name, *rest) for one, rest in search.states(layout, 1, start).items()}
+        for cluster, first in search.states(layout, 1).items():
+            states.setdefault(after(search, cluster, event), (*first, event.name))
+    assert_no_dead_end(search, layout, {one: states[one] for one in states if has_enough_control_planes(one)})
+
+
+@pytest.mark.parametrize("change", [events.NewInventoryName("cp1"), events.NewHostName("cp1")], ids=repr)
+def test_cluster_yml_leaves_a_node_alone_whose_host_has_another_name(search, change):
+    cluster = events.apply(initial(STACKED), change)
+    run = search.simulate(cluster, Run("cluster"))
+    assert not run.outcome.errors
+    assert run.state == cluster
+
+
 def test_seed_repeats_its_sequence():
     assert sequences.of("1") == sequences.of("1") != sequences.of("4")

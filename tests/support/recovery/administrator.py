@@ -82,5 +82,5 @@ def _is_possible(step: Step) -> bool:
     if isinstance(step, HostStep):
         return step.action != HostAction.START
     if isinstance(step, SetVariable):
-        return step.name == "kube_version"
+        return step.name in ("kube_version", "kube_node_name")
     return step.playbook != "check" and (step.playbook == "reset") == bool(step.limit)

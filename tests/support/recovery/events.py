@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import NamedTuple
 
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.advice import (
@@ -13,10 +13,9 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils._core.advice imp
     HostStep,
     Run,
     SetVariable,
-    Step,
 )
 
-from tests.support.recovery.model import NEW, OLD, PATCH, STACKED, Cluster, Host, Inventory, initial
+from tests.support.recovery.model import NEW, OLD, PATCH, SINGLE, SPARE, STACKED, Cluster, Host, Inventory, initial
 from tests.support.recovery.playbooks import FIRST_BACKUP
 
 
@@ -28,11 +27,31 @@ class PowerOff:
         return f"power {self.host} off"
 
 
+@dataclass(frozen=True)
+class NewInventoryName:
+    host: str
+
+
+@dataclass(frozen=True)
+class NewHostName:
+    host: str
+
+
+@dataclass(frozen=True)
+class Clone:
+    """Copy a machine's disk to the spare one."""
+
+    host: str
+
+
+Change = HostStep | SetVariable | PowerOff | Inventory | NewInventoryName | NewHostName | Clone
+
+
 class Event(NamedTuple):
     """The steps end at the first run that fails or is killed. An `Inventory` as a step replaces the current one."""
 
     name: str
-    steps: Sequence[Step | PowerOff | Inventory]
+    steps: Sequence[Run | Change]
 
 
 _CONFIRMED = Run("upgrade", {"kube_confirm_upgrade": "kubernetes"})
@@ -71,6 +90,24 @@ def possible(cluster: Cluster) -> Iterator[Event]:
         yield Event(f"an inventory from before {last.name} is used", [earlier])
 
 
+def of_identity(layout: str) -> Iterator[Event]:
+    """Give a node another role or name, or clone it.
+
+    They only open a search of their own. The model has no endpoint move, which a second control plane would need.
+    """
+    for host in ("w1",) if layout == SINGLE else ("w1", "cp1"):
+        yield Event(f"{host} gets another inventory name", [NewInventoryName(host)])
+        yield Event(f"{host} is renamed", [NewInventoryName(host), SetVariable("kube_node_name", host, host)])
+        if any(one.name == SPARE for one in initial(layout).hosts):
+            group = [HostAction.PROMOTE.of(SPARE)] if host == "cp1" else []
+            yield Event(f"{host} is cloned", [Clone(host), HostAction.ADD_TO_INVENTORY.of(SPARE), *group])
+    if layout == SINGLE:
+        yield Event("cp1 gets another host name", [NewHostName("cp1")])
+    else:
+        yield Event("w1 is promoted", [HostAction.PROMOTE.of("w1")])
+        yield Event("cp1 is demoted", [HostAction.DEMOTE.of("cp1")])
+
+
 def _distinct_hosts(cluster: Cluster) -> Iterable[Host]:
     """One of each set of interchangeable hosts. cp1 is special, because playbooks prefer the first control plane."""
 
@@ -102,7 +139,7 @@ def _operations(cluster: Cluster) -> Iterator[Event]:
     yield Event("restore", [Run("restore", {"kube_restore_backup": FIRST_BACKUP, **confirmations})])
 
 
-def apply(cluster: Cluster, step: HostStep | SetVariable | PowerOff | Inventory) -> Cluster:
+def apply(cluster: Cluster, step: Change) -> Cluster:
     """The state after a step that runs no playbook."""
     match step:
         case PowerOff(host):
@@ -113,6 +150,21 @@ def apply(cluster: Cluster, step: HostStep | SetVariable | PowerOff | Inventory)
             return cluster.edit(version=version)
         case SetVariable("kube_encrypt_secrets", "true"):
             return cluster.edit(encrypts=True)
+        case SetVariable("kube_node_name", name, host):
+            return cluster.edit(node_names=frozenset((dict(cluster.inventory.node_names) | {host: name}).items()))
+        case NewInventoryName(host):
+            if not (cluster[host].is_set_up and host in cluster.data.nodes):
+                return cluster
+            backup, names = cluster.backup, cluster.data.with_former_name | {host}
+            cluster = replace(cluster, backup=backup._replace(data=backup.data._replace(with_former_name=names)))
+            return cluster.change(host, has_former_name=True).write(with_former_name=names)
+        case NewHostName(host):
+            return cluster.change(host, has_new_host_name=True)
+        case Clone(host):
+            return cluster.change(SPARE, clone_of=host, has_former_name=cluster[host].has_former_name)
+        case HostStep(HostAction.PROMOTE | HostAction.DEMOTE as action, hosts):
+            moved = {name for name in hosts if name.startswith("w" if action == HostAction.PROMOTE else "cp")}
+            return cluster.edit(moved=cluster.inventory.moved.difference(hosts) | moved)
         case HostStep(HostAction.START, hosts):
             return cluster.change(*hosts, is_up=True)
         case HostStep(HostAction.REPLACE, hosts):
@@ -120,7 +172,9 @@ def apply(cluster: Cluster, step: HostStep | SetVariable | PowerOff | Inventory)
         case HostStep(HostAction.REMOVE_FROM_INVENTORY, hosts):
             return cluster.edit(hosts=cluster.inventory.hosts.difference(hosts))
         case HostStep(HostAction.ADD_TO_INVENTORY, hosts):
-            # Advice to add any host asks for another etcd member.
-            names = {one.name for one in cluster.hosts}.intersection(hosts) or initial(cluster.layout).members
-            return cluster.edit(hosts=cluster.inventory.hosts | names)
+            # Advice to add any host asks for another etcd member. The spare machine stands in for a demoted one.
+            names, members = {one.name for one in cluster.hosts}.intersection(hosts), initial(cluster.layout).members
+            if not names and members & cluster.inventory.moved:
+                cluster, names = apply(cluster, HostAction.PROMOTE.of(SPARE)), {SPARE}
+            return cluster.edit(hosts=cluster.inventory.hosts | (names or members))
     raise ValueError(f"the model cannot {step}")

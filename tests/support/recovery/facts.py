@@ -18,10 +18,11 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils._rotation.host i
 from ansible_collections.quorum.kubernetes.tests.unit.checks import world
 
 from lab.topology import TOPOLOGIES
-from tests.support.recovery.model import EXTERNAL, NEW, OLD, PATCH, Cluster, Host, Inventory, initial
+from tests.support.recovery.model import EXTERNAL, NEW, OLD, PATCH, Cluster, Host, Inventory, former, initial, role_of
 
 ETCD_VERSIONS = {OLD: "3.6.14", PATCH: "3.6.14", NEW: "3.7.0"}
 _KEY = "key-1"
+_GROUPS = {"cp": "kube_control_plane", "w": "kube_node"}
 _NO_LISTENERS = {"binds": [], "addresses": [], "drained": [], "keepalived_active": False}
 
 
@@ -34,18 +35,26 @@ def world_of(layout: str, inventory: Inventory) -> world.World:
     made = world.world(0, 0)
     for node in (node for node in TOPOLOGIES[layout].nodes if node.name in inventory.hosts):
         made.add(node.name, address(node.name))
-        made.raw.groups.setdefault(node.groups[0], []).append(node.name)
+        group = _GROUPS[role_of(node.name, True)] if node.name in inventory.moved else node.groups[0]
+        made.raw.groups.setdefault(group, []).append(node.name)
     for name, value in inventory.variables.items():
         made.set(name, value)
+    for host, name in inventory.node_names:
+        if host in inventory.hosts:
+            made.set("kube_node_name", name, host)
     return made.set("kube_etcd_version", ETCD_VERSIONS[OLD]) if layout == EXTERNAL else made
 
 
 @cache
-def _deployed(layout: str, version: str, encrypts: bool) -> dict[str, HostFacts]:
+def _deployed(layout: str, version: str, encrypts: bool, moved: frozenset[str]) -> dict[str, HostFacts]:
     """The facts of all machines in a healthy cluster."""
     machines = frozenset(one.name for one in initial(layout).hosts)
-    made = world.deployed(world_of(layout, Inventory(machines, version, encrypts)), version)
+    made = world.deployed(world_of(layout, Inventory(machines, version, encrypts, moved)), version)
     return {name: HostFacts.from_json(facts) for name, facts in made.facts.items()}
+
+
+def _healthy(layout: str, host: Host, version: str, encrypts: bool) -> HostFacts:
+    return _deployed(layout, version, encrypts, frozenset([host.name] if host.is_moved else []))[host.name]
 
 
 def _ca(keys: int) -> str:
@@ -56,17 +65,19 @@ def _ca(keys: int) -> str:
 def _on_disk(layout: str, host: Host) -> HostFacts:
     """The facts that do not depend on other hosts."""
     if host.is_set_up:
-        facts = _deployed(layout, host.images or OLD, host.can_decrypt)[host.name]
+        facts = _healthy(layout, host, host.images or OLD, host.can_decrypt)
     else:
         facts = HostFacts.from_json(world.bare(host.name, address(host.name)))
     if host.is_partial:
-        facts = replace(facts, state="partial", role=_deployed(layout, OLD, False)[host.name].role, reasons=["killed"])
+        facts = replace(facts, state="partial", role=_healthy(layout, host, OLD, False).role, reasons=["killed"])
     is_member = host.is_set_up and host.role == initial(layout).member_role
     binaries = {"kubeadm": host.kubeadm, "kubelet": host.kubelet}
     listener = {port: {"process": "etcd", "pid": 3, "unit": "etcd.service"} for port in ("2379", "2380")}
     applied = {name: drift.component_settings(facts.cluster_configuration, name) for name in drift.COMPONENTS}
     return replace(
         facts,
+        node_name=former(host.name) if host.has_former_name else host.name,
+        hostname=f"dhcp-{host.name}" if host.has_new_host_name else host.name,
         versions={**facts.versions, **binaries},
         package_states={name: {"status": "ii", "version": f"{one}-1.1"} for name, one in binaries.items() if one},
         ports={**facts.ports, **(listener if is_member and not host.is_stopped else {})},
@@ -86,18 +97,20 @@ def _on_disk(layout: str, host: Host) -> HostFacts:
 def nodes(cluster: Cluster) -> list[dict]:
     def summary(host: Host) -> dict:
         version = host.kubelet or cluster.data.version
-        found = world.node(host.name, version, cluster.is_ready(host), host.role == "cp")
+        is_control_plane = role_of(host.name, host.name in cluster.data.moved) == "cp"
+        found = world.node(cluster.data.node_name(host.name), version, cluster.is_ready(host), is_control_plane)
         found |= {"flannel_ip": "", "unschedulable": False}
-        roles = ["control-plane"] if host.role == "cp" else []
+        roles = ["control-plane"] if is_control_plane else []
         return {**found, "version": version, "roles": roles, "internal_ip": address(host.name)}
 
     return [summary(host) for host in cluster.hosts if host.name in cluster.data.nodes]
 
 
 @cache
-def _member(name: str, version: str | None, is_healthy: bool) -> MemberStatus:
-    found = {"id": name, "name": name, "peer_urls": [etcd_peer_url(address(name))], "version": version}
-    health = {"healthy": True, "leader": "1"} if is_healthy else {"error": "no response"}
+def _member(host: str, name: str, version: str | None) -> MemberStatus:
+    """A member without a version is unhealthy."""
+    found = {"id": host, "name": name, "peer_urls": [etcd_peer_url(address(host))], "version": version}
+    health = {"healthy": True, "leader": "1"} if version else {"error": "no response"}
     return {**dict.fromkeys(MemberStatus.__required_keys__), "alarms": [], "started": True, **found, **health}
 
 
@@ -107,14 +120,14 @@ def _through_api(cluster: Cluster, host: Host) -> ClusterFacts:
         return ClusterFacts()
     data, healthy = cluster.data, cluster.healthy_members
     members = [
-        _member(name, ETCD_VERSIONS[cluster[name].images or OLD] if name in healthy else None, name in healthy)
-        for name in sorted(cluster.members)
+        _member(one, data.node_name(one), ETCD_VERSIONS[cluster[one].images or OLD] if one in healthy else None)
+        for one in sorted(cluster.members)
     ]
     etcd = {"members": members, "agreement": healthy == cluster.members, "cluster_id": "1"}
     if host.name not in cluster.api_servers:
         return ClusterFacts(etcd=etcd)
     return replace(
-        _deployed(cluster.layout, data.version, data.has_encryption_flag)[host.name].cluster,
+        _healthy(cluster.layout, host, data.version, data.has_encryption_flag).cluster,
         nodes=nodes(cluster),
         proxy_image=f"kube-proxy:v{data.addons}",
         running_configuration={"kubernetesVersion": f"v{host.images}"},
@@ -126,10 +139,15 @@ def _through_api(cluster: Cluster, host: Host) -> ClusterFacts:
 def gather(cluster: Cluster, host: Host) -> HostFacts:
     """The result of kubeadm_info."""
     facts = _on_disk(cluster.layout, host)
+    if host.clone_of:  # its files point to the original's API server
+        original = initial(cluster.layout)[host.clone_of]._replace(has_former_name=host.has_former_name)
+        return replace(gather(cluster, original), addresses=facts.addresses)
     if not host.is_set_up:
         return facts
     servers = (one for one in cluster.hosts if one.role == "cp" and one.name in cluster.data.nodes)
-    peers = [Peer(one.name, address(one.name), False, cluster.is_running(one)) for one in servers]
+    peers = [
+        Peer(cluster.data.node_name(one.name), address(one.name), False, cluster.is_running(one)) for one in servers
+    ]
     return replace(facts, peers=peers, cluster=_through_api(cluster, host) if host.role == "cp" else None)
 
 

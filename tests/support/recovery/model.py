@@ -38,11 +38,24 @@ class Host(NamedTuple):
     can_decrypt: bool = False  # its API server has the encryption flag
     trial: Trial | None = None
     emulates: bool = False  # its API server runs the trial's image
+    is_moved: bool = False  # it is set up as a worker instead of a control plane, or the reverse
+    has_former_name: bool = False  # its certificate has the name that `former` returns
+    has_new_host_name: bool = False
+    clone_of: str = ""  # it has the files of this host, and nothing on it works
 
     @property
     def role(self) -> str:
         """cp, w, etcd or lb."""
-        return self.name[:-1]
+        return role_of(self.name, self.is_moved)
+
+
+def role_of(name: str, is_moved: bool) -> str:
+    return {"cp": "w", "w": "cp"}[name[:-1]] if is_moved else name[:-1]
+
+
+def former(name: str) -> str:
+    """Machines keep their names in the model, so a rename changes the name that the node has joined with instead."""
+    return f"former-{name}"
 
 
 class Data(NamedTuple):
@@ -53,6 +66,12 @@ class Data(NamedTuple):
     addons: str = OLD
     has_encryption_flag: bool = False  # in kubeadm-config
     is_encrypted: bool = False
+    moved: frozenset[str] = frozenset()  # the nodes that have registered with the other role
+    with_former_name: frozenset[str] = frozenset()
+
+    def node_name(self, host: str) -> str:
+        """The name of the host's Node and etcd member."""
+        return former(host) if host in self.with_former_name else host
 
 
 class Backup(NamedTuple):
@@ -64,6 +83,8 @@ class Inventory(NamedTuple):
     hosts: frozenset[str]
     version: str = OLD
     encrypts: bool = False
+    moved: frozenset[str] = frozenset()  # the hosts that are in the group of the other role
+    node_names: frozenset[tuple[str, str]] = frozenset()  # kube_node_name by host
 
     def __str__(self) -> str:
         return f"use an inventory with {', '.join(sorted(self.hosts))} and {self.variables}"
@@ -93,6 +114,19 @@ class Cluster:
     def wipe(self, *names: str) -> Cluster:
         return replace(self, hosts=tuple(Host(one.name) if one.name in names else one for one in self.hosts))
 
+    def register(self, host: Host) -> Cluster:
+        """Create the host's Node."""
+        data, own = self.unregister(host.name).data, {host.name}
+        return self.write(
+            nodes=data.nodes | own,
+            moved=data.moved | own if host.is_moved else data.moved,
+            with_former_name=data.with_former_name | own if host.has_former_name else data.with_former_name,
+        )
+
+    def unregister(self, name: str) -> Cluster:
+        fields = ("nodes", "moved", "with_former_name")
+        return self.write(**{field: getattr(self.data, field) - {name} for field in fields})
+
     def write(self, **fields: object) -> Cluster:
         return replace(self, data=self.data._replace(**fields))
 
@@ -100,8 +134,9 @@ class Cluster:
         return replace(self, inventory=self.inventory._replace(**fields))
 
     def listed(self, *roles: str) -> list[Host]:
-        """The inventory's hosts with these roles, or all of them."""
-        return [one for one in self.hosts if one.name in self.inventory.hosts and (not roles or one.role in roles)]
+        """The hosts that the inventory gives these roles, or all of its hosts."""
+        hosts, moved = (one for one in self.hosts if one.name in self.inventory.hosts), self.inventory.moved
+        return [one for one in hosts if not roles or role_of(one.name, one.name in moved) in roles]
 
     @property
     def member_role(self) -> str:
@@ -147,10 +182,14 @@ class Cluster:
         nodes, data = self.listed("cp", "w"), self.data
         versions = {data.version, data.addons, *(part for one in nodes for part in (one.kubeadm, one.kubelet))}
         encryption = {data.has_encryption_flag, data.is_encrypted, *(one.can_decrypt for one in self.listed("cp"))}
+        moved, names = self.inventory.moved, self.inventory.node_names
+        members = len(self.listed(self.member_role) if moved else initial(self.layout).members)
         found = {
+            "a node has another role": any(one.is_moved != (one.name in moved) for one in nodes),
+            "a node has another name": any(data.node_name(host) != name for host, name in names if host in data.nodes),
             "a host does not work": not (all(map(self.is_running, self.listed())) and all(map(self.is_ready, nodes))),
             "the Nodes differ from the inventory": data.nodes != {one.name for one in nodes},
-            "etcd lacks a member": len(self.healthy_members) < len(initial(self.layout).members),
+            "etcd lacks a member": len(self.healthy_members) < members,
             "an operation is unfinished": any(one.journal or one.is_restoring or one.trial for one in self.listed()),
             "versions differ": versions != {self.inventory.version},
             "encryption is incomplete": len(encryption) > 1 or (self.inventory.encrypts and not data.is_encrypted),

@@ -23,7 +23,7 @@ from ansible_collections.quorum.kubernetes.plugins.plugin_utils._plan.upgrade im
 
 from tests.support.recovery import facts, preflight
 from tests.support.recovery.administrator import Message, Outcome
-from tests.support.recovery.model import EXTERNAL, Backup, Cluster, initial
+from tests.support.recovery.model import EXTERNAL, Backup, Cluster, former, initial
 from tests.support.recovery.preflight import Preflight
 
 FIRST_BACKUP = "FIRST_FILE"  # any other value of kube_restore_backup stands for the newest backup
@@ -65,7 +65,7 @@ class Simulation:
 
     def _members(self) -> list[quorum.MemberView]:
         return [
-            quorum.MemberView(one, one, responds=one in self.state.healthy_members)
+            quorum.MemberView(one, self.state.data.node_name(one), responds=one in self.state.healthy_members)
             for one in sorted(self.state.members)
         ]
 
@@ -85,6 +85,7 @@ class Simulation:
         self._require_health()
         for name, _facts in context.found(context.inventory.nodes):
             self._require(self.state.is_ready(self.state[name]), f"{name} is NotReady")
+            self._require(context.inventory.node_name(name) == self.state.data.node_name(name), f"{name} has no Node")
 
     def _cluster(self, operation: str = "build") -> None:
         context, plan, _ = self._preflight(operation)
@@ -102,6 +103,10 @@ class Simulation:
     def _apply(self, context: Context, plan) -> None:
         def group(name: str) -> list[str]:
             return [host for host in context.facts if f"quorum_{name}" in plan["hosts"][host]["groups"]]
+
+        def identity(name: str) -> dict[str, bool]:
+            has_former_name = plan["hosts"][name]["node_name"] == former(name)
+            return {"is_moved": name in self.state.inventory.moved, "has_former_name": has_former_name}
 
         version, has_key = plan["versions"]["kubernetes"], bool(plan["encryption"]["source"])
         joins = rotation_plan.joins(context.inventory, context.facts)
@@ -125,13 +130,15 @@ class Simulation:
                 raise QuorumError("E2335", "etcd already stores a Kubernetes cluster", quorum.ALREADY_IN_USE_FIX)
             self._require(self._run.playbook == "restore", "it would initialize a new, empty cluster")
             self.state = self.state.write(version=version, addons=version, has_encryption_flag=has_key)
-            self.state = self.state.change(name, trial=None, emulates=False)
+            self.state = self.state.change(name, trial=None, emulates=False, **identity(name))
             self._join(name, None, version)
             self._finish_restore()
         for name in dict.fromkeys([*group("replaced"), *group("join_control_plane"), *group("join_worker")]):
             self._require(version == self.state.data.version, f"{name} would join at another version")
             self._require(self.state.has_endpoint, "the API endpoint is down")
-            cleaned = replace(self.state.wipe(name), members=self.state.members - {name})
+            is_worker = name in group("join_worker")
+            assert not (is_worker and name in self.state.members), f"the etcd member of {name} would stay"
+            cleaned = replace(self.state.wipe(name).change(name, **identity(name)), members=self.state.members - {name})
             partial = cleaned.change(name, is_partial=True, kubeadm=version, kubelet=version, keys=cleaned.keys)
             self._reach(f"begun to join {name}", partial)
             if trial := plan["hosts"][name]["trial"]:
@@ -152,7 +159,7 @@ class Simulation:
         )
         if role == state.member_role:
             state = replace(state, members=state.members | {name})
-        self._reach(f"joined {name}", state if role == "etcd" else state.write(nodes=state.data.nodes | {name}))
+        self._reach(f"joined {name}", state if role == "etcd" else state.register(state[name]))
 
     def _upgrade(self) -> None:
         context, *_ = self._preflight("upgrade")
@@ -287,32 +294,44 @@ class Simulation:
 
     def _finish_restore(self) -> None:
         plan = self._restore_plan
-        nodes = self.state.data.nodes.intersection(plan["nodes"]).union(plan["restarted"], plan["reconnecting"])
-        self._reach(
-            "updated the Nodes",
-            self.state.write(nodes=nodes).change(*plan["phases"]["control_planes"], is_restoring=False),
-        )
+        state = self.state
+        for host in state.hosts:
+            if state.data.node_name(host.name) not in plan["nodes"]:
+                state = state.unregister(host.name)
+            if (former(host.name) if host.has_former_name else host.name) in plan["restarted"] + plan["reconnecting"]:
+                state = state.register(host)
+        self._reach("updated the Nodes", state.change(*plan["phases"]["control_planes"], is_restoring=False))
 
     def _remove_node(self) -> None:
-        self._preflight("remove_node", "cp", "w", "lb")
-        state = self.state
+        inventory = self._preflight("remove_node", "cp", "w", "lb").context.inventory
+        state, node_name = self.state, self.state.data.node_name
         self._require(state.has_endpoint, "the API endpoint is down")
         hosts = [
             removal_plan.HostToRemove(
-                one.name, one.name, "", one.is_up, one.is_set_up or one.is_partial, one.role == "cp"
+                one.name,
+                inventory.node_name(one.name),
+                "",
+                one.is_up,
+                one.is_set_up or one.is_partial,
+                inventory.is_control_plane(one.name),
             )
             for one in map(state.__getitem__, split_list(self._run.variables["kube_remove_hosts"]))
         ]
-        servers = [quorum.ControlPlane(one.name, state.is_ready(one)) for one in state.listed("cp")]
-        for removal in removal_plan.plan(
-            hosts, facts.nodes(state), [] if state.layout == EXTERNAL else self._members(), servers
-        ):
+        for host in hosts:
+            named = {one for one in state.data.nodes if node_name(one) == host.name}
+            assert named == state.data.nodes & {host.host}, f"{host.host} would be removed as {host.name}"
+        servers = [quorum.ControlPlane(node_name(one), state.is_ready(state[one])) for one in inventory.control_planes]
+        members = [] if state.layout == EXTERNAL else self._members()
+        host_of = {inventory.node_name(host): host for host in inventory.nodes}
+        for removal in removal_plan.plan(hosts, facts.nodes(state), members, servers, (), host_of):
             name = removal.host
             self._reach(f"removed the member {name}", replace(self.state, members=self.state.members - {name}))
             self._reach(f"reset {name}", self.state.wipe(name) if removal.reset else self.state)
-            self._reach(f"deleted the Node {name}", self.state.write(nodes=self.state.data.nodes - {name}))
+            self._reach(f"deleted the Node {name}", self.state.unregister(name))
 
     def _reset(self) -> None:
         names = self._run.limit.split(",")
         self._require(self.state.healthy_members.isdisjoint(names), "a voting member cannot be reset")
+        has_data = any(self.state[name].clone_of.startswith("cp") for name in names)
+        self._require(self.state.healthy_members or not has_data, "etcd's data is kept without quorum")
         self.state = self.state.wipe(*names)

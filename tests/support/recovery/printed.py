@@ -38,13 +38,13 @@ def routes(fix: str) -> list[Route]:
 
 
 def _step(text: str) -> Step | None:
-    if found := re.search(r"(?:^|, )run (\w+)\.yml((?: -\S+ \S+)*)$", text):
+    if found := re.search(r"(?:^|, )run (\w+)\.yml(?: with)?((?: -\S+ \S+)*)$", text):
         words = shlex.split(found[2])
         options = list(zip(words[::2], words[1::2], strict=True))
         variables = dict(value.split("=", 1) for name, value in options if name == "-e")
         return Run(found[1], variables, **{name[2:]: value for name, value in options if name != "-e"})
-    if found := re.search(r"(?:^|, )set (\w+) to '(.*)'$", text):
-        return SetVariable(*found.groups())
+    if found := re.search(r"(?:^|, )set (\w+) to '(.*)'(?: for (\S+))?$", text):
+        return SetVariable(*found.groups(""))
     for action in HostAction:
         if found := re.search(f"(?:^|, ){action.value.format('(.*)')}$", text):
             return action.of() if found[1] == "the host" else action.of(*found[1].split(", "))

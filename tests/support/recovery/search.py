@@ -60,9 +60,17 @@ class Search:
         return found
 
     def dead_end(self, cluster: Cluster) -> str:
-        """What the administrator did in vain, "" if the cluster recovered."""
+        """What the administrator did in vain, "" if the cluster recovered.
+
+        Advice may postpone a new role, name or host until the cluster is repaired. The administrator then asks again.
+        """
+        site = _SimulatedSite(self, cluster)
         try:
-            recover(_SimulatedSite(self, cluster))
+            recover(site)
+            if site.ask_again():
+                recover(site)
+            if site.ask_again():
+                return "the healthy cluster does not get the roles and names that the inventory had"
         except DeadEndError as error:
             return str(error)
         return ""
@@ -70,7 +78,7 @@ class Search:
 
 class _SimulatedSite:
     def __init__(self, search: Search, cluster: Cluster) -> None:
-        self._search, self._cluster = search, cluster
+        self._search, self._cluster, self._wish = search, cluster, cluster.inventory
         working = {one.name for one in cluster.hosts if one.is_up and one.is_set_up}
         # Without a control plane, the data is usable only with quorum and with the keys in the backup.
         is_backup_current = cluster.backup.data.is_encrypted == cluster.inventory.encrypts and not any(
@@ -94,6 +102,14 @@ class _SimulatedSite:
         ):
             return Outcome([Message("", "this discards data that a surviving member still had")])
         return run.outcome
+
+    def ask_again(self) -> bool:
+        """Restore the roles, the names and the clones that the inventory had at first. False if none was given up."""
+        before, wish = self._cluster, self._wish
+        clones = {one.name for one in before.hosts if one.clone_of and one.name in wish.hosts}
+        moved = wish.moved | before.inventory.moved
+        self._cluster = before.edit(hosts=before.inventory.hosts | clones, moved=moved, node_names=wish.node_names)
+        return self._cluster != before
 
     def problems(self) -> list[str]:
         return self._cluster.problems()
