@@ -1091,13 +1091,13 @@ The existing cluster:
   W1097:
     title: Secrets stay encrypted although the inventory does not ask for it
     explanation: Only an explicit `false` decrypts them, so that a missing variable cannot expose them.
-
-Hooks and hosts to patch:
   E1098:
     title: The host is a clone of a joined node
     explanation: >-
       Its kubelet acts as the original's. reset.yml with `--limit` cleans only the clone, whereas remove_node.yml would remove the
       original from the cluster.
+
+Hooks and hosts to patch:
   E1100:
     title: Unknown hook point
     explanation: >-
