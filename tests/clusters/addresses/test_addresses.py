@@ -49,7 +49,7 @@ def test_ansible_host_moves_to_the_second_network_and_nothing_changes(site):
         re.sub(r"ansible_host=(\w+)\S*", lambda found: f"ansible_host={second[found[1]]}", text)
     )
     try:
-        site.assert_unchanged()
+        site.assert_unchanged("W1039")  # the restore has kept the old data
     finally:
         site.inventory.path.write_text(text)
     assert all(f"<{ip}> SSH: EXEC" in site.last_log() for ip in second.values())

@@ -20,11 +20,11 @@ class OrdinarySite(RestoreSite):
         super().__init__(lab.name, read_inventory(lab.inventory()), folder)
         self.lab = lab
 
-    def assert_unchanged(self) -> None:
-        """cluster.yml changes nothing, and warns only of the lab's etcd version."""
+    def assert_unchanged(self, *warnings: str) -> None:
+        """cluster.yml changes nothing, and has no other warnings than these and that of the lab's etcd version."""
         outcome = self.succeed("cluster.yml")
         assert outcome.changed == {}, changed_tasks(self.last_log())
-        assert parse_codes(self.last_log()) <= {"W0611"}
+        assert parse_codes(self.last_log()) <= {"W0611", *warnings}
 
     def assert_node_ips(self) -> None:
         """Each node has the address of its first interface."""
