@@ -10,7 +10,8 @@ import shutil
 
 import pytest
 
-from lab import sources, traits
+from lab import traits
+from lab.sources import DEFAULT_KUBERNETES
 from tests.support.hosts import remote
 from tests.support.hosts.nodes import ROOT, Lab
 from tests.support.sites.ordinary import OrdinarySite
@@ -29,8 +30,7 @@ def site(request):
     shutil.rmtree(logs, ignore_errors=True)  # absent on the first run
     logs.mkdir(parents=True)
     print(f"{request.param}: {lab.traits}")
-    lab.down()
-    lab.offer("before")
+    lab.renew()
     yield OrdinarySite(lab, logs)
     if not os.environ.get("KEEP"):
         lab.down()
@@ -47,9 +47,10 @@ def test_the_life_of_a_cluster(site):
     with passphrase():
         site.back_up()
 
-    site.lab.offer(sources.DEFAULT_KUBERNETES)
-    assert site.succeed("upgrade.yml", "--tags=plan").changed == {}
-    assert f"{sources.KUBERNETES_BEFORE} -> {sources.DEFAULT_KUBERNETES}" in site.last_log()
+    line, _dot, patch = DEFAULT_KUBERNETES.rpartition(".")
+    newer = f"{line}.{int(patch) + 1}"  # a plan downloads nothing, so the mirror need not have it
+    assert site.succeed("upgrade.yml", "--tags=plan", f"--extra-vars=kube_version={newer}").changed == {}
+    assert f"kubelet {DEFAULT_KUBERNETES} -> {newer}" in site.last_log()
 
     assert site.run("reset.yml", "--extra-vars=kube_confirm_reset=kubernetes")[1] == ""
     assert set(remote.on_all(site.inventory.kubernetes_hosts, LEFTOVERS).values()) == {""}
