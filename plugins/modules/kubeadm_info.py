@@ -166,7 +166,7 @@ host:
       type: str
       version_added: 1.1.0
     etcd_member:
-      description: The peer C(address) and data C(directory) of the host's external etcd member; null without data.
+      description: The peer C(address) and data C(directory) of the host's external etcd member; null if it has none.
       type: dict
       version_added: 1.1.0
     router_interfaces:

@@ -189,12 +189,12 @@ def of_host(disk: Disk) -> str:
     return normalize(external[1]) if external else ETCD_DATA
 
 
-def external_member(disk: Disk) -> ExternalMember | None:
-    """This host's external member, None if it has none with data."""
+def external_member(disk: Disk, unmounted: Iterable[str]) -> ExternalMember | None:
+    """This host's external member. None if it has no data, unless its disk is only not mounted."""
     found, directory = _PEER_ADDRESS.search(disk.read(ENVIRONMENT)), of_host(disk)
-    return (
-        ExternalMember(address=found[1], directory=directory) if found and disk.names(f"{directory}/{MEMBER}") else None
-    )
+    if found and (disk.names(f"{directory}/{MEMBER}") or any(is_inside(directory, one) for one in unmounted)):
+        return ExternalMember(address=found[1], directory=directory)
+    return None
 
 
 def facts(disk: Disk) -> DataFacts:

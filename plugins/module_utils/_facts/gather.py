@@ -123,7 +123,7 @@ def host(runner: Runner, disk: Disk, options: Options) -> HostFacts:
             addresses=probe("addresses", lambda: [Address(**one) for one in network.addresses(runner)]),
             default_routes=probe("default_routes", lambda: network.default_routes(runner)),
             ssh_address=probe("ssh_address", lambda: network.ssh_address(disk)),
-            etcd_member=probe("etcd_member", lambda: data_directory.external_member(disk)),
+            etcd_member=probe("etcd_member", lambda: data_directory.external_member(disk, system.unmounted(disk))),
             router_interfaces=probe("router_interfaces", lambda: network.router_interfaces(disk)),
             resolvers=probe("resolvers", lambda: network.resolvers(disk)),
             resolver_file=probe("resolver_file", lambda: network.resolver_file(runner)),

@@ -18,12 +18,15 @@ from .._core.runner import Runner, run_checked
 UNIT = "quorum-service-route.service"
 PATH = f"/etc/systemd/system/{UNIT}"
 _BRIDGE = "kube-services"
-_METRIC = 65535  # an administrator's own route takes precedence
+# The host's own routes take precedence. The kernel consults the table `default` last, but only for IPv4.
+_LAST = {4: "table default", 6: "metric 65535"}
 
 
 def unit(cidrs: Sequence[str]) -> str:
     """The systemd unit that adds the routes at each boot."""
-    routes = "".join(f"ExecStart=ip route replace {cidr} dev {_BRIDGE} metric {_METRIC}\n" for cidr in cidrs)
+    routes = "".join(
+        f"ExecStart=ip route replace {cidr} dev {_BRIDGE} {_LAST[6 if ':' in cidr else 4]}\n" for cidr in cidrs
+    )
     return (
         "# Ansible managed (quorum.kubernetes)\n"
         "[Unit]\n"

@@ -86,6 +86,7 @@ def check_etcd_data_present(context: Context) -> Iterator[Finding]:
     """Check that the disk with etcd's data is mounted. A member without its data has to join again."""
     for host, facts in context.found(context.inventory.etcd_hosts or context.inventory.control_planes):
         directory = context.inventory.text("kube_etcd_data_directory") if context.inventory.etcd_hosts else ETCD_DATA
+        directory = facts.etcd_member["directory"] if facts.etcd_member else directory
         missing = predicates.missing_mounts(directory, facts.unmounted or ())
         is_listening = str(ETCD_CLIENT_PORT) in (facts.ports or ())  # a running etcd has its data
         if missing and not is_listening and context.purpose != MAINTAIN:

@@ -22,7 +22,8 @@ _NAME = "kube_node_name"
 def check_identities(context: Context) -> Iterator[Finding]:
     """Report one kind of conflict at a time: a removal by name is only safe once each name belongs to one host."""
     identities = Identities(context.inventory, context.facts)
-    yield from list(_clones(context, identities)) or list(_taken_names(context)) or _changes(context, identities)
+    conflicts = list(_clones(context, identities)) or list(_taken_names(context)) or list(_mixed_up(context))
+    yield from conflicts or _changes(context, identities)
 
 
 def _clones(context: Context, identities: Identities) -> Iterator[Finding]:
@@ -53,6 +54,18 @@ def _taken_names(context: Context) -> Iterator[Finding]:
             continue
         problem = f"is the name that host {other} has joined with"
         yield Finding("E0204", "node name", show(name), problem, advise(*routes), host)
+
+
+def _mixed_up(context: Context) -> Iterator[Finding]:
+    """With the addresses of two hosts exchanged, each would get the other's settings, or be removed in its place."""
+    inventory = context.inventory
+    hosts = {name: host for host, name in inventory.joined.names.items()}
+    for host, name in inventory.joined.names.items():
+        desired = inventory.desired_node_name(host)
+        if name != host and hosts.get(desired, host) != host:
+            problem = f"belongs to host {hosts[desired]}, and this machine has joined as '{name}'"
+            fix = advise(Route(SetVariable(_NAME, name, host), when="unless its ansible_host is wrong"))
+            yield Finding("E1024", "node name", show(desired), problem, fix, host)
 
 
 def _changes(context: Context, identities: Identities) -> Iterator[Finding]:

@@ -51,7 +51,8 @@ def check_reachable_from_pods(context: Context) -> Iterator[Finding]:
             continue  # CoreDNS does not use the file
         elif not servers:
             problem = "lists no name server, so CoreDNS would not start on this node"
-            yield Finding("E0848", path, "", problem, f"add those of the other nodes, or set {dns.UPSTREAMS}", host)
+            fix = f"add one, or set {dns.UPSTREAMS}; if no node has one, run again when all nodes are reachable"
+            yield Finding("E0848", path, "", problem, fix, host)
         for server in servers or ():
             if (address := parse_address(server)) and address.is_loopback:
                 problem = "is a loopback address, so CoreDNS would forward queries to itself and crash"

@@ -10,7 +10,7 @@ from functools import cached_property
 from ...module_utils._api.nodes import CONTROL_PLANE_ROLE
 from ...module_utils._facts.model import HostFacts
 from ...module_utils._kubeadm.host_state import COMPLETE, CONTROL_PLANE, NONE
-from .._inventory.model import Inventory, Joined
+from .._inventory.model import Inventory, Joined, split_list
 from . import authorities
 
 
@@ -21,9 +21,15 @@ def as_joined(inventory: Inventory, facts: Mapping[str, HostFacts]) -> Inventory
     """
     identities, is_removal = Identities(inventory, facts), inventory.deferred.get("operation") == "remove_node"
     names = {host: name for host, name in identities.claims.items() if host not in identities.clones}
+    removed = split_list(inventory.text("kube_remove_hosts")) if is_removal else ()
     # A new machine may reuse a dead node's address under its own name, unless it has to replace that etcd member.
     for host, name in identities.by_address().items():
-        if host not in facts or is_removal or name in identities.members:
+        if host not in facts:  # a Ready node may be another machine, which must not be removed in its place
+            is_same = host not in removed or name == host or not identities.is_ready(name)
+        else:
+            replaces = name in identities.members and inventory.is_control_plane(host)
+            is_same = is_removal or (replaces and not inventory.text("kube_node_name", host))
+        if is_same:
             names[host] = name
     named = inventory.with_joined(Joined(names))
     if not is_removal:
@@ -84,6 +90,9 @@ class Identities:
         facts = self._facts[host]
         address = facts.configured_node_ip or default
         return facts.interface_of(address) is not None if address and facts.addresses else None
+
+    def is_ready(self, name: str) -> bool:
+        return self._nodes[name]["ready"]
 
     def by_address(self) -> dict[str, str]:
         """The Node with the address of each unreachable or blank host, unless another Node has its desired name."""

@@ -16,6 +16,7 @@ from ...module_utils._facts.model import Address, HostFacts
 from ...module_utils._kubeadm import drift
 from ...module_utils._kubeadm.host_state import COMPLETE
 from .._inventory.model import Inventory, IPNetwork, parse_address, split_list
+from .endpoint import LOAD_BALANCER, kind_of
 from .sans import endpoint_host, endpoint_sans
 
 #: Prefixes of the interfaces that CNI plugins and kube-proxy create.
@@ -69,10 +70,11 @@ class _Site:
         facts = self._facts.get(host)
         if facts is None:
             return [one for one in self._members.get(self._inventory.node_name(host), ()) if not self._owners[one]]
-        if facts.state != COMPLETE and not facts.etcd_member and self._explicit(host):
+        if not (facts.state == COMPLETE or facts.etcd_member or (facts.data_loss and not self._explicit(host))):
             return []  # it is reset before it joins
-        own = _joined_with(facts)
-        if not own or (facts.addresses and not facts.interface_of(own[0])):
+        configured = _joined_with(facts)
+        own = [one for one in configured if facts.interface_of(one) or not facts.addresses]
+        if not own or own[0] != configured[0]:
             return []
         others = [one for one in (*own, *self._explicit(host)) if _family(one) != _family(own[0])]
         return [own[0], *others[:1]]
@@ -81,17 +83,24 @@ class _Site:
         """The address by which the cluster knows a host that is unreachable, reinstalled, or has no --node-ip."""
         name, facts = self._inventory.node_name(host), self._facts.get(host)
         known = [*self._members.get(name, ()), *self._internal_ips.get(name, ())]
+        known += self._balancer_sans(host) if host in self._inventory.load_balancers else []
         if facts is None:
-            return ([one for one in known if not self._owners[one]] or self._balancer_san(host))[:1]
-        if host in self._inventory.load_balancers:
-            known += self._sans
+            return [one for one in known if not self._owners[one]][:1]
         usable = {one.address for one in self._usable(facts)} if known else ()
         return [one for one in known if one in usable][:1]
 
-    def _balancer_san(self, host: str) -> list[str]:
-        """`api_server_sans` puts a load balancer's address after its name."""
-        pairs = zip(self._sans, self._sans[1:], strict=False)
-        return [address for name, address in pairs if name == canonical(host) and parse_address(address)]
+    def _balancer_sans(self, host: str) -> list[str]:
+        """The API server's SANs that may be a load balancer's address, the most likely first.
+
+        `api_server_sans` puts the address after the host's name, unless it is already listed as the endpoint.
+        """
+        sans, inventory = self._sans, self._inventory
+        if canonical(host) not in sans:
+            return []
+        declared = [one for one in map(canonical, inventory.declared_addresses(host)) if one in sans]
+        as_endpoint = sans[:1] if kind_of(inventory) == LOAD_BALANCER else ()
+        after_name = sans[sans.index(canonical(host)) + 1 :][:1]
+        return _ips((*as_endpoint, *declared, *after_name, *(sans if host in self._facts else ())))
 
     def choose(self, host: str) -> list[str]:
         """The address for a new host. Each hint narrows its addresses down, unless none of them matches."""
@@ -104,9 +113,10 @@ class _Site:
     def _hints(self, host: str, facts: HostFacts) -> Iterable[Callable[[Address], bool]]:
         inventory = self._inventory
         resolved = facts.resolved or {}
+        is_endpoint = host in inventory.load_balancers and kind_of(inventory) == LOAD_BALANCER
         declared = {canonical(one) for one in inventory.declared_addresses(host)}
         yield lambda one: host not in self._nodes or _family(one.address) in self._families
-        yield lambda one: host in inventory.load_balancers and one.address in self._endpoints
+        yield lambda one: is_endpoint and one.address in self._endpoints
         yield lambda one: _subnet(one) in self._cluster_subnets
         yield lambda one: one.address in declared
         yield lambda one: one.address in resolved.get(inventory.plain_text(host, "ansible_host"), ())

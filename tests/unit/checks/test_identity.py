@@ -218,3 +218,22 @@ def test_two_nodes_can_exchange_their_names() -> None:
     next(clusters(made))["nodes"].pop(3)
     assert errors(made, "remove_node") == ["E0204"], "removing w1 again would delete the Node of w2"
     assert removal(made, "w2")["hosts"]["w2"]["node_name"] == "w2"
+
+
+@pytest.mark.parametrize("operation", ["build", "remove_node"])
+@pytest.mark.parametrize("other", ["w2", "cp3"])
+def test_two_hosts_with_exchanged_addresses_are_refused(operation, other):
+    made = cluster().set("kube_remove_hosts", "w1") if operation == "remove_node" else cluster()
+    for part in (made.facts, made.raw.plain):
+        part["w1"], part[other] = part[other], part["w1"]
+    assert {(one.code, one.host) for one in run(made, operation).errors} == {("E1024", "w1"), ("E1024", other)}
+
+
+def test_a_ready_node_is_not_removed_because_it_has_the_address_of_an_unreachable_host():
+    made = cluster(alias("w2", "old"), down("old"))
+    assert removal(made, "old")["hosts"]["old"]["node_name"] == "old"
+
+
+def test_a_new_control_plane_at_the_address_of_a_dead_one_gets_the_name_that_it_asks_for():
+    made = cluster(reset("cp3"), alias("cp3", "cp4"), value("kube_node_name", "cp4.example.com", "cp4"))
+    assert planned(made, "build")["hosts"]["cp4"]["node_name"] == "cp4.example.com"

@@ -93,6 +93,7 @@ def test_an_external_member_with_data_reports_its_address_and_directory(tmp_path
     (tmp_path / "etc/etcd").mkdir(parents=True)
     settings = f'ETCD_DATA_DIR="/data/etcd/"\nETCD_INITIAL_ADVERTISE_PEER_URLS="https://{host}:2380"\n'
     (tmp_path / "etc/etcd/etcd.env").write_text(settings)
-    assert data_directory.external_member(Host(tmp_path).disk) is None
+    assert data_directory.external_member(Host(tmp_path).disk, ["/srv"]) is None
+    assert data_directory.external_member(Host(tmp_path).disk, ["/data"])["directory"] == "/data/etcd"
     (tmp_path / "data/etcd/member/wal").mkdir(parents=True)
-    assert data_directory.external_member(Host(tmp_path).disk) == {"address": address, "directory": "/data/etcd"}
+    assert data_directory.external_member(Host(tmp_path).disk, []) == {"address": address, "directory": "/data/etcd"}

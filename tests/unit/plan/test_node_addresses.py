@@ -187,3 +187,33 @@ def test_a_dual_stack_node_keeps_both_addresses_when_its_interface_gets_another(
     deployed(made).facts["cp1"]["configuration"]["kubelet_flags"] = ["--node-ip=10.0.0.11,fd00::11"]
     interface("cp1", "eth0", "2001:db8::11", 64)(made)
     assert node_ips(made) == {"cp1": ["10.0.0.11", "fd00::11"]}
+
+
+@pytest.mark.parametrize("route", [lambda _made: None, through_a_vpn])
+def test_a_load_balancer_does_not_get_its_second_address_because_that_is_the_endpoint(route):
+    made = running(world(load_balancers=1).set("kube_api_endpoint", "203.0.113.5:6443"))
+    interface("lb1", "eth1", "203.0.113.5", 24)(made)
+    route(made)
+    assert node_ips(made)["lb1"] == [ADDRESSES["lb1"]]
+
+
+def test_an_unreachable_load_balancer_does_not_get_a_former_endpoint():
+    made = running(world(load_balancers=1))
+    next(clusters(made))["cluster_configuration"]["apiServer"]["certSANs"].insert(2, "10.0.0.99")
+    through_a_vpn(made)
+    del made.facts["lb1"]
+    assert node_ips(made)["lb1"] == [ADDRESSES["lb1"]]
+
+
+def test_a_failed_join_does_not_fix_the_address():
+    made = world()
+    interface("w1", "eth1", "10.1.0.21", 24)(made)
+    made.facts["w1"]["kubeadm"]["state"] = "partial"
+    made.facts["w1"]["configuration"] = {"kubelet_flags": ["--node-ip=10.1.0.21"]}
+    assert node_ips(made)["w1"] == [ADDRESSES["w1"]]
+
+
+def test_the_unmounted_disk_of_an_etcd_member_is_found_although_the_inventory_has_another_directory():
+    made = world().group("etcd", "e1")
+    made.facts["e1"].update(etcd_member={"address": made.address("e1"), "directory": "/data/etcd"}, unmounted=["/data"])
+    assert "E1032" in codes(made)
