@@ -72,7 +72,7 @@ def run(host: Host, script: str, *, timeout: float = 120, shared: bool = True) -
     """Run `script` with sh as root. Exit status 255 means that ssh failed; RemoteError after `timeout` s."""
     sudo = "sudo -S -p '' -- " if host.become_password else "sudo -n -- "
     given = f"{host.become_password}\n" if host.become_password else ""
-    command = [*ssh_command(host, shared=shared), f"{sudo}sh -c {shlex.quote(script)}"]
+    command = [*ssh_command(host, shared=shared), f"{sudo}env -u LANGUAGE LC_ALL=C sh -c {shlex.quote(script)}"]
     limit = timeout * PATIENCE
     try:
         done = subprocess.run(
