@@ -34,6 +34,7 @@ def emulation_overrides() -> Mapping[str, object]:
             "etcdAPICall": "10m",
             "tlsBootstrap": "15m",
             "discovery": "15m",
+            "upgradeManifests": "15m",
         },
         "kube_leader_election": {"leaseDuration": "3m", "renewDeadline": "2m", "retryPeriod": "20s"},
         "kube_controller_manager_extra_args": [{"name": "node-monitor-grace-period", "value": "4m0s"}],

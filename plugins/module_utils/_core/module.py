@@ -9,8 +9,6 @@ import errno
 from collections.abc import Mapping, Sequence
 from typing import Any, Callable, Protocol, cast
 
-from . import full_disk
-from .disk import Disk
 from .errors import QuorumError
 
 Json = dict[str, Any]
@@ -61,13 +59,19 @@ def finish(module: Reporter, work: Callable[[], Mapping[str, object]]) -> None:
     except QuorumError as error:
         for warning in _deferred_warnings:
             module.warn(warning)
-        module.fail_json(msg=full_disk.explain(str(error), Disk()), code=error.code)
+        module.fail_json(msg=_explained(error), code=error.code)
     else:
         for warning in (*_deferred_warnings, *cast("Sequence[str]", result.pop("warnings", ()))):
             module.warn(warning)
         if result.get("failed") and "msg" in result:
-            result["msg"] = full_disk.explain(str(result["msg"]), Disk())
+            result["msg"] = _explained(result["msg"])
         module.exit_json(**result)
+
+
+def _explained(failure: object) -> str:
+    from . import disk, full_disk  # only a failure needs to compile them
+
+    return full_disk.explain(str(failure), disk.Disk())
 
 
 def _result_of(work: Callable[[], Mapping[str, object]]) -> Result:

@@ -97,7 +97,7 @@ class Context:
 
     def addresses(self, host: str) -> list[str]:
         """The host's node addresses."""
-        return self._addresses[host]
+        return self._addresses.get(host, [])
 
     @cached_property
     def _addresses(self) -> dict[str, list[str]]:

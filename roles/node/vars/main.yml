@@ -17,12 +17,12 @@ __node_network_manager_files:
       # Ansible managed (quorum.kubernetes)
       [Network]
       ManageForeignRoutingPolicyRules=no
-__node_network_managers: "{{ (__node_family.network_managers + quorum_host.network_managers | default([])) | unique }}"
-__node_network_files: "{{ __node_network_managers | map('extract', __node_network_manager_files) }}"
+__node_network_files: >-
+  {{ (__node_family.network_managers + quorum_host.network_managers | default([])) | unique | map('extract', __node_network_manager_files) }}
 # A running node that gets the file only now uses it from its next boot, so that its pod interfaces are not touched.
-__node_reloaded_managers: >-
-  {{ __node_family.network_managers if quorum_host.state | default('') == 'complete' else __node_network_managers }}
-__node_network_services: "{{ [__node_network_manager_service] if 'NetworkManager' in __node_reloaded_managers else [] }}"
+__node_network_services: >-
+  {{ [__node_network_manager_service] if 'NetworkManager' in __node_family.network_managers
+     + ([] if quorum_host.state | default('') == 'complete' else quorum_host.network_managers | default([])) else [] }}
 __node_network_manager_service: {name: NetworkManager, reload_on: [*network_manager]}
 __node_pod_interfaces: [cni0, flannel*, cali*, tunl*, "*.calico", "*.cali", cilium_*, lxc*, kube-ipvs0, nodelocaldns]
 __node_ipvs_modules: [ip_vs, ip_vs_rr, ip_vs_wrr, ip_vs_sh, nf_conntrack]
@@ -85,18 +85,19 @@ __node_permissions_files:
         && chown etcd:etcd /var/lib/etcd && chmod 0700 /var/lib/etcd'
 __node_kubelet: "{{ quorum_host.kubelet_files | default({'files': [], 'absent': [], 'restart_on': []}) }}"
 __node_restart_on: "{{ __node_kubelet.restart_on + ([__node_permissions_path] if node_file_permissions | bool else []) }}"
-__node_route_files: >-
-  {{ [{'path': __node_route_path, 'content': quorum_host.service_route}] if quorum_host.service_route | default('') else [] }}
-__node_route_path: /etc/systemd/system/quorum-service-route.service
-__node_route_service: {name: quorum-service-route, state: started, enabled: true, restart_on: ["{{ __node_route_path }}"]}
+__node_route_file:
+  path: &service_route /etc/systemd/system/quorum-service-route.service
+  content: "{{ quorum_host.service_route }}"
+__node_route_service: {name: quorum-service-route, state: started, enabled: true, restart_on: [*service_route]}
 __node_settings:
   kernel_modules: "{{ __node_modules + quorum_host.cni_modules | default([]) }}"
   sysctls: "{{ __node_router_sysctls | combine(__node_all_sysctls) }}"  # accept_ra must be set before forwarding
   swap_off: "{{ node_swap_off }}"
   files: >-
     {{ __node_files + __node_network_files + __node_kubelet.files + (__node_router_files if __node_router_sysctls else [])
-       + (__node_permissions_files if node_file_permissions | bool else []) + __node_route_files }}
+       + (__node_permissions_files if node_file_permissions | bool else [])
+       + ([__node_route_file] if quorum_host.service_route | default('') else []) }}
   absent: "{{ __node_kubelet.absent + ([] if node_file_permissions | bool else [__node_permissions_path]) }}"
   services: >-
-    {{ __node_network_services + ([__node_route_service] if __node_route_files else [])
+    {{ __node_network_services + ([__node_route_service] if quorum_host.service_route | default('') else [])
        + ([{'name': 'kubelet', 'restart_on': __node_restart_on}] if __node_restart_on else []) }}

@@ -39,6 +39,11 @@ def test_service_is_running_and_enabled(kubernetes_host: Host, system: testinfra
     assert service.is_enabled
 
 
+@pytest.mark.parametrize("name", ["containerd", "kubelet"])
+def test_service_requires_its_data_disk(kubernetes_host: Host, system: testinfra.host.Host, name: str) -> None:
+    assert f"/var/lib/{name}" in system.check_output("systemctl show --value -p RequiresMountsFor %s", name).split()
+
+
 def test_packages_have_the_desired_version_and_are_held(
     inventory: Inventory, kubernetes_host: Host, system: testinfra.host.Host
 ) -> None:

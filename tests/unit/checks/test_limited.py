@@ -15,6 +15,11 @@ def skipped(made: World, host: str) -> World:
     return made.set("ansible_host", f"{host}.example.com", host)
 
 
+def with_a_new_load_balancer() -> World:
+    """The cluster's certificates have the addresses of the others."""
+    return deployed().group("load_balancer", "lb1", "lb2", "lb3").set("kube_api_vip", "10.0.0.100")
+
+
 def test_skipped_nodes_are_not_waited_for() -> None:
     names = [node["name"] for node in skipped(deployed(), "w2").plan()["nodes"]]
     assert names == ["cp1", "cp2", "cp3", "w1"]
@@ -22,7 +27,7 @@ def test_skipped_nodes_are_not_waited_for() -> None:
 
 @pytest.mark.parametrize(
     ("made", "host"),
-    [(deployed(), "lb2"), (deployed(), "cp3"), (deployed(external_etcd()), "etcd1")],
+    [(with_a_new_load_balancer(), "lb3"), (deployed(), "cp3"), (deployed(external_etcd()), "etcd1")],
     ids=lambda value: "",
 )
 def test_a_host_that_others_are_configured_with_needs_a_known_address(made: World, host: str) -> None:

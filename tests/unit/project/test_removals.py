@@ -268,6 +268,10 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
         "module_utils/_kubeadm/control_plane_files.py remove_all: clear, remove",
         "module_utils/_kubeadm/control_plane_files.py write: os.chmod",
     ),
+    "The collection's own unit for the route to the Service CIDR.": (
+        "module_utils/_network/service_route.py remove: remove",
+        "modules/host_reset.py run: remove",
+    ),
     "Trust anchors with the collection's prefix, and its markers.": (
         "module_utils/_pki/trust_store.py converge: remove",
         "module_utils/_pki/trust_store.py _write: os.chmod",

@@ -73,11 +73,11 @@ WRONG = [
     Case("E0407", value("kube_api_endpoint", "cp3:6443"), "kube_api_endpoint", "to cp3"),
     Case(
         "E0408",
-        value("kube_api_vip", "10.0.0.5"),
+        value("ansible_host", "10.0.0.100", "lb1"),
         "kube_api_vip",
         "address of lb1",
         behind_a_vip,
-        fix=value("kube_api_vip", "10.0.0.100"),
+        fix=value("kube_api_vip", "10.0.0.101"),
     ),
     Case("E0410", value("kube_api_vip_router_id", 256), "kube_api_vip_router_id", "1-255", behind_a_vip),
     Case("E0410", value("kube_api_vip_router_id", 0), "kube_api_vip_router_id", "1-255", behind_a_vip),
