@@ -18,7 +18,8 @@ __node_network_manager_files:
       [Network]
       ManageForeignRoutingPolicyRules=no
 __node_network_files: >-
-  {{ (__node_family.network_managers + quorum_host.network_managers | default([])) | unique | map('extract', __node_network_manager_files) }}
+  {{ (__node_family.network_managers + quorum_host.network_managers | default([])) | unique
+     | map('extract', __node_network_manager_files) }}
 # A running node that gets the file only now uses it from its next boot, so that its pod interfaces are not touched.
 __node_network_services: >-
   {{ [__node_network_manager_service] if 'NetworkManager' in __node_family.network_managers
