@@ -85,7 +85,7 @@ class AirGappedSite(RestoreSite):
         (self.store / "cluster.tar").unlink(missing_ok=True)
         (self.store / "cluster.tar").symlink_to(self.archive)
         for leftover in (self.controller, self.store / "controller"):
-            shutil.rmtree(leftover, ignore_errors=True)
+            shutil.rmtree(leftover, ignore_errors=True)  # absent on the first run
         done = offline_controller.install(self.store, self.archive.with_suffix(CHECKSUM).read_text())
         assert done.returncode == 0, done.stdout + done.stderr
 
