@@ -8,12 +8,11 @@ This way a systemd timer runs the same code as the playbooks, and the host needs
 from __future__ import annotations
 
 import ast
-import importlib.util
 import inspect
 import io
-import sys
 import zipfile
 from collections.abc import Iterator
+from importlib import import_module
 from pathlib import PurePosixPath
 from types import ModuleType
 
@@ -49,10 +48,10 @@ def sources(entry: ModuleType) -> dict[str, str]:
 
 
 def _relative_imports(source: str, package: str) -> Iterator[ModuleType]:
-    for node in ast.parse(source).body:
+    for node in ast.walk(ast.parse(source)):  # functions import too
         if isinstance(node, ast.ImportFrom) and node.level:
-            origin = sys.modules[importlib.util.resolve_name("." * node.level + (node.module or ""), package)]
+            origin = import_module("." * node.level + (node.module or ""), package)
             if hasattr(origin, "__path__"):
-                yield from (getattr(origin, alias.name) for alias in node.names)
+                yield from (import_module(f"{origin.__name__}.{alias.name}") for alias in node.names)
             else:
                 yield origin

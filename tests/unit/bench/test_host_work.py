@@ -33,13 +33,16 @@ def test_a_module_imports_within_its_budget(module: str, tmp_path: Path) -> None
 
 
 @pytest.mark.parametrize("program", [scheduled_snapshot, renewal_job])
-def test_timer_programs_defer_no_import(program: ModuleType) -> None:
-    """Their archives contain only the files that are imported at the top level."""
+def test_timer_programs_contain_what_their_functions_import(program: ModuleType, tmp_path: Path) -> None:
     deferred = [
-        (name, function.name)
+        f"__package__ = {name.rpartition('.')[0]!r}; {ast.unparse(node)}"
         for name, source in zipapp.sources(program).items()
         for function in ast.walk(ast.parse(source))
         if isinstance(function, ast.FunctionDef)
-        and any(isinstance(node, ast.ImportFrom) for node in ast.walk(function))
+        for node in ast.walk(function)
+        if isinstance(node, ast.ImportFrom)
     ]
-    assert deferred == []
+    assert deferred
+    (tmp_path / "program.pyz").write_bytes(zipapp.build(program))
+    code = "\n".join(["import sys; sys.path.insert(0, 'program.pyz')", *deferred])
+    subprocess.run([sys.executable, "-I", "-S", "-c", code], cwd=tmp_path, check=True)

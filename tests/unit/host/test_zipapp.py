@@ -28,4 +28,5 @@ def test_program_is_self_contained_and_reproducible(tmp_path: Path) -> None:
     )
     prefix = f"{PACKAGE}."
     loaded = {name[len(prefix) :] for name in done.stdout.split() if name.startswith(prefix)}
+    loaded = [*loaded, "_core.full_disk"]  # imported only after a failure
     assert {prefix + name for name in loaded if "." in name} == set(zipapp.sources(scheduled_snapshot))
