@@ -32,7 +32,9 @@ ip link set lo up
 ip route add 192.0.2.101 dev lo
 cd /proc/sys/net/ipv4
 for name in ip_forward conf/far/proxy_arp icmp_echo_ignore_all; do echo 1 > $name; done'
-until ip -6 route show table local | grep -q ff00; do sleep 0.1; done
+# The kernel starts IPv6 on each end of the link separately, up to a second after it has a carrier.
+until ip -6 address show near scope link -tentative | grep -q fe80; do sleep 0.1; done
+until ip -n other -6 address show far scope link -tentative | grep -q fe80; do sleep 0.1; done
 """
 PROBE = """
 import sys
