@@ -27,8 +27,7 @@ def as_joined(inventory: Inventory, facts: Mapping[str, HostFacts]) -> Inventory
         if host not in facts:  # a Ready node may be another machine, which must not be removed in its place
             is_same = host not in removed or name == host or not identities.is_ready(name)
         else:
-            replaces = name in identities.members and inventory.is_control_plane(host)
-            is_same = is_removal or (replaces and not inventory.text("kube_node_name", host))
+            is_same = is_removal or (name in identities.members and inventory.is_control_plane(host))
         if is_same:
             names[host] = name
     named = inventory.with_joined(Joined(names))

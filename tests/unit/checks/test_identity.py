@@ -236,4 +236,9 @@ def test_a_ready_node_is_not_removed_because_it_has_the_address_of_an_unreachabl
 
 def test_a_new_control_plane_at_the_address_of_a_dead_one_gets_the_name_that_it_asks_for():
     made = cluster(reset("cp3"), alias("cp3", "cp4"), value("kube_node_name", "cp4.example.com", "cp4"))
+    (error,) = run(made, "build").errors
+    assert (error.code, "kube_remove_hosts=cp4" in error.fix) == ("E1024", True)
+    assert removal(made, "cp4")["hosts"]["cp4"]["node_name"] == "cp3"
+    for one in clusters(made):
+        one["nodes"] = [node for node in one["nodes"] if node["name"] != "cp3"]
     assert planned(made, "build")["hosts"]["cp4"]["node_name"] == "cp4.example.com"
