@@ -832,6 +832,10 @@ Variables and their values:
   E0922:
     title: ansible-core is too old
     explanation: Most distributions ship an older version. Install a supported one in a virtual environment.
+  E0923:
+    title: An option of ansible-playbook is not supported here
+    explanation: >-
+      It would skip a safeguard, or let the run succeed without doing its work. See [the supported options](safety.md#options-of-ansible-playbook).
   W0925:
     title: A setting has its name from another tool
     explanation: It has no effect here. The message names the equivalent variable.
@@ -1484,7 +1488,7 @@ kubeadm on a host:
     title: A host became unreachable while it was joining
     explanation: Run again when it is reachable.
   E2124:
-    title: A host became unreachable before it was changed
+    title: The run stopped because a host became unavailable
     explanation: The run stops, because the change itself may have cut the host off. Find the cause, and run again when it is reachable.
   E2125:
     title: An earlier control plane node did not finish joining
@@ -2112,7 +2116,7 @@ Upgrades:
       These clients will fail after the upgrade. In the audit log, their requests have the annotation `k8s.io/removed-release`.
       An API server remembers a request until it restarts, so the warning can outlast the client.
   E2570:
-    title: The host was skipped because another host failed
+    title: The upgrade stopped because a worker failed
     explanation: The rolling upgrade stops at the first failure. Correct the error of that host and run again.
 
 Changing settings:
@@ -2191,9 +2195,9 @@ Encryption at rest and Pod Security:
 
 Personal kubeconfigs:
   E2650:
-    title: No control plane is available for personal kubeconfigs
+    title: No control plane is available
     explanation: >-
-      One control plane must be reachable and have `admin.conf`. Run `check.yml`.
+      One control plane must be reachable. For personal kubeconfigs, it must have `admin.conf`. Run `check.yml`.
   E2651:
     title: An option of user_kubeconfig is invalid
     explanation: >-
@@ -2551,8 +2555,7 @@ Unavailable hosts:
   E2981:
     title: A host is unreachable
     explanation: >-
-      The preceding line has the error of the connection. It is also printed for a host that the run can do without, such as
-      one in `kube_confirm_lost`; the exit status is then 0.
+      Its connection failed, it cannot run a module, or a call made no progress. See [lost hosts](safety.md#lost-hosts).
   W2982:
     title: The pods of an unreachable node stay in Terminating
     explanation: Only the kubelet can confirm that a pod has stopped, so maintenance.yml does not wait for these pods.

@@ -64,6 +64,34 @@ plugin_routing:
     restore_nodes: *needs_lock
     restore_pod_network: *needs_lock
     static_pods: *needs_lock
-    # These change nothing, but can be slow on a large cluster, and the same plugin shows progress.
+    # These change nothing. The same plugin shows their progress, and handles a lost host.
+    adoption_info: *needs_lock
+    api_server_info: *needs_lock
+    etcd_info: *needs_lock
+    kube_drain_plan: *needs_lock
+    kubeadm_info: *needs_lock
+    pod_security_info: *needs_lock
     kube_patch_plan: *needs_lock
     kube_upgrade_plan: *needs_lock
+    # Private aliases, which give Ansible's own modules the same plugin.
+    builtin_copy: {redirect: ansible.builtin.copy}
+    builtin_fetch: {redirect: ansible.builtin.fetch}
+    builtin_file: {redirect: ansible.builtin.file}
+    builtin_find: {redirect: ansible.builtin.find}
+    builtin_lineinfile: {redirect: ansible.builtin.lineinfile}
+    builtin_reboot: {redirect: ansible.builtin.reboot}
+    builtin_slurp: {redirect: ansible.builtin.slurp}
+    builtin_stat: {redirect: ansible.builtin.stat}
+    builtin_systemd_service: {redirect: ansible.builtin.systemd_service}
+    builtin_tempfile: {redirect: ansible.builtin.tempfile}
+  action:
+    builtin_copy: &alias {redirect: quorum.kubernetes.kube_lock}
+    builtin_fetch: *alias
+    builtin_file: *alias
+    builtin_find: *alias
+    builtin_lineinfile: *alias
+    builtin_reboot: *alias
+    builtin_slurp: *alias
+    builtin_stat: *alias
+    builtin_systemd_service: *alias
+    builtin_tempfile: *alias

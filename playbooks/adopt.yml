@@ -36,6 +36,7 @@
   ansible.builtin.import_playbook: steps/hosts.yml
   vars:
     __purpose: maintain
+    __required_group: quorum_adopt_hosts
     __queried_hosts: "{{ '~^(kube_control_plane|kube_node|load_balancer|etcd)$' if 'quorum_adopt_unfinished' in groups else [] }}"
 
 - name: Transfer the bundle
@@ -70,23 +71,10 @@
     __hosts: "{{ __one_by_one + groups['quorum_adopt_in_batches'] | default([]) }}"
     __batches: "{{ __hosts | quorum.kubernetes.worker_batches(__plan, __one_by_one | length) }}"
   tasks:
-    - name: Stop if a host became unreachable
-      ansible.builtin.include_role:
-        name: quorum.kubernetes.preflight
-        tasks_from: require_reachable
-      run_once: true
-      when: ansible_play_hosts != ansible_play_hosts_all
-
     - name: Switch the node
       ansible.builtin.import_role:
         name: quorum.kubernetes.adopt
         tasks_from: node
-
-- name: Leave etcd alone if a host became unreachable
-  ansible.builtin.import_playbook: steps/require_reachable.yml
-  vars: &all_hosts
-    __required_hosts: "{{ groups['quorum_adopt_hosts'] | default([]) }}"
-    __preflight_skipped: []
 
 - name: Prepare external etcd
   hosts: "{{ groups['etcd'] + groups['kube_control_plane'] if 'quorum_adopt_etcd' in groups and groups['etcd'] | default([]) else [] }}"
@@ -123,10 +111,6 @@
         name: quorum.kubernetes.adopt
         tasks_from: control_plane
 
-- name: Keep kubespray's configuration if a host became unreachable
-  ansible.builtin.import_playbook: steps/require_reachable.yml
-  vars: *all_hosts
-
 - name: Store the new configuration
   hosts: "{{ groups['quorum_adopt_unfinished'] | default([]) }}"
   gather_facts: false
@@ -141,12 +125,9 @@
 - name: Apply the inventory and move the API endpoint
   ansible.builtin.import_playbook: cluster.yml
   vars:
+    __required_group: quorum_adopt_hosts
     __queried_hosts: "{{ '~^(kube_control_plane|kube_node|load_balancer|etcd)$' if 'quorum_adopt_hosts' in groups else [] }}"
   when: "'quorum_adopt_hosts' in groups"
-
-- name: Keep nginx-proxy if a host became unreachable
-  ansible.builtin.import_playbook: steps/require_reachable.yml
-  vars: *all_hosts
 
 # In batches, because a worker has no API on localhost for a few seconds.
 - name: Replace nginx-proxy
@@ -159,13 +140,6 @@
     __plan: *plan
     __batches: "{{ groups['quorum_adopt_proxy'] | default([]) | quorum.kubernetes.worker_batches(__plan) }}"
   tasks:
-    - name: Stop if a host became unreachable
-      ansible.builtin.include_role:
-        name: quorum.kubernetes.preflight
-        tasks_from: require_reachable
-      run_once: true
-      when: ansible_play_hosts != ansible_play_hosts_all
-
     - name: Hand its port over to haproxy
       ansible.builtin.import_role:
         name: quorum.kubernetes.adopt

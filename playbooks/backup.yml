@@ -28,12 +28,7 @@
 - name: Release the cluster lock
   ansible.builtin.import_playbook: steps/unlock.yml
 
-- name: Succeed without the lost members
-  hosts: "{{ '~^(kube_control_plane|etcd|kube_node|load_balancer)$' if kube_backup_from_member | default('') else [] }}"
-  gather_facts: false
-  tasks:
-    - name: Ignore that they are unreachable
-      ansible.builtin.include_role:
-        name: quorum.kubernetes.restore
-        tasks_from: lost
-      when: kube_backup_from_member in ansible_play_hosts  # it has not failed
+- name: Report the skipped hosts
+  ansible.builtin.import_playbook: steps/exit_status.yml
+  vars:
+    __expected_down: "{{ groups['all'] if kube_backup_from_member | default('') else [] }}"

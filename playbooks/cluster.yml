@@ -160,3 +160,8 @@
 
 - name: Release the cluster lock
   ansible.builtin.import_playbook: steps/unlock.yml
+
+- name: Report the skipped hosts
+  ansible.builtin.import_playbook: steps/exit_status.yml
+  vars:
+    __expected_down: "{{ groups['all'] if __is_restored | default(false) else [] }}"  # restore.yml has not ended yet

@@ -23,3 +23,6 @@
 
 - name: Release the cluster lock
   ansible.builtin.import_playbook: steps/unlock.yml
+
+- name: Report the skipped hosts
+  ansible.builtin.import_playbook: steps/exit_status.yml

@@ -42,7 +42,6 @@
   hosts: "{{ groups['kube_control_plane'] | default([]) + groups['quorum_remaining_control_plane'] | default([]) }}"
   gather_facts: false
   become: true
-  ignore_unreachable: true
   any_errors_fatal: true
   vars:
     # API calls are delegated to the first of these hosts.

@@ -13,7 +13,7 @@
     __purpose: maintain
 
 - name: Report the certificates
-  hosts: ~^(kube_control_plane|kube_node|etcd)$
+  hosts: "{{ '~^(kube_control_plane|kube_node|etcd)$,&quorum_planned' if 'quorum_planned' in groups else [] }}"
   gather_facts: false
   become: true
   any_errors_fatal: true
@@ -94,3 +94,6 @@
 
 - name: Release the cluster lock
   ansible.builtin.import_playbook: steps/unlock.yml
+
+- name: Report the skipped hosts
+  ansible.builtin.import_playbook: steps/exit_status.yml

@@ -19,6 +19,10 @@
   become: true
   tags: [list]
   tasks:
+    - name: Find the reachable control planes
+      ansible.builtin.import_role:
+        name: quorum.kubernetes.restore
+        tasks_from: reachable
     - name: List the backups
       ansible.builtin.import_role:
         name: quorum.kubernetes.restore
@@ -226,6 +230,7 @@
   vars:
     __is_restored: true
     __operation: after_restore
+    __required_group: quorum_planned
   when: not quorum_plan.restore_only | default(false)
 
 - name: Verify the cluster if the settings were not applied
@@ -243,15 +248,7 @@
   ansible.builtin.import_playbook: steps/unlock.yml
   when: quorum_plan.restore_only | default(false)
 
-# A play needs one reachable host to run.
-- name: Succeed without the lost hosts
-  hosts: "{{ __first + __lost if __lost else [] }}"
-  gather_facts: false
+- name: Report the skipped hosts
+  ansible.builtin.import_playbook: steps/exit_status.yml
   vars:
-    __first: "{{ groups['quorum_first'] | default([]) }}"
-    __lost: "{{ hostvars[__first[0]].__restore_plan.lost | select('in', groups['all']) if __first else [] }}"
-  tasks:
-    - name: Ignore that they are unreachable
-      ansible.builtin.include_role:
-        name: quorum.kubernetes.restore
-        tasks_from: lost
+    __expected_down: "{{ hostvars[(groups['quorum_planned'] | default(['localhost']))[0]].__restore_plan.lost | default([]) }}"

@@ -42,7 +42,7 @@
 
 # A trial and its rollback leave these groups empty, and so skip the plays of the full upgrade.
 - name: Group the hosts to upgrade
-  hosts: kube_control_plane:kube_node
+  hosts: "{{ '~^(kube_control_plane|kube_node)$,&quorum_planned' if 'quorum_planned' in groups else [] }}"
   gather_facts: false
   tags: [plan]
   tasks:
@@ -75,22 +75,10 @@
   vars:
     __control_planes: "{{ groups['quorum_upgrade_control_plane'] | default([]) }}"
   tasks:
-    - name: Stop if a host became unreachable
-      ansible.builtin.include_role:
-        name: quorum.kubernetes.preflight
-        tasks_from: require_reachable
-      run_once: true
-      when: ansible_play_hosts != ansible_play_hosts_all
-
     - name: Download the packages and images of the new version
       ansible.builtin.import_role:
         name: quorum.kubernetes.upgrade
         tasks_from: fetch
-
-- name: Leave the control planes alone if a host became unreachable
-  ansible.builtin.import_playbook: steps/require_reachable.yml
-  vars: &all_hosts
-    __required_hosts: "{{ groups['quorum_planned'] if 'quorum_upgrade_control_plane' in groups else [] }}"
 
 - name: Take an etcd snapshot
   hosts: "{{ groups['quorum_first'] | default([]) if groups['quorum_upgrade_control_plane'] | default([]) else [] }}"
@@ -116,10 +104,6 @@
       ansible.builtin.import_role:
         name: quorum.kubernetes.upgrade
         tasks_from: control_plane
-
-- name: Leave the workers alone if a control plane became unreachable
-  ansible.builtin.import_playbook: steps/require_reachable.yml
-  vars: *all_hosts
 
 - name: Finish the committed trial
   hosts: "{{ groups['kube_control_plane'] if __upgrade.action | default('') == 'commit' else [] }}"
@@ -185,4 +169,8 @@
 
 - name: Release the cluster lock
   ansible.builtin.import_playbook: steps/unlock.yml
+  tags: [plan]
+
+- name: Report the skipped hosts
+  ansible.builtin.import_playbook: steps/exit_status.yml
   tags: [plan]

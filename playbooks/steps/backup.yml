@@ -2,10 +2,12 @@
 # Takes a verified backup, unless the importing playbook sets `__skip_backup`.
 
 - name: Encrypt the CA of external etcd
-  hosts: "{{ [] if __skip_backup | default(false) else groups['etcd'] | default([]) }}"
+  hosts: "{{ [] if __skip_backup | default(false) else groups['etcd'] | default([]) | select('in', __reachable) }}"
   gather_facts: false
   become: true
   any_errors_fatal: true
+  vars:
+    __reachable: "{{ groups['quorum_planned'] | default([]) }}"
   tasks:
     - name: Encrypt the etcd CA for the backup
       ansible.builtin.import_role:

@@ -12,13 +12,6 @@
     __pending: "{{ __changing | map('first') }}"
     __one_by_one: "{{ __changing | selectattr('1.in_service') | map('first') }}"
   tasks:
-    - name: Stop if a host became unreachable
-      ansible.builtin.include_role:
-        name: quorum.kubernetes.preflight
-        tasks_from: require_reachable
-      run_once: true
-      when: ansible_play_hosts != ansible_play_hosts_all
-
     - name: Transfer what the host lacks
       ansible.builtin.include_role:
         name: quorum.kubernetes.host

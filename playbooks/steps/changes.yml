@@ -18,13 +18,6 @@
     __one_by_one: "{{ 1 + groups['quorum_change_control_plane'] | default([]) | length }}"
     __batches: "{{ __hosts | quorum.kubernetes.worker_batches(__plan, __one_by_one) }}"
   tasks:
-    - name: Stop if a host became unreachable
-      ansible.builtin.include_role:
-        name: quorum.kubernetes.preflight
-        tasks_from: require_reachable
-      run_once: true
-      when: ansible_play_hosts != ansible_play_hosts_all
-
     - name: Change the kubelet
       ansible.builtin.include_role:
         name: quorum.kubernetes.worker
@@ -42,11 +35,6 @@
         control_plane_documents: "{{ quorum_host.documents }}"
       when: quorum_host.action == 'change_control_plane'
 
-- name: Stop if the canary became unreachable
-  ansible.builtin.import_playbook: require_reachable.yml
-  vars:
-    __required_hosts: "{{ groups['quorum_change_worker'] | default([]) + groups['quorum_change_control_plane'] | default([]) }}"
-
 # One at a time: the static pods restart, including etcd, and the other control planes must stay healthy.
 - name: Reconfigure existing control planes
   hosts: >-
@@ -63,11 +51,6 @@
       vars:
         control_plane_documents: "{{ quorum_host.documents }}"
       when: quorum_host.action == 'change_control_plane'
-
-- name: Stop if a control plane became unreachable before it was reconfigured
-  ansible.builtin.import_playbook: require_reachable.yml
-  vars:
-    __required_hosts: "{{ groups['quorum_change_control_plane'] | default([]) }}"
 
 # The ConfigMaps are updated after the control planes, which need the old values to detect removed settings.
 # They are updated before new nodes join, because kubeadm join reads them.
@@ -108,13 +91,6 @@
     __plan: *plan
     __batches: "{{ groups['quorum_change_worker'] | default([]) | quorum.kubernetes.worker_batches(__plan) }}"
   tasks:
-    - name: Stop if a host became unreachable
-      ansible.builtin.include_role:
-        name: quorum.kubernetes.preflight
-        tasks_from: require_reachable
-      run_once: true
-      when: ansible_play_hosts != ansible_play_hosts_all
-
     - name: Change the kubelet
       ansible.builtin.include_role:
         name: quorum.kubernetes.worker

@@ -5,6 +5,7 @@
   hosts: "{{ groups['quorum_load_balancer'] | default([]) }}"
   gather_facts: false
   become: true
+  any_errors_fatal: true
   tasks:
     - name: Enable all API servers in haproxy
       ansible.builtin.include_role:

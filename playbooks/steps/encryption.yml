@@ -1,11 +1,6 @@
 ---
 # Runs when the cluster is healthy and all API servers have restarted with the key.
 
-- name: Require all control planes to be reachable before Secrets are rewritten
-  ansible.builtin.import_playbook: require_reachable.yml
-  vars:
-    __required_hosts: "{{ groups['quorum_encryption'] | default([]) }}"
-
 - name: Encrypt or decrypt Secrets
   hosts: "{{ groups['quorum_encryption'] | default([]) }}"
   gather_facts: false

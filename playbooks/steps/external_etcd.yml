@@ -11,13 +11,6 @@
     etcd_version: "{{ quorum_plan.etcd.version }}"
     etcd_members: "{{ quorum_plan.etcd.members }}"
   tasks:
-    - name: Stop if a host became unreachable
-      ansible.builtin.include_role:
-        name: quorum.kubernetes.preflight
-        tasks_from: require_reachable
-      run_once: true
-      when: ansible_play_hosts != ansible_play_hosts_all
-
     - name: Install etcd and issue its certificates
       ansible.builtin.include_role:
         name: quorum.kubernetes.etcd

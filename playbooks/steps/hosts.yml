@@ -16,6 +16,8 @@
         name: quorum.kubernetes.preflight
         # The inventory is already validated, and argument validation would fork a process for each host.
         rolespec_validate: false
+      # The plan decides whether the run can do without a host, unless an earlier plan already relies on it.
+      ignore_unreachable: "{{ __required_group | default('') not in group_names }}"
       vars:
         preflight_purpose: "{{ __purpose | default('build') }}"
         __preflight_files: "{{ __validation.control_plane_files | default([]) if 'kube_control_plane' in group_names else [] }}"

@@ -1,11 +1,6 @@
 ---
 # After an endpoint change, the load balancers serve both API endpoints. Remove the old one now that all nodes use the new one.
 
-- name: Keep the old API endpoint if a host became unreachable
-  ansible.builtin.import_playbook: require_reachable.yml
-  vars:
-    __required_hosts: "{{ groups['quorum_planned'] if groups['quorum_old_endpoint'] | default([]) else [] }}"
-
 - name: Remove the old API endpoint from the load balancers
   hosts: "{{ groups['quorum_old_endpoint'] | default([]) }}"
   gather_facts: false

@@ -25,13 +25,6 @@
     load_balancer_vip: "{{ quorum_plan.load_balancer.vip if __load_balancer_vrrp_settings else '' }}"
     host_has_load_balancer: "{{ quorum_host.has_load_balancer and 'quorum_keepalived' not in group_names }}"
   tasks:
-    - name: Stop if a host became unreachable
-      ansible.builtin.include_role:
-        name: quorum.kubernetes.preflight
-        tasks_from: require_reachable
-      run_once: true
-      when: ansible_play_hosts != ansible_play_hosts_all
-
     - name: Prepare packages, kernel, container runtime and haproxy
       ansible.builtin.import_role:
         name: quorum.kubernetes.host
@@ -61,24 +54,12 @@
     __plan: "{{ hostvars[(groups['quorum_planned'] | default(['localhost']))[0]].quorum_plan | default({}) }}"
     __batches: "{{ (__one_by_one + __workers[1:]) | quorum.kubernetes.worker_batches(__plan, __one_by_one | length) }}"
   tasks:
-    - name: Stop if a host became unreachable
-      ansible.builtin.include_role:
-        name: quorum.kubernetes.preflight
-        tasks_from: require_reachable
-      run_once: true
-      when: ansible_play_hosts != ansible_play_hosts_all
-
     - name: Apply the settings and verify the host
       ansible.builtin.include_role:
         name: quorum.kubernetes.host
         rolespec_validate: false
       vars:
         host_rollout: apply
-
-- name: Stop if the last batch lost a host
-  ansible.builtin.import_playbook: require_reachable.yml
-  vars:
-    __required_hosts: "{{ groups['quorum_planned'] if groups | select('match', 'quorum_rollout_') | list else [] }}"
 
 # keepalived starts only after all other hosts are configured, because peers with different settings could both claim the virtual IP.
 - name: Start keepalived now that its peers are configured

@@ -17,3 +17,4 @@
   ansible.builtin.import_playbook: hosts.yml
   vars:
     __queried_hosts: "{{ [] if ansible_check_mode else groups['quorum_repair'] | default([]) }}"
+    __required_group: quorum_planned

@@ -29,13 +29,6 @@
   serial: "{{ __batches | map('length') if __is_rollout else '100%' }}"
   vars: *next
   tasks:
-    - name: Stop if a host became unreachable
-      ansible.builtin.include_role:
-        name: quorum.kubernetes.preflight
-        tasks_from: require_reachable
-      run_once: true
-      when: ansible_play_hosts != ansible_play_hosts_all
-
     - name: Perform the stage on this host
       ansible.builtin.include_role:
         name: quorum.kubernetes.rotate

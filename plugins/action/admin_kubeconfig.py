@@ -8,22 +8,17 @@ from __future__ import annotations
 import base64
 from pathlib import Path
 
-from ansible.plugins.action import ActionBase
-
 from ..module_utils._core import paths
 from ..module_utils._core.module import Result
 from ..module_utils._pki import kubeconfigs
 from ..plugin_utils._actions import kubeconfig_files
+from ..plugin_utils._actions.remote_action import RemoteAction
 from ..plugin_utils._sources.ansible_types import TaskVars
 
 
-class ActionModule(ActionBase):
-    TRANSFERS_FILES = False
-    _supports_check_mode = True
-
-    def run(self, tmp: str | None = None, task_vars: TaskVars | None = None) -> Result:
+class ActionModule(RemoteAction):
+    def perform(self, task_vars: TaskVars) -> Result:
         """Update the local copy if necessary. The result never contains the kubeconfig."""
-        result: Result = super().run(tmp, task_vars)
         _validation, arguments = self.validate_argument_spec(
             {
                 "path": {"type": "path", "required": True},
@@ -35,12 +30,13 @@ class ActionModule(ActionBase):
         current, is_private = kubeconfig_files.read(dest), kubeconfig_files.is_private(dest)
         same_identity = arguments["identity"] and arguments["identity"] == kubeconfigs.identity(current)
         if is_private and same_identity and kubeconfigs.server(current) == url:
-            return {**result, "changed": False, "skipped": True, "exists": True}
+            return {"changed": False, "skipped": True, "exists": True}
         self._connection._play_context.no_log = True  # with -vvv the connection plugin prints module output
-        slurped = self._execute_module("ansible.builtin.slurp", {"src": paths.ADMIN_CONF}, task_vars=task_vars)
+        with self.watched(task_vars):
+            slurped = self._execute_module("ansible.builtin.slurp", {"src": paths.ADMIN_CONF}, task_vars=task_vars)
         if "content" not in slurped:
             # In check mode there may be no cluster yet.
-            return {**result, "changed": True, "exists": False} if self._task.check_mode else {**result, **slurped}
+            return {"changed": True, "exists": False} if self._task.check_mode else slurped
         desired = kubeconfigs.with_server(base64.b64decode(slurped["content"]).decode(), url)
         changed = not is_private or current != desired
         if changed and not self._task.check_mode:
@@ -48,5 +44,5 @@ class ActionModule(ActionBase):
                 kubeconfig_files.write(dest, desired)
             except OSError as error:
                 fix = "make its directory writable, or choose another path"
-                return {**result, "failed": True, "msg": f"{dest} cannot be written: {error.strerror}. Fix: {fix}"}
-        return {**result, "changed": changed, "exists": True}
+                return {"failed": True, "msg": f"{dest} cannot be written: {error.strerror}. Fix: {fix}"}
+        return {"changed": changed, "exists": True}

@@ -6,11 +6,7 @@
 from __future__ import annotations
 
 import re
-import signal
 import time
-from collections.abc import Iterator
-from contextlib import contextmanager
-from typing import NoReturn
 
 from ansible.errors import AnsibleError
 from ansible.module_utils.common.validation import check_type_int, check_type_path
@@ -20,31 +16,12 @@ from ..module_utils._core import log_lines
 from ..module_utils._core.errors import QuorumError
 from ..module_utils._core.module import Json, Result
 from ..module_utils._facts.health_model import TIMEOUT_SECONDS
+from ..plugin_utils._actions import deadline
 from ..plugin_utils._output import support_bundle
 from ..plugin_utils._sources.ansible_types import TaskVars
 
 #: The prefix that ssh and Ansible put before the actual error.
 _ERROR_PREFIX = re.compile(r"^.*(?:port \d+: |via ssh: )", re.DOTALL)
-
-
-class DeadlineError(BaseException):
-    """The deadline has passed. Derives from BaseException so that Ansible's handlers do not catch it."""
-
-
-@contextmanager
-def deadline(seconds: int) -> Iterator[None]:
-    """Raise DeadlineError when the block exceeds `seconds`. Each host's task runs in its own process."""
-
-    def expire(_number: int, _frame: object) -> NoReturn:
-        raise DeadlineError
-
-    previous = signal.signal(signal.SIGALRM, expire)
-    signal.alarm(seconds)
-    try:
-        yield
-    finally:
-        signal.alarm(0)
-        signal.signal(signal.SIGALRM, previous)
 
 
 class ActionModule(ActionBase):
@@ -80,11 +57,11 @@ class ActionModule(ActionBase):
     def _query(self, module: str, arguments: Json, key: str, timeout: int, task_vars: TaskVars) -> Json:
         """One key of a module's result. Otherwise `silent` says why it is missing, and `late` marks a timeout."""
         try:
-            with deadline(timeout):
+            with deadline.watch(timeout):
                 result = self._execute_module(
                     module_name=f"quorum.kubernetes.{module}", module_args=arguments, task_vars=task_vars
                 )
-        except DeadlineError:
+        except deadline.Expired:
             return {"late": True, "silent": f"no result after {timeout} s"}
         except AnsibleError as error:  # the connection or privilege escalation failed
             return {"silent": log_lines.sanitized(_ERROR_PREFIX.sub("", str(error)))}

@@ -10,6 +10,7 @@ from typing import ClassVar, cast
 from ..module_utils._core.errors import QuorumError
 from ..module_utils._core.module import Json, Result
 from ..module_utils._facts.model import HostFacts
+from ..plugin_utils._actions import run_record
 from ..plugin_utils._actions.controller_action import ControllerAction, read_inventory
 from ..plugin_utils._checks import report, scope
 from ..plugin_utils._checks.context import BUILD, MAINTAIN, RESTORE, UPGRADE, Context
@@ -31,6 +32,8 @@ class ActionModule(ControllerAction):
 
     def execute(self, task_vars: TaskVars) -> Result:
         """Check the hosts and the running cluster, and return the plan if there is no error."""
+        if is_own_play := run_record.applies_to(self._task):
+            run_record.check()
         inventory, purpose = read_inventory(self, task_vars), self.arguments["purpose"]
         results = {host: _registered_info(task_vars["hostvars"], host) for host in inventory.hosts}
         # A host that has become unreachable since an earlier plan still has the facts of that plan.
@@ -57,8 +60,13 @@ class ActionModule(ControllerAction):
         skipped = frozenset(() if task_vars.get("ansible_limit") else inventory.hosts) - in_play
         context = Context(inventory, facts, purpose, time.time(), skipped, failure_reasons, frozenset(delegated))
         check_report = report.check_hosts(context)
-        result = output.report_findings(check_report, "the preflight checks")
+        result = output.report_findings(
+            check_report, "the preflight checks", changed=run_record.has(run_record.CHANGED)
+        )
         if not result["failed"]:
+            if is_own_play and not any(host in facts for host in inventory.control_planes):
+                problem = "no control plane is available: each is unreachable or excluded by --limit"
+                raise QuorumError("E2650", problem, "include one that is reachable; check.yml shows their state")
             unreachable = [*context.lost, *(str(info["item"]) for info in items if not info.get("host"))]
             result["plan"] = plan = report.plan(context, check_report)
             plan["unreachable"] = unreachable

@@ -12,6 +12,7 @@ from ansible import constants
 from ansible.errors import AnsibleConnectionFailure, AnsibleError
 from ansible.utils.display import Display
 
+from ..module_utils._core import run_lock
 from ..module_utils._core.errors import QuorumError
 from ..module_utils._core.module import Json, Result
 from ..module_utils._core.paths import BUNDLE_STORE
@@ -26,10 +27,10 @@ _RESUME = f"check the free space in {BUNDLE_STORE}, then run again to resume the
 
 
 class ActionModule(LockedAction):
-    def run(self, tmp: str | None = None, task_vars: TaskVars | None = None) -> Result:
+    def perform(self, task_vars: TaskVars) -> Result:
         needs = self._task.args.get("needs")
         if not needs:
-            return super().run(tmp, task_vars)
+            return super().perform(task_vars)
         try:
             bundle = Bundle(needs["path"])
             # The manifest has the digest of all that is sent, so the whole file need not be read for each host.
@@ -37,15 +38,16 @@ class ActionModule(LockedAction):
                 raise QuorumError("E2463", f"the bundle {bundle.path} was replaced during this run", "run again")
             self._task.args["offer"] = json.dumps(upload.offer(bundle, needs["system"]))
             if not self._task.check_mode:
-                self._task.args["uploader"] = self._login_uid()
-            result: Json = super().run(tmp, task_vars)
+                with self.watched(task_vars):
+                    self._task.args["uploader"] = self._login_uid()
+            result: Json = super().perform(task_vars)
             if "upload" in result:
-                self._upload(bundle, result["upload"], (task_vars or {})["inventory_hostname"], needs["in_service"])
-                result = super().run(tmp, task_vars)
+                self._upload(bundle, result["upload"], task_vars, needs["in_service"])
+                result = super().perform(task_vars)
             if "upload" in result:
                 raise QuorumError("E2458", "the host has not received all files of the bundle", _RESUME)
         except QuorumError as error:
-            if not needs["required"]:
+            if not needs["required"] and error.code != run_lock.LOST:
                 return {"changed": False, "warnings": [str(QuorumError("W2461", error.problem, error.fix))]}
             return {"failed": True, "msg": str(error), "code": error.code}
         return result
@@ -57,19 +59,20 @@ class ActionModule(LockedAction):
             raise QuorumError("E2458", f"id -u failed: {result['stderr']}", "check the shell of the login user")
         return int(numbers[-1])
 
-    def _upload(self, bundle: Bundle, request: Json, host: str, in_service: bool) -> None:
+    def _upload(self, bundle: Bundle, request: Json, task_vars: TaskVars, in_service: bool) -> None:
         total, shown = sum(request["blobs"].values()) >> 20, time.monotonic()
         pieces = upload.pieces(bundle, request["blobs"], request["pieces"], constants.DEFAULT_LOCAL_TMP)
         try:
             for name, source in pieces:
                 if time.monotonic() - shown >= PROGRESS_SECONDS:
-                    line = f"{host}: transferred {int(name.rpartition('-')[2]) >> 20} of {total} MiB"
+                    line = f"{self.target(task_vars)}: transferred {int(name.rpartition('-')[2]) >> 20} of {total} MiB"
                     Display().display(f"{StatusLine.eraser}{' ' * 10}{line}", stderr=True, screen_only=True)
                     shown = time.monotonic()
                 target = f"{request['directory']}/{name}"
-                self._transfer_file(source, target)
-                if in_service:  # etcd's next fsync would have to wait for all pieces at once
-                    self._low_level_execute_command(f"sync {shlex.quote(target)}", sudoable=False)
+                with self.watched(task_vars):
+                    self._transfer_file(source, target)
+                    if in_service:  # etcd's next fsync would have to wait for all pieces at once
+                        self._low_level_execute_command(f"sync {shlex.quote(target)}", sudoable=False)
         except AnsibleConnectionFailure:
             raise
         except (AnsibleError, OSError) as error:

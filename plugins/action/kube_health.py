@@ -8,11 +8,9 @@ from __future__ import annotations
 import time
 from typing import TYPE_CHECKING
 
-from ansible.plugins.action import ActionBase
-
 from ..module_utils._core.module import Result
-from ..plugin_utils._actions import slow_tasks
 from ..plugin_utils._actions.controller_action import read_inventory
+from ..plugin_utils._actions.remote_action import RemoteAction
 from ..plugin_utils._sources.ansible_types import TaskVars
 
 # The conditions take long to import, and only a failure needs them.
@@ -20,16 +18,15 @@ if TYPE_CHECKING:
     from ..plugin_utils._conditions.model import Cluster
 
 
-class ActionModule(ActionBase):
+class ActionModule(RemoteAction):
     """Runs the module, and diagnoses the host if the conditions were not met."""
 
-    def run(self, tmp: str | None = None, task_vars: TaskVars | None = None) -> Result:
-        super().run(tmp, task_vars)
-        with slow_tasks.show_progress(self, task_vars or {}):
+    def perform(self, task_vars: TaskVars) -> Result:
+        with self.watched(task_vars):
             result: Result = self._execute_module(module_name="quorum.kubernetes.kube_health", task_vars=task_vars)
         # E2015 and E2870 already name the cause. The diagnosis would only find its effects.
         needs_diagnosis = result.get("failed") and result.get("code") not in (None, "", "E2015", "E2870")
-        cause = self._cause(task_vars or {}) if needs_diagnosis else ""
+        cause = self._cause(task_vars) if needs_diagnosis else ""
         if cause:
             # The diagnosis has a more specific fix than the module.
             result["msg"] = f"{str(result['msg']).partition(' Fix: ')[0]} {cause}"
@@ -39,18 +36,7 @@ class ActionModule(ActionBase):
         """The first error that check_info finds on this host, or ""."""
         from ..plugin_utils._conditions import model
 
-        task = self._task.copy()
-        task.args = {}
-        action = self._shared_loader_obj.action_loader.get(
-            "quorum.kubernetes.check_info",
-            task=task,
-            connection=self._connection,
-            play_context=self._play_context,
-            loader=self._loader,
-            templar=self._templar,
-            shared_loader_obj=self._shared_loader_obj,
-        )
-        facts = {self._task.delegate_to or variables["inventory_hostname"]: action.run(task_vars=variables)}
+        facts = {self.target(variables): self.run_action("quorum.kubernetes.check_info", {}, variables)}
         return cause_of(model.cluster_of(read_inventory(self, variables), facts, time.time()))
 
 

@@ -24,18 +24,16 @@ _COMMAND_NOT_FOUND = 127  # higher exit statuses mean that the module was killed
 
 
 class ActionModule(LockedAction):
-    def run(self, tmp: str | None = None, task_vars: TaskVars | None = None) -> Result:
+    def perform(self, task_vars: TaskVars) -> Result:
         """Run the module, and turn the failures of an unavailable load balancer into a warning."""
-        variables = task_vars or {}
         if not boolean(self._task.args.get("skip_unavailable", False), strict=False):
-            return super().run(tmp, variables)
-        host = self._task.delegate_to or variables["inventory_hostname"]
-        if host in cast("Json", variables.get("quorum_plan") or {}).get("unreachable", ()):
+            return super().perform(task_vars)
+        host = self.target(task_vars)
+        if host in cast("Json", task_vars.get("quorum_plan") or {}).get("unreachable", ()):
             return {"changed": False, "skipped": True, "serves": False}  # the preflight checks have reported it
         try:
-            result: Json = super().run(tmp, variables)
+            result: Json = super().perform(task_vars)
         except AnsibleConnectionFailure:
-            self._connection._shell.tmpdir = None  # Ansible would connect again to remove it
             return _skipped(host, "it is unreachable", HostAction.START.of(host))
         if result.get("code") in _PROBLEMS:
             return _skipped(host, _PROBLEMS[result["code"]])

@@ -11,30 +11,20 @@ import secrets
 from pathlib import Path
 from typing import cast
 
-from ansible.plugins.action import ActionBase
-
 from ..module_utils._api import users
 from ..module_utils._core.errors import QuorumError
 from ..module_utils._core.module import Result, require
 from ..module_utils._pki import kubeconfigs, x509
 from ..plugin_utils._actions import kubeconfig_files, output_paths
+from ..plugin_utils._actions.remote_action import RemoteAction
 from ..plugin_utils._sources.ansible_types import TaskVars
 
 MODULE = "quorum.kubernetes.user_kubeconfig"
 FILE_FIX = "make its directory writable, or choose another path"
 
 
-class ActionModule(ActionBase):
-    def run(self, tmp: str | None = None, task_vars: TaskVars | None = None) -> Result:
-        super().run(tmp, task_vars)
-        try:
-            return self._dispatch(task_vars)
-        except QuorumError as error:
-            return {"failed": True, "msg": str(error), "code": error.code}
-        finally:
-            self._remove_tmp_path(self._connection._shell.tmpdir)
-
-    def _dispatch(self, task_vars: TaskVars | None) -> Result:
+class ActionModule(RemoteAction):
+    def perform(self, task_vars: TaskVars) -> Result:
         state, user, path = self._option("state"), self._option("user"), Path(self._option("path")).expanduser()
         if state not in ("present", "absent"):
             return self._call(task_vars)[0]
@@ -45,7 +35,7 @@ class ActionModule(ActionBase):
         except OSError as error:
             raise QuorumError("E2654", f"{path} cannot be changed: {error.strerror}", FILE_FIX) from error
 
-    def _issue(self, user: str, path: Path, task_vars: TaskVars | None) -> Result:
+    def _issue(self, user: str, path: Path, task_vars: TaskVars) -> Result:
         require({"path": self._option("path")}, "path")
         current = kubeconfig_files.read(path)
         current_username = _username(current, user)
@@ -86,7 +76,7 @@ class ActionModule(ActionBase):
             kubeconfig_files.write(path, desired)
         return {**result, "changed": True}
 
-    def _revoke(self, user: str, path: Path, task_vars: TaskVars | None) -> Result:
+    def _revoke(self, user: str, path: Path, task_vars: TaskVars) -> Result:
         result = self._call(task_vars)[0]
         if result.get("failed") or not _username(kubeconfig_files.read(path), user):
             return result
@@ -94,8 +84,10 @@ class ActionModule(ActionBase):
             path.unlink()
         return {**result, "changed": True}
 
-    def _call(self, task_vars: TaskVars | None, **more: str) -> tuple[Result, dict[str, str]]:
-        result = dict(self._execute_module(MODULE, {**self._task.args, **more}, task_vars=task_vars))
+    def _call(self, task_vars: TaskVars, **more: str) -> tuple[Result, dict[str, str]]:
+        with self.watched(task_vars):
+            result = self._execute_module(MODULE, {**self._task.args, **more}, task_vars=task_vars)
+            self._remove_tmp_path(self._connection._shell.tmpdir)
         return result, cast("dict[str, str]", result.pop("parts", {}))
 
     def _option(self, name: str) -> str:

@@ -7,10 +7,11 @@ from datetime import date
 from typing import ClassVar
 
 from ..module_utils._core.module import Result
-from ..plugin_utils._actions import output_paths
+from ..plugin_utils._actions import output_paths, run_record
 from ..plugin_utils._actions.controller_action import ControllerAction
-from ..plugin_utils._checks import report, scope
+from ..plugin_utils._checks import options, report, scope
 from ..plugin_utils._inventory.model import RawInventory
+from ..plugin_utils._inventory.reading import inventory_of
 from ..plugin_utils._inventory.variables import CONFIRMATIONS
 from ..plugin_utils._output import output
 from ..plugin_utils._sources import broken_variables, inventory_reader, inventory_sources, orphans, play_variables
@@ -46,4 +47,14 @@ class ActionModule(ControllerAction):
             result["deferred"] = check_report.deferred
             result["control_plane_files"] = list(check_report.control_plane_files)
             result["vip"] = check_report.vip
+            if run_record.applies_to(self._task):
+                self._check_options(raw, task_vars)
+                run_record.add(run_record.VALIDATED)
         return result
+
+    def _check_options(self, raw: RawInventory, task_vars: TaskVars) -> None:
+        operation, limit = self.arguments["operation"], task_vars.get("ansible_limit")
+        options.check_strategy(operation, self._task.get_play().strategy)
+        if limit is not None:  # the play then has all hosts that it selects
+            selected = set(task_vars["ansible_play_hosts_all"])
+            options.check_limit(operation, inventory_of(raw, date.today()), limit, selected)

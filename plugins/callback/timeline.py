@@ -149,7 +149,7 @@ class CallbackModule(CallbackBase):
         if self._quiet:
             return
         custom_stats = (stats.custom or {}).get("_run", {})
-        if isinstance(custom_stats.get(SUMMARY_STATISTIC), Mapping):
+        if isinstance(custom_stats.get(SUMMARY_STATISTIC), Mapping) and not stats.failures:
             self._print(["", *text.cluster_summary(custom_stats[SUMMARY_STATISTIC])], C.COLOR_OK)
         if custom_stats.get(ALLOWED_STATISTIC):
             self._print(
@@ -187,7 +187,8 @@ class CallbackModule(CallbackBase):
         lines = text.failure_lines(result.result)
         title = f"{text.task_title(result.task_name)}{item}"
         host = self.host_label(result)
-        self._timeline.fail(host, title, lines)
+        if not (state == UNREACHABLE and result.task.ignore_unreachable):  # a later task judges it
+            self._timeline.fail(host, title, lines)
         self._print([text.labelled(f"  {state.upper()} {host}: {title}: ", lines)], COLORS[state])
         if self._display.verbosity >= 1:
             self._print([f"          {self._format_result(result)}"], COLORS[state])

@@ -12,7 +12,7 @@ description:
   - Ansible loads C(group_vars) and C(host_vars) before the first task, and aborts without naming the invalid file.
   - The file name of C(import_tasks) is evaluated before that, so this lookup can report each invalid file and line.
 notes:
-  - It stops the run if ansible-core is too old to parse the playbooks.
+  - It stops the run if ansible-core is too old to parse the playbooks, or if they do not support the selected tags.
   - To save CPU time, it also makes the Python garbage collector of the C(ansible-playbook) process run less often.
 options:
   _terms:
@@ -38,7 +38,7 @@ from datetime import date
 
 from ansible.plugins.lookup import LookupBase
 
-from ..plugin_utils._actions import ansible_version, workers
+from ..plugin_utils._actions import ansible_version, command_line, workers
 from ..plugin_utils._checks import report
 from ..plugin_utils._inventory.model import RawInventory
 from ..plugin_utils._output import output
@@ -50,6 +50,7 @@ class LookupModule(LookupBase):
     def run(self, terms: list[str], variables: TaskVars | None = None, **_options: object) -> list[str]:
         """Print the errors and return the terms. Ansible aborts by itself when it loads an invalid file."""
         ansible_version.require_supported()
+        command_line.require_supported()
         workers.tune()  # called here because every playbook runs this lookup before its first task
         errors = tuple(broken_variables.find(variables or {}, self._loader))
         if errors:

@@ -8,12 +8,18 @@ from __future__ import annotations
 import atexit
 import contextlib
 import os
-from collections.abc import Sequence
+import time
+from collections.abc import Iterator, Sequence
 
 DIRECTORY = "/run/quorum"
 #: The environment variable in which the action plugin names the file that it reads during a slow task.
 VARIABLE = "QUORUM_PROGRESS"
 MAX_LENGTH = 200
+#: A second file changes whenever the module advances. The controller gives up on a host where it does not.
+HEARTBEAT_SUFFIX = ".heartbeat"
+_BRIEF_SECONDS, _UNLIMITED_SECONDS = 30, 3600
+_started = time.monotonic()
+_command_timeouts: list[float] = []
 
 
 def report(text: str) -> None:
@@ -22,10 +28,29 @@ def report(text: str) -> None:
     Never raises, and costs one write to a tmpfs, so any loop may call it. Does nothing outside a watched task.
     """
     if path := os.environ.get(VARIABLE):
-        atexit.unregister(_remove)
-        atexit.register(_remove, path)
+        _beat(path)
         line = " ".join(text.split())
         _write(path, line if len(line) <= MAX_LENGTH else f"{line[: MAX_LENGTH - 3]}...")
+
+
+@contextlib.contextmanager
+def running_command(timeout: float | None) -> Iterator[None]:
+    """Count the start of a command as progress, and let the controller wait for as long as it may run."""
+    seconds, path = timeout or _UNLIMITED_SECONDS, os.environ.get(VARIABLE)
+    _command_timeouts.append(seconds)  # threads run several at once
+    try:
+        if path and max(seconds, time.monotonic() - _started) > _BRIEF_SECONDS:
+            _beat(path)
+        yield
+    finally:
+        _command_timeouts.remove(seconds)
+
+
+def _beat(path: str) -> None:
+    atexit.unregister(_remove)
+    atexit.register(_remove, path)
+    atexit.register(_remove, path + HEARTBEAT_SUFFIX)
+    _write(path + HEARTBEAT_SUFFIX, f"heartbeat {time.monotonic():.3f} {max(_command_timeouts, default=0):.0f}")
 
 
 def summarize(lines: Sequence[str], name: str, limit: int = 10, directory: str = "") -> list[str]:

@@ -12,6 +12,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Protocol
 
+from . import progress
 from .errors import QuorumError, one_line
 
 RC_TIMEOUT = 124
@@ -76,15 +77,16 @@ class SubprocessRunner:
         environment.update(env or {})
         try:
             # AnsibleModule.run_command has no timeout and cannot be replaced by a test.
-            proc = subprocess.run(  # pylint: disable=ansible-bad-function
-                list(argv),
-                input=None if stdin is None else stdin.encode(),
-                stdin=subprocess.DEVNULL if stdin is None else None,
-                capture_output=True,
-                env=environment,
-                timeout=timeout,
-                check=False,
-            )
+            with progress.running_command(timeout):
+                proc = subprocess.run(  # pylint: disable=ansible-bad-function
+                    list(argv),
+                    input=None if stdin is None else stdin.encode(),
+                    stdin=subprocess.DEVNULL if stdin is None else None,
+                    capture_output=True,
+                    env=environment,
+                    timeout=timeout,
+                    check=False,
+                )
         except subprocess.TimeoutExpired:
             return Result(RC_TIMEOUT, "", f"{argv[0]} timed out after {round(timeout or 0, 2):g} s")
         except OSError as error:

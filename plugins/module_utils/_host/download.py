@@ -8,11 +8,11 @@ from __future__ import annotations
 import http.client
 import io
 import os
-import shutil
 import time
 import urllib.error
 from typing import IO
 
+from .._core import progress
 from .._core.disk import sha256_of
 from .._core.errors import QuorumError
 from .._core.paths import BUNDLE_BLOBS
@@ -83,7 +83,9 @@ def _download_once(url: str, target: IO[bytes], timeout: int = TIMEOUT) -> None:
     target.truncate()
     try:
         with open_url(url, timeout=timeout) as response:
-            shutil.copyfileobj(response, target)
+            while chunk := response.read(1 << 20):
+                target.write(chunk)
+                progress.report(f"Downloaded {target.tell() >> 20} MiB")
             length = "" if response.headers.get("Content-Encoding") else response.headers.get("Content-Length")
     except http.client.HTTPException as error:
         raise OSError(f"the connection was interrupted: {error}") from error

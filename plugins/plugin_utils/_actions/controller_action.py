@@ -11,6 +11,7 @@ from typing import ClassVar, cast
 
 from ansible.plugins.action import ActionBase
 
+from ...module_utils._core.errors import QuorumError
 from ...module_utils._core.module import Json, Result
 from .._inventory import reading
 from .._inventory.model import Inventory, Joined
@@ -28,7 +29,10 @@ class ControllerAction(ActionBase):  # type: ignore[misc]  # ActionBase is untyp
         """See ActionBase.run."""
         super().run(tmp, task_vars)
         _validation, self.arguments = self.validate_argument_spec(self.ARGUMENT_SPEC)
-        return self.execute(task_vars or {})
+        try:
+            return self.execute(task_vars or {})
+        except QuorumError as error:
+            return {"failed": True, "msg": str(error), "code": error.code}
 
     @abstractmethod
     def execute(self, task_vars: TaskVars) -> Result:

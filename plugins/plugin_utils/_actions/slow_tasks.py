@@ -15,6 +15,7 @@ from __future__ import annotations
 import contextlib
 import contextvars
 import os
+import re
 import tempfile
 import threading
 import time
@@ -31,18 +32,27 @@ from . import forks
 INTERVAL_SECONDS, READ_SECONDS = 30.0, 10.0
 #: These start a process for each command. Others may have a socket, which two processes cannot share.
 TRANSPORTS = ("ssh", "local")
+# The shell's startup files may print lines before it.
+_REPORT = re.compile(r"^heartbeat (?P<beat>[\d.]+) (?P<seconds>\d{1,7})\s+(?P<text>.*)", re.MULTILINE)
 
 
 @contextlib.contextmanager
-def show_progress(action: ActionBase, task_vars: TaskVars) -> Iterator[None]:
-    """Print the progress of the modules that `action` runs during the block."""
-    task, started = action._task, time.monotonic()
+def show_progress(action: ActionBase, task_vars: TaskVars, on_progress: Callable[[int], None]) -> Iterator[None]:
+    """Print the progress of the modules that `action` runs during the block.
+
+    Whenever a module has advanced, `on_progress` gets the seconds for which its current command may run.
+    """
+    task, started, last_beat = action._task, time.monotonic(), ""
     path = f"{progress.DIRECTORY}/progress-{os.urandom(8).hex()}"
 
     def line() -> str:
-        title = f"{task_vars.get('inventory_hostname')}: {task.name or task.action}"
-        text = "" if task.no_log else _read(action, path)
-        return f"{title} ({time.monotonic() - started:.0f} s): {text or 'still running'}"
+        nonlocal last_beat
+        title, report = f"{task_vars.get('inventory_hostname')}: {task.name or task.action}", _read(action, path)
+        if report and report["beat"] != last_beat:
+            last_beat = report["beat"]
+            on_progress(int(report["seconds"]))
+        text = "".join(filter(str.isprintable, report["text"])) if report and not task.no_log else ""
+        return f"{title} ({time.monotonic() - started:.0f} s): {text[: progress.MAX_LENGTH] or 'still running'}"
 
     environment = task.environment
     task.environment = [*(environment if isinstance(environment, list) else [environment]), {progress.VARIABLE: path}]
@@ -75,10 +85,11 @@ def _printing(line: Callable[[], str]) -> Iterator[None]:
             finished.set()
 
 
-def _read(action: ActionBase, path: str) -> str:
-    """The module's last report, or "" if it has none or the host does not respond."""
+def _read(action: ActionBase, path: str) -> re.Match[str] | None:
+    """The module's last report, or None if it has none or the host does not respond."""
     if action._connection.transport not in TRANSPORTS:
-        return ""
+        return None
+    files = f"{path}{progress.HEARTBEAT_SUFFIX} {path}"
     try:
         with tempfile.TemporaryFile(buffering=0) as output:
 
@@ -86,14 +97,13 @@ def _read(action: ActionBase, path: str) -> str:
                 forks.mute()
                 # Without input, SSH allocates a terminal, and the host records a login for every read.
                 if action._connection.is_pipelining_enabled():
-                    result = action._low_level_execute_command(f"cat - {path}", in_data=b"\n")
+                    result = action._low_level_execute_command(f"cat - {files} 2>/dev/null", in_data=b"\n")
                 else:
-                    result = action._low_level_execute_command(f"cat {path}")
-                # The shell's startup files may print lines before it.
-                return result["rc"] == 0 and bool(output.write(result["stdout_lines"][-1].encode()))
+                    result = action._low_level_execute_command(f"cat {files} 2>/dev/null")
+                return bool(output.write(result["stdout"].encode(errors="replace")))
 
             forks.run_with_timeout(copy, READ_SECONDS)
             output.seek(0)
-            return "".join(filter(str.isprintable, output.read().decode()))[: progress.MAX_LENGTH]
+            return _REPORT.search(output.read().decode())
     except OSError:
-        return ""
+        return None

@@ -22,7 +22,7 @@ ALLOWED_STATISTIC = "quorum_allowed"
 _display = Display()
 
 
-def report_findings(report: Report, subject: str, *, warnings: bool = True) -> Result:
+def report_findings(report: Report, subject: str, *, warnings: bool = True, changed: bool = False) -> Result:
     """Print a report, with or without its warnings, and return the result of the action.
 
     Ansible would print a failed task's message twice, once as escaped JSON, and would wrap warnings. So the findings
@@ -38,7 +38,7 @@ def report_findings(report: Report, subject: str, *, warnings: bool = True) -> R
     if report.errors:
         count = len(report.errors)
         errors = "1 error" if count == 1 else f"{count} errors"
-        outcome = "nothing was changed"
+        outcome = "the earlier changes of this run remain" if changed else "nothing was changed"
         if report.operation == AFTER_RESTORE:
             outcome = "etcd is restored, but the cluster is incomplete. Fix the errors and run restore.yml again"
         return {"failed": True, "changed": False, "msg": f"{errors} in {subject}, printed above; {outcome}."}

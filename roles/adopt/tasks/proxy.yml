@@ -25,3 +25,4 @@
       quorum.kubernetes.adoption_step:
         step: recover
         timeout: "{{ adopt_timeout }}"
+      vars: {__quorum_cleanup: true}

@@ -14,7 +14,7 @@
   when: backup_fetch_directory is not ansible.builtin.exists  # keep the permissions of an existing directory
 
 - name: Fetch | Create a temporary file that the remote user can read
-  ansible.builtin.tempfile:
+  quorum.kubernetes.builtin_tempfile:
     path: /var/tmp  # /tmp may be a tmpfs
     prefix: quorum-backup.
   vars: *unprivileged
@@ -24,7 +24,7 @@
 - name: Fetch | Copy the backup to the controller
   block:
     - name: Fetch | Copy the backup to the temporary file
-      ansible.builtin.copy:
+      quorum.kubernetes.builtin_copy:
         remote_src: true
         src: "{{ __backup_result.path }}"
         dest: "{{ __backup_copy.path }}"
@@ -32,17 +32,18 @@
         mode: "0600"
       changed_when: false  # the temporary file is not a lasting change
     - name: Fetch | Fetch the backup
-      ansible.builtin.fetch:
+      quorum.kubernetes.builtin_fetch:
         src: "{{ __backup_copy.path }}"
         dest: "{{ backup_fetch_directory }}/{{ __backup_result.path | basename }}"
         flat: true
       vars: *unprivileged
   always:
     - name: Fetch | Remove the temporary file
-      ansible.builtin.file:
+      quorum.kubernetes.builtin_file:
         path: "{{ __backup_copy.path }}"
         state: absent
       changed_when: false  # the temporary file is not a lasting change
+      vars: {__quorum_cleanup: true}
 
 - name: Fetch | Make the fetched backup readable only by its owner
   ansible.builtin.file:

@@ -44,9 +44,10 @@
       register: __backup_result
   always:
     - name: From member | Remove the downloaded etcd
-      ansible.builtin.file:
+      quorum.kubernetes.builtin_file:
         path: "{{ __backup_binaries }}"
         state: absent
+      vars: {__quorum_cleanup: true}
 
 - name: From member | Fetch the backup
   ansible.builtin.include_tasks: fetch.yml

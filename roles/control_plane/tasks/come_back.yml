@@ -9,3 +9,4 @@
   delegate_to: "{{ item }}"
   loop: "{{ control_plane_load_balancers }}"
   changed_when: false  # only reverts leave.yml
+  vars: {__quorum_cleanup: true}

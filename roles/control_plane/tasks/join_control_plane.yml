@@ -79,6 +79,7 @@
       delegate_to: "{{ control_plane_first }}"
       run_once: true
       when: not ansible_check_mode
+      vars: {__quorum_cleanup: true}
 
     - name: Join | Fail if the host became unreachable
       ansible.builtin.fail:

@@ -27,3 +27,4 @@
       delegate_to: "{{ item }}"
       loop: "{{ __defrag_drain_from }}"
       changed_when: false  # only reverts the drain
+      vars: {__quorum_cleanup: true}

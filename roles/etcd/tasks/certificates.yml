@@ -25,7 +25,7 @@
   when: __etcd_signing.recipients | length > 0 and not ansible_check_mode
   block:
     - name: Certificates | Read the CA key without logging it
-      ansible.builtin.slurp:
+      quorum.kubernetes.builtin_slurp:
         src: "{{ __etcd_pki }}/ca.key"
       delegate_to: "{{ __etcd_signing.host }}"
       no_log: true

@@ -8,7 +8,7 @@
     files: "{{ __etcd_certificate_files }}"
 
 - name: Renew | Restart the kubelet, which ends the CrashLoopBackOff of its API server
-  ansible.builtin.systemd_service:
+  quorum.kubernetes.builtin_systemd_service:
     name: kubelet
     state: restarted
   when: not etcd_is_member | bool

@@ -86,6 +86,7 @@
     own_cordon_only: true
   delegate_to: "{{ quorum_plan.first_control_plane }}"
   when: quorum_host.is_node
+  vars: {__quorum_cleanup: true}
 
 - name: Host | Record that the host is back in service
   quorum.kubernetes.host_patch:

@@ -14,14 +14,8 @@
   changed_when: false  # a new etcd leader is not a configuration change
   when: __patch_has_external_etcd
 
-# Only the collection's own modules check the lock before they start.
-- name: Reboot | Check that this run still holds the cluster lock
-  quorum.kubernetes.kube_lock:
-  delegate_to: "{{ quorum_plan.first_control_plane }}"
-  throttle: 5  # below sshd's MaxSessions
-
 - name: Reboot | Reboot and wait for a new boot ID
-  ansible.builtin.reboot:
+  quorum.kubernetes.builtin_reboot:
     reboot_command: /bin/systemctl reboot  # respects the kubelet's inhibitor lock for a graceful node shutdown
     reboot_timeout: "{{ patch_reboot_timeout }}"
   register: __patch_rebooted

@@ -47,7 +47,7 @@
 - name: Group the hosts by their next step
   ansible.builtin.add_host:
     name: "{{ item }}"
-    groups: "{{ quorum_plan.hosts[item].groups }}"
+    groups: "{{ ['quorum_unreachable'] if item in quorum_plan.unreachable else quorum_plan.hosts[item].groups }}"
     quorum_host: "{{ quorum_plan.hosts[item] }}"
   loop: "{{ ansible_play_hosts }}"
   changed_when: false

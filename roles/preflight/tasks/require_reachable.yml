@@ -1,4 +1,5 @@
 ---
+# Only copies of older playbooks use this.
 - name: Check that no host of this play became unreachable
   ansible.builtin.assert:
     that: __preflight_unreachable | length == 0

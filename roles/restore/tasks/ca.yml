@@ -1,6 +1,6 @@
 ---
 - name: CA | Check whether the host has the CA key
-  ansible.builtin.stat:
+  quorum.kubernetes.builtin_stat:
     path: /etc/etcd/pki/ca.key
   register: __restore_ca_key
 

@@ -1,5 +1,6 @@
 ---
 - name: Clean | Remove the unpacked backup
-  ansible.builtin.file:
+  quorum.kubernetes.builtin_file:
     path: "{{ __restore_work_directory }}"
     state: absent
+  vars: {__quorum_cleanup: true}

@@ -1,5 +1,5 @@
 ---
 - name: End | Record that the restore is finished
-  ansible.builtin.file:
+  quorum.kubernetes.builtin_file:
     path: "{{ __restore_marker }}"
     state: absent

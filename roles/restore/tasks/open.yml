@@ -12,7 +12,7 @@
     proxy: "{{ quorum_proxy }}"
 
 - name: Unpack | Create a directory for the backup
-  ansible.builtin.file:
+  quorum.kubernetes.builtin_file:
     path: "{{ __restore_work_directory }}"
     state: directory
     mode: "0700"
@@ -20,7 +20,7 @@
 - name: Unpack | Verify the backup, and remove it if it is rejected
   block:
     - name: Unpack | Copy the backup to the host
-      ansible.builtin.copy:
+      quorum.kubernetes.builtin_copy:
         # Resolve a relative path against the current directory. Ansible would look for it next to the playbook.
         src: "{{ item | expanduser | realpath }}"
         dest: "{{ __restore_work_directory }}/{{ item | basename }}"

@@ -3,7 +3,6 @@
   quorum.kubernetes.kube_rotation:
     step: inspect
   register: __rotate_host
-  any_errors_fatal: false  # the plan names the hosts that are missing
 
 - name: Plan | Decide the next stage
   quorum.kubernetes.kube_rotation_plan:

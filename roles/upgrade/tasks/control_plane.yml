@@ -81,6 +81,7 @@
         state: schedulable
         own_cordon_only: true
       when: __upgrade_may_uncordon
+      vars: {__quorum_cleanup: true}
 
     - name: Control plane | Return the control plane to service
       ansible.builtin.include_role:

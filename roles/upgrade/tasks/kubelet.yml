@@ -19,7 +19,7 @@
     container_runtime_is_node: false  # the kubelet is restarted below
 
 - name: Kubelet | Restart the kubelet
-  ansible.builtin.systemd_service:
+  quorum.kubernetes.builtin_systemd_service:
     name: kubelet
     state: restarted
     daemon_reload: true

@@ -1,6 +1,7 @@
 ---
 # kubeadm and the static pods keep the new version, as after an interruption. So the next run can go on or back.
 - name: Kubelet rollback | Return to the previous kubelet
+  vars: {__quorum_cleanup: true}
   block:
     - name: Kubelet rollback | Read the log of the new kubelet
       quorum.kubernetes.kubelet_checkpoint:

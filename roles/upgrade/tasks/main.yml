@@ -6,14 +6,6 @@
   delegate_to: "{{ upgrade_speaker }}"
   run_once: true
 
-- name: Stop if an earlier worker failed
-  ansible.builtin.assert:
-    that: __upgrade_failed | length == 0
-    fail_msg: >-
-      E2570 {{ inventory_hostname }} was not upgraded, because {{ __upgrade_failed | join(', ') }} failed.
-      Fix: resolve the error reported for that host, and run again
-    quiet: true
-
 - name: Run the before_drain hooks
   ansible.builtin.import_role:
     name: quorum.kubernetes.hooks
@@ -75,9 +67,19 @@
         own_cordon_only: true
       delegate_to: "{{ upgrade_speaker }}"
       when: __upgrade_may_uncordon
+      vars: {__quorum_cleanup: true}
 
     - name: Report a kubelet that was rolled back
       ansible.builtin.import_tasks: kubelet_report.yml
+
+# The other hosts of a batch are finished first, so that only the failed one stays out of service.
+- name: Stop if a worker of this batch failed
+  ansible.builtin.assert:
+    that: __upgrade_failed | length == 0
+    fail_msg: >-
+      E2570 the upgrade stopped, because {{ __upgrade_failed | join(', ') }} failed.
+      Fix: resolve the error reported for that host, and run again
+    quiet: true
 
 - name: Wait for the workloads
   ansible.builtin.import_tasks: workloads.yml

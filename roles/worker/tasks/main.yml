@@ -30,6 +30,7 @@
       delegate_to: "{{ worker_first_control_plane }}"
       run_once: true
       when: not ansible_check_mode
+      vars: {__quorum_cleanup: true}
 
     - name: Fail if the host became unreachable
       ansible.builtin.fail:

@@ -1,89 +1,113 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""A rollout stops when a host becomes unreachable. docs/architecture.md explains why any_errors_fatal is not enough."""
+"""The rule for lost hosts, with real workers, modules and clocks. tests/faults applies it to all playbooks."""
 
-import re
+import json
+import shutil
+import subprocess
+import sys
+from pathlib import Path
 
 import pytest
-from ansible_collections.quorum.kubernetes.tests.unit.project.project import has_single_hosts, load, plays
-from ansible_collections.quorum.kubernetes.tests.unit.roles.playing import run_plays
 
+from tests.support.runs.forkserver import ENVIRONMENT
 from tools.collection_link import ROOT
 
-ALL_PLAYS = [play for path in sorted(ROOT.glob("playbooks/**/*.yml")) for play in load(path) if "hosts" in play]
-UNREACHABLE = 4  # ansible-playbook's exit status
-CONNECT = {"raw": "true"}
+SILENCE = 8
+MODULE = f"""#!/usr/bin/python
+import time
+from ansible.module_utils.basic import AnsibleModule
+from ..module_utils._core import progress
+from ..module_utils._core.runner import SubprocessRunner
+
+module = AnsibleModule({{"node": {{}}}})
+if module.params["node"] == "commanding":
+    SubprocessRunner().run(["sleep", "{SILENCE + 2}"], timeout=100)
+for second in range({SILENCE + 2} * (module.params["node"] == "reporting")):
+    progress.report("Waiting")
+    time.sleep(1)
+if module.params["node"] == "stalling":
+    progress.report("Waiting")
+    time.sleep(600)
+module.exit_json()
+"""
+SSH = """#!/bin/sh
+for command; do :; done
+case "$*" in
+  *" lost "*) echo Connection refused >&2; exit 255;;
+  *" sick "*) cat >/dev/null; echo Input/output error >&2; exit 1;;
+  *" hanging "*python*) echo $$ >ssh.pid; exec sleep 600;;
+esac
+exec sh -c "$command"
+"""
+HOSTS = ("a", "b", "lost", "sick", "hanging", "stalling", "reporting", "commanding")
+CALL = {"quorum.kubernetes.kube_drain": {"node": "{{ inventory_hostname }}"}}
 
 
-def is_guard(task):
-    return task.get("ansible.builtin.include_role", {}).get("tasks_from") == "require_reachable"
-
-
-def skeleton(name, **keywords):
-    """A real play's error handling, with a task that only connects instead of its work."""
-    (play,) = [play for play in ALL_PLAYS if play["name"] == name]
-    kept = {key: play[key] for key in ("gather_facts", "any_errors_fatal", "serial") if key in play}
-    return {**kept, "tasks": [*filter(is_guard, play.get("tasks", ())), CONNECT], **keywords}
+@pytest.fixture(scope="module")
+def collection(tmp_path_factory):
+    root = tmp_path_factory.mktemp("collections") / "ansible_collections/quorum/kubernetes"
+    for name in ("plugins", "meta"):
+        shutil.copytree(ROOT / name, root / name)
+    (root / "playbooks").mkdir()
+    (root / "plugins/modules/kube_drain.py").write_text(MODULE)
+    with (root / "plugins/plugin_utils/_actions/remote_action.py").open("a") as source:
+        source.write(f"slow_tasks.INTERVAL_SECONDS, slow_tasks.progress.DIRECTORY = 0.5, '{root}/run'\n")
+        source.write(f"_QUICK_MODULES, QUICK_SECONDS = ['kube_drain'], {SILENCE}\n")
+    (root / "ssh").write_text(SSH)
+    (root / "ssh").chmod(0o700)
+    return root
 
 
 @pytest.fixture
-def run(tmp_path):
-    """Run plays, and return the hosts that connected. The host `lost` has an ssh command that always fails."""
-    ssh = tmp_path / "ssh"
-    ssh.write_text("#!/bin/sh\nexit 255\n")
-    ssh.chmod(0o700)
-    hosts = {name: {"ansible_connection": "local"} for name in "abcd"} | {"lost": {"ansible_ssh_executable": str(ssh)}}
+def run(collection, tmp_path):
+    """Run plays as one of the collection's playbooks. Return the exit status, the output, and the marks."""
+    variables = {"ansible_python_interpreter": sys.executable, "ansible_ssh_executable": f"{collection}/ssh"}
+    inventory = {"all": {"hosts": dict.fromkeys(HOSTS), "vars": {**variables, "marks": f"{tmp_path}/marks"}}}
+    (tmp_path / "hosts.json").write_text(json.dumps(inventory))
+    environment = ENVIRONMENT | {"ANSIBLE_COLLECTIONS_PATH": str(collection.parents[2]), "HOME": str(tmp_path)}
+    environment |= {"ANSIBLE_PIPELINING": "true", "ANSIBLE_STDOUT_CALLBACK": "default"}
 
-    def run_them(*chosen, **variables):
-        inventory = {"all": {"hosts": hosts, "vars": variables}}
-        done = run_plays(list(chosen), inventory, tmp_path, ANSIBLE_STDOUT_CALLBACK="default")
-        assert done.returncode == UNREACHABLE, done.stdout + done.stderr
-        return set(re.findall(r"^changed: \[(\w+)\]", done.stdout, re.MULTILINE))
+    def run_them(*plays, directory=collection / "playbooks"):
+        (directory / "test.yml").write_text("---\n" + json.dumps([{"gather_facts": False, **one} for one in plays]))
+        argv = ["ansible-playbook", "-i", "hosts.json", directory / "test.yml"]
+        done = subprocess.run(
+            argv, cwd=tmp_path, env=environment, text=True, input="", capture_output=True, check=False
+        )
+        return done.returncode, done.stdout + done.stderr, {path.name for path in tmp_path.glob("marks/*")}
 
     return run_them
 
 
-def test_no_control_plane_and_no_play_follows_a_lost_control_plane(run):
-    rollout = skeleton("Upgrade the control planes", hosts="a,lost,b")
-    assert run(rollout, skeleton("Join the workers", hosts="c")) == {"a"}
+def mark(name, **keywords):
+    path = "{{ marks }}/{{ inventory_hostname }} " + name
+    return {"quorum.kubernetes.builtin_file": {"path": path, "state": "directory"}, **keywords}
 
 
-def test_no_batch_and_no_play_follows_a_batch_that_lost_a_host(run):
-    rollout = skeleton("Roll out changed host settings", hosts="a,lost,b,c", serial=2)
-    assert run(rollout, skeleton("Join the workers", hosts="d")) == {"a"}
+@pytest.mark.parametrize(("host", "reason"), [("lost", "Connection refused"), ("sick", "Input/output error")])
+def test_only_cleanup_follows_a_loss(run, host, reason):
+    steps = [mark("first", failed_when=False), mark("second")]
+    block = {"block": steps, "always": [mark("cleanup", vars={"__quorum_cleanup": True})]}
+    status, output, marks = run({"hosts": f"a,{host}", "tasks": [block]}, {"hosts": "b", "tasks": [mark("later")]})
+    assert (status, marks - {"a first"}) == (2, {"a cleanup"}), output
+    assert all(text in output for text in (f"E2981 {host} ", reason, f"E2124 {host} "))
 
 
-def test_etcd_hosts_do_not_continue_without_the_control_planes(run):
-    assert run(skeleton("Prepare the hosts", hosts="a,lost"), skeleton("Prepare etcd", hosts="a,b,c")) == {"a"}
+def test_a_lost_delegate_is_named(run):
+    status, output, _marks = run({"hosts": "a", "tasks": [mark("first", delegate_to="lost")]})
+    assert (status, "E2981 lost " in output) == (2, True), output
 
 
-def test_a_host_that_the_current_plan_skips_stops_nothing(run):
-    """A restore plans twice, and such a host stays in the groups of the first plan."""
-    earlier = {"hosts": "a,lost", "gather_facts": False, "tasks": [CONNECT]}
-    later = skeleton("Prepare the hosts", hosts="lost,b")
-    assert run(earlier, later, quorum_plan={"unreachable": ["lost"]}) == {"a", "b"}
+def test_a_users_play_keeps_the_error_handling_of_ansible(run, tmp_path):
+    status, output, marks = run({"hosts": "a,lost", "tasks": [mark("first"), mark("second")]}, directory=tmp_path)
+    assert (status, marks) == (4, {"a first", "a second"}), output
 
 
-def test_plays_of_one_host_at_a_time_do_not_set_any_errors_fatal():
-    assert [play["name"] for play in ALL_PLAYS if has_single_hosts(play) and play.get("any_errors_fatal")] == []
-
-
-def test_every_batch_starts_with_the_guard():
-    batched = [play for play in ALL_PLAYS if play.get("serial", 1) != 1 and play.get("any_errors_fatal")]
-    assert batched
-    assert [play["name"] for play in batched if not is_guard(play["tasks"][0])] == []
-
-
-@pytest.mark.parametrize(
-    ("playbook", "rollout"),
-    [
-        ("cluster.yml", "Roll out changed host settings"),
-        ("cluster.yml", "Try new kubelet settings"),
-        ("upgrade.yml", "Download packages and images"),
-        ("upgrade.yml", "Upgrade the control planes"),
-    ],
-)
-def test_a_guard_follows_the_last_batch(playbook, rollout):
-    found = plays(ROOT / "playbooks" / playbook)
-    following = found[[play["name"] for play in found].index(rollout) + 1]
-    assert is_guard(following["tasks"][0])
+def test_the_deadline_counts_progress(run, tmp_path):
+    warm_up = {"hosts": "a", "tasks": [{**CALL, "timeout": 300}]}  # builds the module's payload
+    tasks = [{**CALL, "ignore_unreachable": True, "register": "call"}, mark("done", when="call is reachable")]
+    status, output, marks = run(warm_up, {"hosts": "hanging,stalling,reporting,commanding", "tasks": tasks})
+    assert (status, marks) == (0, {"reporting done", "commanding done"}), output
+    assert f"kube_drain made no progress for {SILENCE} s" in output
+    command = Path("/proc", (tmp_path / "ssh.pid").read_text().strip(), "cmdline")
+    assert not (command.exists() and command.read_text())

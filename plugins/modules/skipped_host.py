@@ -1,0 +1,31 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+# Documentation only: the action plugin of the same name runs on the controller.
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: skipped_host
+short_description: Count a host as unreachable (internal)
+version_added: 1.1.0
+author: quorum.kubernetes contributors (@quorum-kubernetes)
+description:
+  - The playbooks end with it for each host that they had to skip, so that C(ansible-playbook) exits with status 4.
+  - This module is internal, and not part of the stable interface.
+extends_documentation_fragment:
+  - quorum.kubernetes.on_controller
+options: {}
+"""
+
+EXAMPLES = r"""
+- name: Report that the run has skipped this host
+  quorum.kubernetes.skipped_host:
+"""
+
+RETURN = r"""
+code:
+  description: The code of the warning.
+  returned: always
+  type: str
+"""

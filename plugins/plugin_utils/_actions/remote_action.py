@@ -1,0 +1,159 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Base class of the action plugins that call a host. It enforces the cluster lock and the rule for lost hosts.
+
+After a lost connection, Ansible skips `rescue` and `always`, blames a delegate's loss on the task's own host, continues
+with later plays even with `any_errors_fatal`, and exits with status 4. So in the collection's plays a lost host is a
+failure, and no later call starts unless its task sets `__quorum_cleanup`.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import os
+import signal
+from collections.abc import Iterator
+from pathlib import Path
+from typing import cast
+
+from ansible import constants
+from ansible.errors import AnsibleActionFail, AnsibleConnectionFailure, AnsibleError
+from ansible.plugins.action import normal
+
+from ...module_utils._core import log_lines
+from ...module_utils._core.errors import QuorumError
+from ...module_utils._core.module import Json, Result
+from .._sources.ansible_types import TaskVars
+from . import deadline, run_record, slow_tasks
+from .lock_keepers import Keepers
+
+#: Seconds without progress after which a host counts as hung: in most calls, in quick ones, and where the progress
+#: cannot be observed.
+SILENCE_SECONDS, QUICK_SECONDS, UNOBSERVED_SECONDS = 600, 120, 4 * 3600
+_QUICK_MODULES = ("kubeadm_info", "kube_lock", "load_balancer_server", "etcd_info", "user_kubeconfig")
+_TRANSFERS = ("builtin_copy", "builtin_fetch")
+
+
+def keepers() -> Keepers:
+    pid = run_record.main_pid()
+    return Keepers(Path(constants.DEFAULT_LOCAL_TMP, f"quorum-lock-{pid}"), pid)
+
+
+class RemoteAction(normal.ActionModule):  # type: ignore[misc]  # its base is untyped
+    """Runs the task's module. A subclass overrides `perform`, and calls the host inside `watched`."""
+
+    def run(self, tmp: str | None = None, task_vars: TaskVars | None = None) -> Result:
+        variables = task_vars or {}
+        try:
+            return self._guarded(variables) if run_record.applies_to(self._task) else self.perform(variables)
+        except QuorumError as error:
+            return {"failed": True, "msg": str(error), "code": error.code}
+
+    def perform(self, task_vars: TaskVars) -> Result:
+        keepers().confirm()
+        with self.watched(task_vars):
+            return dict(super().run(None, task_vars))
+
+    @property
+    def module(self) -> str:
+        return str(self._task.action.rpartition(".")[2])
+
+    def target(self, task_vars: TaskVars) -> str:
+        return str(self._task.delegate_to or task_vars["inventory_hostname"])
+
+    def run_action(self, name: str, arguments: Json, task_vars: TaskVars) -> Json:
+        """Run another action plugin on the same connection."""
+        task = self._task.copy()
+        task.action, task.args = name, arguments
+        action = self._shared_loader_obj.action_loader.get(
+            name,
+            task=task,
+            connection=self._connection,
+            play_context=self._play_context,
+            loader=self._loader,
+            templar=self._templar,
+            shared_loader_obj=self._shared_loader_obj,
+        )
+        return dict(action.run(task_vars=task_vars))
+
+    @contextlib.contextmanager
+    def watched(self, task_vars: TaskVars) -> Iterator[None]:
+        """Show the progress of the block's calls, and raise AnsibleConnectionFailure if they make none."""
+        seconds = self._silence_limit()
+        has_deadline = run_record.applies_to(self._task) and not self._task.timeout  # which needs the same signal
+        try:
+            with (
+                deadline.watch(seconds) if has_deadline else contextlib.nullcontext(),
+                slow_tasks.show_progress(self, task_vars, lambda more: deadline.restart(seconds + more)),
+            ):
+                yield
+        except deadline.Expired:
+            _terminate_children()
+            self._connection._shell.tmpdir = None  # Ansible would connect again to remove it
+            raise AnsibleConnectionFailure(f"{self.module} made no progress for {seconds} s") from None
+        except AnsibleConnectionFailure:
+            self._connection._shell.tmpdir = None
+            raise
+
+    def _guarded(self, task_vars: TaskVars) -> Result:
+        host = self.target(task_vars)
+        if not task_vars.get("__quorum_cleanup"):
+            try:
+                run_record.check()
+            except QuorumError as error:
+                raise _failure(error) from None
+        elif host in run_record.lost_hosts():
+            return {"changed": False, "skipped": True, "msg": f"{host} is unavailable"}
+        try:
+            result = self.perform(task_vars)
+        except AnsibleConnectionFailure as error:
+            if self._task.ignore_unreachable:
+                raise
+            run_record.add_lost(host)
+            fix = "repair or replace it, then run the playbook again"
+            if task_vars.get("__is_restored"):
+                fix = "repair or replace it, then run cluster.yml, which says whether the restore must be repeated"
+            raise _failure(QuorumError("E2981", f"{host} is unreachable: {str(error).strip()}", fix)) from None
+        if result.get("changed") and not self._task.check_mode:
+            run_record.add(run_record.CHANGED)
+        return result
+
+    def _execute_module(self, *args: object, **options: object) -> Json:
+        """A host that cannot run a module, or cannot report its facts, counts as unreachable."""
+        is_own_play = run_record.applies_to(self._task)
+        gathers_facts = is_own_play and self.module == "kubeadm_info"
+        try:
+            result = cast("Json", super()._execute_module(*args, **options))
+        except AnsibleError as error:  # for example from sudo
+            if isinstance(error, AnsibleConnectionFailure) or not gathers_facts:
+                raise
+            result = {"failed": True, "msg": str(error)}
+        if is_own_play and result.get("failed") and "module_stdout" in result:  # it returned no JSON
+            reason = log_lines.exit_reason(result.get("module_stderr", "").splitlines())
+            raise AnsibleConnectionFailure(f"it cannot run {self.module}: {reason or result.get('msg')}")
+        if gathers_facts and result.get("failed"):
+            raise AnsibleConnectionFailure(f"it cannot report its facts: {result.get('msg')}")
+        return result
+
+    def _silence_limit(self) -> int:
+        """The module's own timeouts are added, because it may wait that long."""
+        waits = (str(value) for name, value in self._task.args.items() if name.endswith("timeout"))
+        seconds = SILENCE_SECONDS
+        if self.module in _QUICK_MODULES:
+            seconds = QUICK_SECONDS
+        elif self.module in _TRANSFERS or self._connection.transport not in slow_tasks.TRANSPORTS:
+            seconds = UNOBSERVED_SECONDS
+        return seconds + sum(int(wait) for wait in waits if wait.isdecimal())
+
+
+def _failure(error: QuorumError) -> AnsibleActionFail:
+    """Unlike a failed result, an exception cannot be overruled by `failed_when`."""
+    return AnsibleActionFail(str(error), result={"code": error.code})
+
+
+def _terminate_children() -> None:
+    """End the ssh process of an abandoned call. Each worker has a process group of its own."""
+    if os.getpgrp() == os.getpid() != run_record.main_pid():
+        previous = signal.signal(signal.SIGTERM, signal.SIG_IGN)
+        os.killpg(os.getpid(), signal.SIGTERM)
+        signal.signal(signal.SIGTERM, previous)

@@ -1,0 +1,64 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""What the tasks of one run of the collection's playbooks know about the earlier ones.
+
+Each task runs in a forked process, so the record is a set of files in Ansible's temporary directory.
+"""
+
+from __future__ import annotations
+
+import multiprocessing
+import os
+from pathlib import Path
+from urllib.parse import quote, unquote
+
+from ansible import constants, context
+from ansible.playbook.task import Task
+
+from ...module_utils._core.errors import QuorumError
+
+PLAYBOOKS = Path(__file__).resolve().parents[3] / "playbooks"
+VALIDATED, CHANGED = "validated", "changed"
+_LOST = "lost-"
+
+
+def applies_to(task: Task) -> bool:
+    """Whether the task is in one of the collection's plays. A user's own plays keep Ansible's error handling."""
+    return Path(task.get_play().get_path().rpartition(":")[0] or os.sep).resolve().is_relative_to(PLAYBOOKS)
+
+
+def main_pid() -> int:
+    """Unlike os.getppid(), this still names ansible-playbook after it was killed."""
+    parent = multiprocessing.parent_process()
+    return (parent and parent.pid) or os.getpid()
+
+
+def add(event: str) -> None:
+    _directory().mkdir(exist_ok=True)
+    (_directory() / event).touch()
+
+
+def has(event: str) -> bool:
+    return (_directory() / event).exists()
+
+
+def add_lost(host: str) -> None:
+    add(_LOST + quote(host, safe=""))
+
+
+def lost_hosts() -> list[str]:
+    return sorted(unquote(path.name.removeprefix(_LOST)) for path in _directory().glob(f"{_LOST}*"))
+
+
+def check() -> None:
+    """Raise QuorumError if the run must not continue."""
+    if lost := lost_hosts():
+        problem = f"{', '.join(lost)} became unavailable, so the run has stopped"
+        raise QuorumError("E2124", problem, "resolve the error above, then run the playbook again")
+    if not has(VALIDATED) and any(context.CLIARGS.get(name) for name in ("start_at_task", "skip_tags")):
+        problem = "--start-at-task or --skip-tags has skipped the validation of the inventory"
+        raise QuorumError("E0923", problem, "run the whole playbook; it resumes by itself")
+
+
+def _directory() -> Path:
+    return Path(constants.DEFAULT_LOCAL_TMP, f"quorum-run-{main_pid()}")

@@ -1,0 +1,3 @@
+---
+- name: Report that the run has skipped this host
+  quorum.kubernetes.skipped_host:
