@@ -5,7 +5,6 @@ minor_changes:
     From this version on, the collection refuses to change a cluster that a newer minor version manages (E1342).
   - The playbook ``reset.yml`` names the nodes and etcd members that the inventory lacks (W1027).
 bugfixes:
-  - A rollout stops when a host becomes unreachable during its change. It used to continue with the next hosts.
   - An unreachable, blank or stopped load balancer no longer ends a control plane rollout with its API server drained.
   - An unreachable server that ``--limit`` excludes no longer ends ``patch.yml``, or a ``cluster.yml`` for workers.
   - >-

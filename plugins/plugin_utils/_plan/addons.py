@@ -56,10 +56,10 @@ def host_ports(inventory: Inventory, host: str) -> tuple[int, ...]:
 def groups(inventory: Inventory, host: str, host_facts: HostFacts | None, is_first: bool) -> dict[str, bool]:
     """Whether the host belongs to each of the groups that install tools and add-ons, and approve kubelet CSRs."""
     return {
-        "tools": _needs_tools_play(inventory, host, host_facts),
-        "addons": is_first
+        "quorum_tools": _needs_tools_play(inventory, host, host_facts),
+        "quorum_addons": is_first
         and bool(inventory.strings("kube_addons") or (host_facts and host_facts.stored_config.addons)),
-        "kubelet_certificates": inventory.is_control_plane(host)
+        "quorum_kubelet_certificates": inventory.is_control_plane(host)
         and (bool(host_facts and host_facts.kubelet_certificates) or requests_certificates(inventory)),
     }
 

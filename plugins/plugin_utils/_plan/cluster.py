@@ -68,9 +68,17 @@ NO_ACTION = "none"
 #: The kubeadm command that each action runs.
 _COMMANDS = {INIT: "init", JOIN_CONTROL_PLANE: "join", JOIN_WORKER: "join"}
 UNKNOWN = "unknown"
+_ACTION_GROUPS = {
+    NO_ACTION: "quorum_none",
+    INIT: "quorum_init",
+    JOIN_CONTROL_PLANE: "quorum_join_control_plane",
+    JOIN_WORKER: "quorum_join_worker",
+    CHANGE_CONTROL_PLANE: "quorum_change_control_plane",
+    CHANGE_WORKER: "quorum_change_worker",
+}
 #: Host groups whose plays a repair skips: on all hosts, and on those that are intact.
-_CLUSTER_CHANGES = ("manifests", "dns", "addons", "pod_security", "encryption")
-_HOST_CHANGES = ("baseline", "trust", "tools", "etcd_snapshot", "renewal_timer")
+_CLUSTER_CHANGES = ("quorum_manifests", "quorum_dns", "quorum_addons", "quorum_pod_security", "quorum_encryption")
+_HOST_CHANGES = ("quorum_baseline", "quorum_trust", "quorum_tools", "quorum_etcd_snapshot", "quorum_renewal_timer")
 
 
 def first_addresses(inventory: Inventory, facts: Mapping[str, HostFacts]) -> dict[str, str]:
@@ -484,32 +492,32 @@ class _Planner:
         is_first = host == self.first_host
         applies_manifests = is_first and self.is_build and bootstrap.has_pending_manifests(self.inventory, host_facts)
         groups = {
-            action: self.is_build,
-            "planned": True,
-            "first": is_first,
-            "manifests": applies_manifests,
-            "dns": is_first
+            _ACTION_GROUPS[action]: self.is_build,
+            "quorum_planned": True,
+            "quorum_first": is_first,
+            "quorum_manifests": applies_manifests,
+            "quorum_dns": is_first
             and dns.is_pending(self.inventory, self.dns, host_facts, applies_manifests or not self.is_build),
-            "baseline": bool(node_settings.baseline_steps(self.inventory, host, host_facts)),
-            "trust": node_settings.changes_trust(self.inventory, host, host_facts),
-            "pull": self._tries_repository(host),
+            "quorum_baseline": bool(node_settings.baseline_steps(self.inventory, host, host_facts)),
+            "quorum_trust": node_settings.changes_trust(self.inventory, host, host_facts),
+            "quorum_pull": self._tries_repository(host),
             **self.firewalls.groups(host, self.may_close_ports),
             **self.rotation.groups(host),
-            "keepalived": self._starts_keepalived_last(host),
-            "load_balancer": self.initialized and host in self.haproxy_hosts and may_have_drained,
-            "etcd_snapshot": snapshots.timer_differs(self.inventory, self.facts, host, self.etcd),
+            "quorum_keepalived": self._starts_keepalived_last(host),
+            "quorum_load_balancer": self.initialized and host in self.haproxy_hosts and may_have_drained,
+            "quorum_etcd_snapshot": snapshots.timer_differs(self.inventory, self.facts, host, self.etcd),
             **addons.groups(self.inventory, host, host_facts, host == self.first_host),
-            "move_control_plane": self.is_build and host in self.stale_kubeconfigs,
-            "old_endpoint": self.is_build and host in self.stale_listeners,
-            "renewal_timer": self.is_build and renewal.timer_differs(self.inventory, host, host_facts),
-            "replaced": self.is_build and host in self.replaced,
-            "join_together": self.is_build and self._joins_in_parallel(action),
-            "join_hooks": self.is_build and self._has_pending_join_hooks(host, action),
-            "repair": self.needs_repair and host_facts is not None,
+            "quorum_move_control_plane": self.is_build and host in self.stale_kubeconfigs,
+            "quorum_old_endpoint": self.is_build and host in self.stale_listeners,
+            "quorum_renewal_timer": self.is_build and renewal.timer_differs(self.inventory, host, host_facts),
+            "quorum_replaced": self.is_build and host in self.replaced,
+            "quorum_join_together": self.is_build and self._joins_in_parallel(action),
+            "quorum_join_hooks": self.is_build and self._has_pending_join_hooks(host, action),
+            "quorum_repair": self.needs_repair and host_facts is not None,
             **(self._security_groups(host, action) if self.is_build and self.inventory.is_control_plane(host) else {}),
         }
         skipped = (*(_CLUSTER_CHANGES if self.repair_only else ()), *(_HOST_CHANGES if host in self.intact else ()))
-        return [f"quorum_{name}" for name, is_member in groups.items() if is_member and name not in skipped]
+        return [name for name, is_member in groups.items() if is_member and name not in skipped]
 
     def _security_groups(self, host: str, action: str) -> dict[str, bool]:
         """The dynamic host groups that select this control plane for the file, Pod Security and encryption plays."""
@@ -517,10 +525,10 @@ class _Planner:
         is_source = host == steps["source"] and (steps["generate"] or bool(steps["copy_to"]))
         has_postponed_changes = any(name not in self.changing for name in self.changes)
         return {
-            "control_plane_files": self.has_files and action in _COMMANDS,
-            "pod_security": host == self.first_host and bool(self.pod_security["level"]),
-            "encryption_key": is_source or host in steps["copy_to"],
-            "encryption": bool(steps["finish"]) and not has_postponed_changes,
+            "quorum_control_plane_files": self.has_files and action in _COMMANDS,
+            "quorum_pod_security": host == self.first_host and bool(self.pod_security["level"]),
+            "quorum_encryption_key": is_source or host in steps["copy_to"],
+            "quorum_encryption": bool(steps["finish"]) and not has_postponed_changes,
         }
 
     def _tries_repository(self, host: str) -> bool:

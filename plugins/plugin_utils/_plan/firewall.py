@@ -60,7 +60,10 @@ class Firewalls:
             return {}
         differs = state["fingerprint"] != fingerprint(request)
         may_have_obsolete = state["obsolete"] or (differs and state["managed"])
-        return {"firewall": differs, "firewall_prune": may_have_obsolete and may_prune and self._knows_all}
+        return {
+            "quorum_firewall": differs,
+            "quorum_firewall_prune": may_have_obsolete and may_prune and self._knows_all,
+        }
 
     def options(self, host: str) -> dict[str, object]:
         """The options of host_firewall without `sources`, which all hosts share."""

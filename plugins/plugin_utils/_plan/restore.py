@@ -109,6 +109,9 @@ def with_groups(plan: Plan, restore: Restore) -> Plan:
     """The plan with the groups of the restore's phases in place of those of cluster.yml."""
 
     def regroup(host: str, one: HostPlan) -> HostPlan:
+        # quorum_restore_control_planes, quorum_restore_external, quorum_restore_finish,
+        # quorum_restore_finish_after_init, quorum_restore_kept_etcd, quorum_restore_pki, quorum_restore_servers,
+        # quorum_restore_stacked, quorum_restore_start, quorum_restore_stop, quorum_restore_workers
         phases = [f"quorum_restore_{phase}" for phase, hosts in restore["phases"].items() if host in hosts]
         return {**one, "groups": [*(name for name in one["groups"] if name in _SHARED_GROUPS), *phases]}
 

@@ -25,7 +25,7 @@ class Joins:
     journal: Journal | None = None
 
     def groups(self, host: str) -> dict[str, bool]:
-        return {"rotation_admit": host in self.admit, "rotation_enroll": host in self.enroll}
+        return {"quorum_rotation_admit": host in self.admit, "quorum_rotation_enroll": host in self.enroll}
 
     def options(self) -> dict[str, object]:
         return {"sources": list(self.sources), "journal": records.to_json(self.journal)} if self.journal else {}

@@ -18,5 +18,6 @@
 
 - name: Start | Group the members that must join or restart
   ansible.builtin.group_by:
+    # quorum_etcd_join, quorum_etcd_restart
     key: quorum_etcd_{{ __etcd_start.needs | default('', true) | ternary(__etcd_start.needs, 'settled') }}
   changed_when: false

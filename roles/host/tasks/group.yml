@@ -3,6 +3,7 @@
 - name: Group | Group the hosts by rollout tier
   ansible.builtin.add_host:
     name: "{{ item[0] }}"
+    # quorum_rollout_broken, quorum_rollout_server, quorum_rollout_worker
     groups: "quorum_rollout_{{ 'broken' if item[1] == 'broken' else quorum_plan.hosts[item[0]].rollout.tier }}"
   loop: "{{ __host_pending }}"
   changed_when: false  # in-memory groups are not a change

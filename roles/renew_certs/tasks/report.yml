@@ -11,7 +11,7 @@
 
 - name: Report | Group the hosts that need a renewal or a restart
   ansible.builtin.group_by:
-    key: "quorum_renew_{{ 'due' if __renew_certs_api_is_up else 'expired' }}"
+    key: "{{ 'quorum_renew_due' if __renew_certs_api_is_up else 'quorum_renew_expired' }}"
   changed_when: false  # only changes the in-memory inventory
   when: (__renew_certs_report.renew + __renew_certs_report.restart) | length > 0
 

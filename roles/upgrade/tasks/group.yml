@@ -1,6 +1,7 @@
 ---
 - name: Group | Group the hosts by their remaining upgrade step
   ansible.builtin.group_by:
+    # quorum_upgrade_control_plane, quorum_upgrade_worker
     key: "quorum_upgrade_{{ __upgrade_step.kind }}"
   changed_when: false  # only changes the in-memory inventory
 

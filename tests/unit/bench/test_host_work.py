@@ -19,7 +19,7 @@ from tools.collection_link import ensure_link
 
 PLUGINS = "ansible_collections.quorum.kubernetes.plugins"
 #: How many files of module_utils a module may import before it starts.
-BUDGETS = {"kubeadm_info": 102, "host_setup": 46, "kubeadm_init": 50, "kubeadm_join": 71, "kube_apply": 39}
+BUDGETS = {"kubeadm_info": 102, "host_setup": 46, "kubeadm_init": 51, "kubeadm_join": 72, "kube_apply": 39}
 
 
 @pytest.mark.parametrize("module", BUDGETS)

@@ -112,7 +112,7 @@ def test_a_bundle_that_is_replaced_after_preflight_is_not_transferred(path):
     rebuild(path)
     action = object.__new__(host_bundle.ActionModule)
     action._task = SimpleNamespace(args={"needs": needs})
-    assert action.run()["code"] == "E2463"
+    assert action.perform({})["code"] == "E2463"
     assert "offer" not in action._task.args
 
 

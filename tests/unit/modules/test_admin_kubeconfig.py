@@ -10,6 +10,7 @@ import json
 import os
 import subprocess
 import sys
+from contextlib import nullcontext
 from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
@@ -55,15 +56,15 @@ class Fetch(action.ActionModule):  # type: ignore[misc]  # Ansible has no types
 
 @pytest.fixture(autouse=True)
 def _base(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(action.ActionBase, "run", lambda *_unused: {})
+    monkeypatch.setattr(Fetch, "watched", lambda *_unused: nullcontext())
 
 
 def test_copy_has_the_endpoint_and_private_mode(tmp_path: Path) -> None:
     path = tmp_path / "cluster.kubeconfig"
-    result = Fetch({"path": str(path)}).run()
+    result = Fetch({"path": str(path)}).perform({})
     assert result == {"changed": True, "exists": True}
     assert (path.read_text(), path.stat().st_mode & 0o777) == (LOCAL_KUBECONFIG, 0o600)
-    assert Fetch({"path": str(path)}).run()["changed"] is False
+    assert Fetch({"path": str(path)}).perform({})["changed"] is False
 
 
 @pytest.mark.parametrize(
@@ -84,7 +85,7 @@ def test_fetch_is_skipped_only_for_an_up_to_date_copy(
     path.write_text(text)
     path.chmod(mode)
     fetch = Fetch({"path": str(path), "identity": kubeconfigs.identity(identity)})
-    assert fetch.run()["changed"] is changed
+    assert fetch.perform({})["changed"] is changed
     assert (fetch.fetches, path.read_text(), path.stat().st_mode & 0o777) == (fetches, LOCAL_KUBECONFIG, 0o600)
 
 
@@ -106,14 +107,14 @@ def test_identity_does_not_reveal_the_key() -> None:
 
 def test_unwritable_copy_gives_a_one_line_error(tmp_path: Path) -> None:
     (tmp_path / "file").touch()
-    result = Fetch({"path": str(tmp_path / "file" / "new" / "cluster.kubeconfig")}).run()
+    result = Fetch({"path": str(tmp_path / "file" / "new" / "cluster.kubeconfig")}).perform({})
     assert result["failed"] is True
     assert result["msg"].endswith("Not a directory. Fix: make its directory writable, or choose another path")
 
 
 def test_check_mode_writes_nothing_and_needs_no_cluster(tmp_path: Path) -> None:
     path = tmp_path / "cluster.kubeconfig"
-    assert Fetch({"path": str(path)}, check=True).run() == {"changed": True, "exists": True}
-    assert Fetch({"path": str(path)}, None, check=True).run() == {"changed": True, "exists": False}
+    assert Fetch({"path": str(path)}, check=True).perform({}) == {"changed": True, "exists": True}
+    assert Fetch({"path": str(path)}, None, check=True).perform({}) == {"changed": True, "exists": False}
     assert not path.exists()
-    assert Fetch({"path": str(path)}, None).run()["failed"] is True
+    assert Fetch({"path": str(path)}, None).perform({})["failed"] is True

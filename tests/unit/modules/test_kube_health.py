@@ -253,11 +253,10 @@ class FakeAction(action.ActionModule):  # type: ignore[misc]  # Ansible has no t
 
 
 def test_failure_includes_the_root_cause(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(action.ActionBase, "run", lambda *_unused: {})
-    monkeypatch.setattr(action.slow_tasks, "show_progress", lambda *_unused: nullcontext())
+    monkeypatch.setattr(FakeAction, "watched", lambda *_unused: nullcontext())
     failed = {"failed": True, "code": "E2211", "msg": "E2211 w1 is not Ready. Fix: look"}
-    assert FakeAction(failed).run()["msg"] == "E2211 w1 is not Ready. Cause: a full disk."
-    assert FakeAction({"changed": False}).run() == {"changed": False}
+    assert FakeAction(failed).perform({})["msg"] == "E2211 w1 is not Ready. Cause: a full disk."
+    assert FakeAction({"changed": False}).perform({}) == {"changed": False}
 
 
 def test_root_cause_is_the_first_problem_of_the_report() -> None:

@@ -42,7 +42,7 @@ def modules(root: Path) -> dict[str, Any]:
     """Return the interface of each module, also under the names that redirect to it."""
     found = {path.stem: plugin(path) for path in sorted(root.glob("plugins/modules/*.py"))}
     routes = yaml.safe_load(text(root / "meta/runtime.yml")).get("plugin_routing", {}).get("modules", {})
-    redirects = {name: route["redirect"] for name, route in routes.items() if "redirect" in route}
+    redirects = {name: route["redirect"] for name, route in routes.items() if "quorum." in route.get("redirect", "")}
     return found | {name: found[target.removeprefix("quorum.kubernetes.")] for name, target in redirects.items()}
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from pathlib import Path
 
 import pytest
@@ -32,6 +33,7 @@ KEYWORDS = {
     "delegate_to",
     "tags",
     "become",
+    "ignore_unreachable",
     "loop",
     "loop_control",
     "block",
@@ -77,3 +79,10 @@ def test_an_inventory_without_hosts_is_an_error(playbook: Path, tmp_path: Path) 
     done = ansible_playbook(tmp_path, "-i", tmp_path, playbook, ANSIBLE_CONFIG=str(ROOT / "ansible.cfg"))
     assert done.returncode != 0
     assert f"E0119 {tmp_path}: has no hosts" in done.stdout + done.stderr
+
+
+def test_every_group_of_a_play_has_a_definition_that_a_search_finds() -> None:
+    used = re.findall(r"groups\['(quorum_\w+)'\]", "".join(path.read_text() for path in PLAYBOOKS + STEPS))
+    sources = [*ROOT.glob("plugins/**/*.py"), *ROOT.glob("roles/*/*/*.yml")]
+    defined = re.findall(r"(?<!groups\[')\bquorum_\w+", "".join(path.read_text() for path in sources))
+    assert sorted(set(used).difference(defined)) == []

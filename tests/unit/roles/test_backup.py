@@ -15,7 +15,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.project.project import loa
 from ansible_collections.quorum.kubernetes.tests.unit.roles.playing import write_plays
 from ansible_collections.quorum.kubernetes.tests.unit.roles.rendering import render
 
-from tools.collection_link import ROOT
+from tools.collection_link import COLLECTIONS, ROOT
 
 KEY = "/etc/etcd/pki/ca.key"
 SUDO = '#!/bin/sh\nwhile [ "$1" != /bin/sh ]; do shift; done\nexec "$@"\n'
@@ -64,7 +64,8 @@ def test_a_large_backup_is_not_read_into_memory_even_with_global_become(tmp_path
     inventory = {"all": {"hosts": {"cp1": {}}, "vars": here | root}}
     playbook = [Path(sys.executable).with_name("ansible-playbook"), *write_plays([play], inventory, tmp_path)]
     argv = [sys.executable, "-c", PEAK_MEMORY, *playbook]
-    done = subprocess.run(argv, cwd=tmp_path, capture_output=True, text=True, timeout=120, check=False)
+    environment = {**os.environ, "ANSIBLE_COLLECTIONS_PATH": str(COLLECTIONS)}
+    done = subprocess.run(argv, cwd=tmp_path, env=environment, capture_output=True, text=True, timeout=120, check=False)
     assert done.returncode == 0, done.stdout
     assert os.path.getsize(fetched / backup.name) == LARGE
     assert int(done.stdout.split()[-1]) < LARGE

@@ -25,7 +25,7 @@ PLAYS = plays(ROOT / "playbooks" / "cluster.yml")
 JOINS = [ROOT / "roles/worker/tasks/main.yml", ROOT / "roles/control_plane/tasks/join_control_plane.yml"]
 ROLE = "ansible.builtin.import_role"
 TOKEN = "quorum.kubernetes.kubeadm_token"
-SECRET = {TOKEN, "quorum.kubernetes.kubeadm_certificate_key", "ansible.builtin.slurp"}
+SECRET = {TOKEN, "quorum.kubernetes.kubeadm_certificate_key", "quorum.kubernetes.builtin_slurp"}
 
 joins = pytest.mark.parametrize("join", JOINS, ids=lambda path: path.parts[-3])
 
@@ -36,7 +36,7 @@ def _place(name: str) -> int:
 
 def test_errors_are_fatal() -> None:
     others = [play["name"] for play in PLAYS if not (play.get("any_errors_fatal") or has_single_hosts(play))]
-    assert others == ["Re-enable API servers in the load balancers"], "one broken haproxy must not end an upgrade"
+    assert others == ["Report the skipped hosts"], "the plays of a wrapper playbook may follow it"
 
 
 def test_plays_are_in_order() -> None:
@@ -54,6 +54,7 @@ def test_plays_are_in_order() -> None:
         "Join the workers",
         "Finalize the cluster",
         "Release the cluster lock",
+        "Report the skipped hosts",
     ]
     places = [_place(name) for name in names]
     assert places == sorted(places)

@@ -41,7 +41,9 @@ def upgrade(tmp_path):
         shutil.copytree(ROOT / "roles" / role, collection / "roles" / role)
     kubelet = "roles/upgrade/tasks/kubelet.yml"
     files = {
-        kubelet: (ROOT / kubelet).read_text().replace("ansible.builtin.systemd_service", "quorum.kubernetes.restart"),
+        kubelet: (ROOT / kubelet)
+        .read_text()
+        .replace("quorum.kubernetes.builtin_systemd_service", "quorum.kubernetes.restart"),
         "roles/container_runtime/tasks/main.yml": "[]",
         **{f"roles/control_plane/tasks/{name}.yml": "[]" for name in ("leave", "come_back")},
         **{f"plugins/action/{name}.py": ACTION for name in MODULES},

@@ -94,9 +94,8 @@ def test_a_signal_releases_the_lock(collections: Path, tmp_path: Path, signal: s
     wait_until(lambda: " ".join(hosts_with(tmp_path, "lock.json")), timeout=seconds, what="the release", interval=0.1)
 
 
-def test_every_module_that_changes_something_needs_the_lock() -> None:
+def test_every_module_has_an_action_plugin_that_guards_it() -> None:
     modules, actions = ({path.stem for path in ROOT.glob(f"plugins/{kind}/*.py")} for kind in ("modules", "action"))
     routes = load(ROOT / "meta/runtime.yml")["plugin_routing"]["modules"]
     routed = {name for name, route in routes.items() if route.get("action_plugin") == "quorum.kubernetes.kube_lock"}
-    slow = {"kube_patch_plan", "kube_upgrade_plan"}
-    assert routed == slow | {name for name in modules - actions if not name.endswith(("_info", "_plan"))}
+    assert routed == modules - actions - {"support_info"}  # only the action check_info calls it

@@ -48,7 +48,7 @@ def collections(tmp_path_factory: pytest.TempPathFactory) -> str:
     for role in ("control_plane", "decisions", "hooks", "kube_packages", "patch"):
         shutil.copytree(ROOT / "roles" / role, collection / "roles" / role)
     reboot = collection / "roles/patch/tasks/reboot.yml"
-    reboot.write_text(reboot.read_text().replace("ansible.builtin.reboot", "quorum.kubernetes.reboot"))
+    reboot.write_text(reboot.read_text().replace("quorum.kubernetes.builtin_reboot", "quorum.kubernetes.reboot"))
     (collection / "plugins/action").mkdir(parents=True)
     for directory in ("filter", "module_utils", "plugin_utils"):
         (collection / "plugins" / directory).symlink_to(ROOT / "plugins" / directory)
@@ -79,7 +79,7 @@ def run(tmp_path: Path, collections: str) -> Run:
 
 def test_an_external_etcd_member_reboots_under_the_quorum_rule(run: Run) -> None:
     calls, _output = run(deployed(world(1, 1).group("etcd", "e1", "e2", "e3")), "e2")
-    steps = ["etcd_info", "host_patch update", "etcd_info", "etcd_member follower", "kube_lock", "reboot", "etcd_info"]
+    steps = ["etcd_info", "host_patch update", "etcd_info", "etcd_member follower", "reboot", "etcd_info"]
     assert [call for call, _args in calls[2:9]] == [f"e2 {step}" for step in steps]
     quorum = calls[4][1]
     assert (quorum["step"], quorum["on"], len(quorum["endpoints"])) == ({"action": "restart", "member": "e2"}, "e2", 3)
@@ -93,7 +93,7 @@ def test_a_control_plane_also_leaves_the_load_balancers_outside_the_run(run: Run
     for state in ("drained", "ready"):
         hosts = [args["on"] for call, args in calls if call == f"cp2 load_balancer_server {state}"]
         assert hosts == ["cp1", "cp2", "cp3", "w1", "w2"]
-    assert [args["on"] for call, args in calls if call == "cp2 kube_lock"] == ["cp1", "cp2"]
+    assert [args["on"] for call, args in calls if call == "cp2 kube_lock"] == ["cp2"]
 
 
 def test_a_batch_is_finished_but_the_next_does_not_start_after_a_failure(run: Run) -> None:

@@ -81,9 +81,13 @@ def test_a_missing_file_is_named(tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 
 
 def test_a_backup_path_is_relative_to_the_working_directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    (copy,) = [task for task in tasks_in(load(ROOT / "roles/restore/tasks/open.yml")) if "ansible.builtin.copy" in task]
+    (copy,) = [
+        task
+        for task in tasks_in(load(ROOT / "roles/restore/tasks/open.yml"))
+        if "quorum.kubernetes.builtin_copy" in task
+    ]
     monkeypatch.chdir(tmp_path)
-    expression = copy["ansible.builtin.copy"]["src"].strip("{} ")
+    expression = copy["quorum.kubernetes.builtin_copy"]["src"].strip("{} ")
     assert render("restore", expression, item="backups/a.tar") == str(tmp_path / "backups/a.tar")
     assert render("restore", expression, item="/backups/a.tar") == "/backups/a.tar"
 

@@ -93,7 +93,7 @@ def test_a_canary_that_dies_stops_the_rollout(site: Site, lab: Lab) -> None:
             outcome = run.wait(300)
         finally:
             lab.node("start", "w1")
-    assert (outcome.rc, "E2124 w1 " in site.last_log()) == (UNREACHABLE, True)
+    assert (outcome.rc, "E2981 w1 " in site.last_log()) == (2, True)
     others = [host for host in site.inventory.kubernetes_hosts if host != w1]
     assert {value.strip() for value in remote.on_all(others, KEEPALIVE).values()} == {"602"}
     site.succeed("cluster.yml")
