@@ -835,7 +835,8 @@ Variables and their values:
   E0923:
     title: An option of ansible-playbook is not supported here
     explanation: >-
-      It would skip a safeguard, or let the run succeed without doing its work. See [the supported options](safety.md#options-of-ansible-playbook).
+      It would skip a safeguard, or let the run succeed without doing its work.
+      See [the supported options](safety.md#options-of-ansible-playbook).
   W0925:
     title: A setting has its name from another tool
     explanation: It has no effect here. The message names the equivalent variable.

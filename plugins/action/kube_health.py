@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import time
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, cast
 
 from ..module_utils._core.module import Result
 from ..plugin_utils._actions.controller_action import read_inventory
@@ -36,7 +36,8 @@ class ActionModule(RemoteAction):
         """The first error that check_info finds on this host, or ""."""
         from ..plugin_utils._conditions import model
 
-        facts = {self.target(variables): self.run_action("quorum.kubernetes.check_info", {}, variables)}
+        info = self.run_action("quorum.kubernetes.check_info", {}, variables)
+        facts = {self.target(variables): cast("model.CheckInfo", info)}
         return cause_of(model.cluster_of(read_inventory(self, variables), facts, time.time()))
 
 

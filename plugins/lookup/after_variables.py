@@ -50,7 +50,7 @@ class LookupModule(LookupBase):
     def run(self, terms: list[str], variables: TaskVars | None = None, **_options: object) -> list[str]:
         """Print the errors and return the terms. Ansible aborts by itself when it loads an invalid file."""
         ansible_version.require_supported()
-        command_line.require_supported()
+        command_line.require_supported(self._loader)
         workers.tune()  # called here because every playbook runs this lookup before its first task
         errors = tuple(broken_variables.find(variables or {}, self._loader))
         if errors:

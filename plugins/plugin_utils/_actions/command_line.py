@@ -8,6 +8,7 @@ import sys
 from pathlib import Path
 
 from ansible import constants, context
+from ansible.parsing.dataloader import DataLoader
 from ansible.utils.display import Display
 
 from ...module_utils._core.errors import QuorumError
@@ -18,14 +19,13 @@ _COLLECTION = "quorum.kubernetes."
 _DRY_OPTIONS = ("syntax", "listhosts", "listtasks", "listtags")
 
 
-def require_supported() -> None:
-    """Exit with one line. With a playbook of the user's, the options may be meant for its own tasks."""
+def require_supported(loader: DataLoader) -> None:
+    """Exit with one line. If the run has other plays too, the options may be meant for those."""
     given = context.CLIARGS
-    names = [_own_name(playbook) for playbook in given.get("args") or ()]
-    if not all(names) or any(given.get(name) for name in _DRY_OPTIONS):
+    if len(given.get("args") or ()) != 1 or any(given.get(name) for name in _DRY_OPTIONS):
         return
     try:
-        for name in names:
+        if name := _own_name(given["args"][0]) or _own_name(_only_import(given["args"][0], loader)):
             options.check_selection(name, given["tags"], given["skip_tags"], given["start_at_task"])
     except QuorumError as error:
         Display().display(str(error), color=constants.COLOR_ERROR, stderr=True)
@@ -38,3 +38,12 @@ def _own_name(playbook: str) -> str:
         return playbook.removeprefix(_COLLECTION).removesuffix(".yml")
     path = Path(playbook).resolve()
     return path.stem if path.parent == PLAYBOOKS else ""
+
+
+def _only_import(playbook: str, loader: DataLoader) -> str:
+    """What a playbook imports if it does nothing else and adds no tags, as in AWX. Otherwise ""."""
+    path = Path(playbook).absolute()
+    match loader.load_from_file(str(path), cache="none") if path.is_file() else None:
+        case [{"import_playbook": name} | {"ansible.builtin.import_playbook": name} as entry] if "tags" not in entry:
+            return str(name)
+    return ""

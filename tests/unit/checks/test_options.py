@@ -8,6 +8,7 @@ import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks import options
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import world
+from ansible_collections.quorum.kubernetes.tests.unit.roles.playing import run_plays
 
 
 def outcome(is_accepted):
@@ -59,3 +60,14 @@ def test_limit(operation, limit, is_accepted):
     inventory = world(3, 2).set("kube_remove_hosts", "w1").set("kube_maintenance_hosts", "w2").inventory
     with outcome(is_accepted):
         options.check_limit(operation, inventory, limit, limit.split(",") if limit else inventory.hosts)
+
+
+@pytest.mark.parametrize(
+    ("own_plays", "option", "status"),
+    [(0, "--tags=mine", 2), (1, "--tags=mine", 0), (1, "--start-at-task=Gather host facts", 2)],
+)
+def test_options_of_a_wrapper_playbook(tmp_path, own_plays, option, status):
+    plays = [{"import_playbook": "quorum.kubernetes.defrag"}, *[{"hosts": "all", "gather_facts": False}] * own_plays]
+    inventory = {"kube_control_plane": {"hosts": {"cp1": {"ansible_ssh_executable": "false"}}}}
+    done = run_plays(plays, inventory, tmp_path, option)
+    assert (done.returncode, "E0923" in done.stdout + done.stderr) == (status, bool(status)), done.stdout

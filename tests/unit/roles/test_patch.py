@@ -80,7 +80,7 @@ def run(tmp_path: Path, collections: str) -> Run:
 def test_an_external_etcd_member_reboots_under_the_quorum_rule(run: Run) -> None:
     calls, _output = run(deployed(world(1, 1).group("etcd", "e1", "e2", "e3")), "e2")
     steps = ["etcd_info", "host_patch update", "etcd_info", "etcd_member follower", "reboot", "etcd_info"]
-    assert [call for call, _args in calls[2:9]] == [f"e2 {step}" for step in steps]
+    assert [call for call, _args in calls[2:8]] == [f"e2 {step}" for step in steps]
     quorum = calls[4][1]
     assert (quorum["step"], quorum["on"], len(quorum["endpoints"])) == ({"action": "restart", "member": "e2"}, "e2", 3)
     assert calls[3][1]["containerd_version"] == ""
