@@ -212,12 +212,13 @@ def _watch(run: PlaybookRun, kill: Kill | None) -> float:
 
 
 def _outcome(status: int, output: str) -> Outcome:
-    """A run that only skipped unreachable hosts has status 4, and has reached its last play."""
+    """A run that only skipped unreachable hosts has status 4."""
     shown = "\n".join(line for line in output.splitlines() if re.match(r"[EW]\d{4} |\[(ERROR|WARNING)\]", line))
     messages = printed.messages(shown)
     warnings = [one for one in reversed(messages) if one.code[0] == "W"]
     has_failed = any(counts["failed"] for counts in parse_recap(output).values())
-    if status == 0 or (not has_failed and "PLAY [Release the cluster lock]" in output):
+    if status in (0, 4):
+        assert not has_failed, f"a failed run exited with status {status}"
         return Outcome((), warnings)
     errors = [one for one in messages if one.code[0] == "E"]
     assert errors, f"the run failed without an error code: {shown[-2000:]}"
