@@ -14,6 +14,7 @@ from tools.collection_link import ROOT, ensure_link
 
 sys.path.insert(0, str(ensure_link()))
 
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks import report, scope
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory import codes
 from ansible_collections.quorum.kubernetes.tests.unit.checks.cases import CASES
 
@@ -33,12 +34,34 @@ E0303 kube_pod_subnet (group_vars/all/cluster.yml): 10.96.0.0/11 contains kube_s
 
 - **E0xxx and E1xxx are preflight checks.** Every playbook validates the whole inventory, then gathers facts from every
   host. It reports all problems together and exits with status 2, before anything is changed.
+  The checks of the hosts [depend on the playbook](#host-checks-by-playbook).
 - **E2xxx occur while a playbook is running.** Completed steps stay in place. Apply the fix in the message and run the
   same playbook again: it resumes where it stopped.
 
 Some checks can be overridden. Their message names the variable, such as `kube_allow_single_endpoint: true`. Each
 variable allows one thing, and every run prints what was allowed.
 """
+
+BY_PLAYBOOK = """## Host checks by playbook
+
+Each check is listed under its main code, so a code that several checks report can appear more than once. An error that
+does not concern a playbook is [printed as a warning](safety.md). `restore.yml` ends with the checks of `cluster.yml`.
+An adoption, a reset and the rollback of a trial have a few checks of their own instead.
+
+| playbooks | checks |
+|---|---|"""
+OPERATIONS = (
+    "build",
+    "upgrade",
+    "restore",
+    "backup",
+    "defrag",
+    "maintenance",
+    "patch",
+    "remove_node",
+    "renew_certs",
+    "rotate",
+)
 
 WRAPPER = textwrap.TextWrapper(110, subsequent_indent="  ", break_long_words=False, break_on_hyphens=False)
 
@@ -69,7 +92,19 @@ def render() -> str:
         first, last = next(iter(entries)), next(reversed(entries))
         contents.append(f"| {first if first == last else f'{first} to {last}'} | [{heading}](#{anchor(heading)}) |")
         body += [f"## {heading}\n", *(describe(code, entry) for code, entry in entries.items())]
-    return "\n".join([HEAD, *contents, "", *body])
+    return "\n".join([HEAD, *contents, "", *body, BY_PLAYBOOK, *checks_by_playbook(), ""])
+
+
+def checks_by_playbook() -> Iterator[str]:
+    """Yield a table row for each set of playbooks that a host check runs for."""
+    rows: dict[tuple[str, ...], set[str]] = {}
+    for rule in report.HOST_RULES:
+        operations = tuple(one for one in OPERATIONS if rule.runs_in(scope.SCOPES[one].purpose, one))
+        rows.setdefault(operations, set()).add(rule.code)
+    for operations in sorted(rows, key=lambda names: (-len(names), names)):
+        playbooks = ", ".join(f"`{'cluster' if one == 'build' else one}.yml`" for one in operations)
+        links = ", ".join(f"[{code}](#{anchor(code)})" for code in sorted(rows[operations], key=codes.number))
+        yield f"| {playbooks} | {links} |"
 
 
 def describe(code: str, entry: Entry) -> str:

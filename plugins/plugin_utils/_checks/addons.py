@@ -16,7 +16,7 @@ from .._inventory.variables import CIDR_VARIABLES
 from .._plan import addons, endpoint
 from .address_space import gathered_uses, host_and_endpoint_addresses, networks, other_host_addresses, overlap
 from .common import Rule, about, nested
-from .context import BUILD, UPGRADE, Context
+from .context import ALL, BUILD, UPGRADE, Context, HostRule
 from .endpoints import PORTS, free_port
 from .findings import Finding
 from .releases import target, untested
@@ -180,7 +180,7 @@ def check_host_address_overlap(context: Context) -> Iterator[Finding]:
 
 def check_other_uses(context: Context) -> Iterator[Finding]:
     """Check that the addresses for LoadBalancer Services exclude the other addresses that the facts show in use."""
-    if context.maintains or not context.inventory.strings(ADDRESSES):
+    if not context.inventory.strings(ADDRESSES):
         return
     first = context.first_control_plane()
     is_installed = first is not None and LB_ADDON in first.stored_config.addons  # the name server may be a Service
@@ -194,7 +194,7 @@ def check_other_uses(context: Context) -> Iterator[Finding]:
 def check_kubelet_certificates_on_upgrade(context: Context) -> Iterator[Finding]:
     """Check that kubelets have the serving certificates that an add-on verifies. upgrade.yml does not set them up."""
     first = context.first_control_plane()
-    if context.purpose != UPGRADE or first is None or first.kubelet_certificates:
+    if first is None or first.kubelet_certificates:
         return
     for name, addon in addons.enabled_addons(context.inventory).items():
         if addon.get("checks_kubelets"):
@@ -206,19 +206,19 @@ def check_kubelet_certificates_on_upgrade(context: Context) -> Iterator[Finding]
 def check_pod_network(context: Context) -> Iterator[Finding]:
     """Check that a new cluster has a pod network for the webhook of the load-balancer add-on."""
     inventory = context.inventory
-    is_new = context.purpose == BUILD and not context.existing()
+    is_new = not context.existing()
     if is_new and inventory.text("kube_network_plugin") == "none" and LB_ADDON in addons.enabled_addons(inventory):
         problem = "needs a pod network, but kube_network_plugin is none, so the new cluster will have no CNI plugin"
         yield about(inventory, "E0468", ADDONS, problem, "enable it after installing a CNI plugin", observed=LB_ADDON)
 
 
 HOST_RULES = (
-    Rule("E0465", check_host_address_overlap),
-    Rule("E0465", check_other_uses),
-    Rule("E0467", check_kubelet_certificates_on_upgrade),
-    Rule("E0468", check_pod_network),
+    HostRule("E0465", check_host_address_overlap, runs_for=ALL, in_repair=False),
+    HostRule("E0465", check_other_uses, runs_for={BUILD, UPGRADE}, in_repair=False),
+    HostRule("E0467", check_kubelet_certificates_on_upgrade, runs_for={UPGRADE}, in_repair=False),
+    HostRule("E0468", check_pod_network, runs_for={BUILD}, in_repair=False),
 )
-RULES = (
+INVENTORY_RULES = (
     Rule("E0460", check_addon_names),
     Rule("E0461", check_kubernetes_version),
     Rule("E0462", check_kubelet_certificates),

@@ -16,9 +16,9 @@ from .._plan import endpoint as plan_endpoint
 from .._plan import load_balancer
 from .._plan.node_addresses import POD_INTERFACES
 from .address_space import networks
-from .common import Rule, about, duplicates
+from .common import about, duplicates
 from .components import MIN_MTU
-from .context import BUILD, Context
+from .context import ALL, BUILD, RESTORE, UPGRADE, Context, HostRule
 from .endpoints import user_endpoint
 from .findings import Finding
 
@@ -52,7 +52,7 @@ def check_address_assigned(context: Context) -> Iterator[Finding]:
 def check_address_unchanged(context: Context) -> Iterator[Finding]:
     """Check that a node keeps its address, which is in its certificates, in the kubelet's flags and in etcd."""
     inventory, moved = context.inventory, context.moved()
-    for host, facts in context.found(inventory.hosts if not context.maintains else ()):
+    for host, facts in context.found(inventory.hosts):
         current, desired = context.addresses(host)[:1], split_list(inventory.text("kube_node_ip", host))[:1]
         if host in moved:
             assigned = ", ".join(
@@ -164,7 +164,7 @@ def check_endpoint_name_persists(context: Context) -> Iterator[Finding]:
 def check_stable_endpoint(context: Context) -> Iterator[Finding]:
     """Before the first build, warn if the endpoint would have to move when control planes are added."""
     inventory = context.inventory
-    is_first = context.purpose == BUILD and not context.existing()
+    is_first = not context.existing()
     if is_first and inventory.control_planes and plan_endpoint.kind_of(inventory) == plan_endpoint.DIRECT:
         host = inventory.control_planes[0]
         problem = (
@@ -268,17 +268,17 @@ def check_mtu(context: Context) -> Iterator[Finding]:
         yield about(inventory, "W0891", name, problem, advice)
 
 
-RULES = (
-    Rule("E0207", check_address_assigned),
-    Rule("E1035", check_address_unchanged),
-    Rule("E0210", check_address_known),
-    Rule("E0211", check_unique_addresses),
-    Rule("E0313", check_ip_families),
-    Rule("E0316", check_interface_overlap),
-    Rule("E0405", check_endpoint_name),
-    Rule("W0477", check_endpoint_name_persists),
-    Rule("W0125", check_stable_endpoint),
-    Rule("E0409", check_virtual_ip),
-    Rule("E0834", check_flannel_interface),
-    Rule("E0805", check_mtu),
+HOST_RULES = (
+    HostRule("E0207", check_address_assigned, runs_for=ALL),
+    HostRule("E1035", check_address_unchanged, runs_for={BUILD, UPGRADE}),
+    HostRule("E0210", check_address_known, runs_for=ALL),
+    HostRule("E0211", check_unique_addresses, runs_for=ALL),
+    HostRule("E0313", check_ip_families, runs_for=ALL),
+    HostRule("E0316", check_interface_overlap, runs_for={BUILD, UPGRADE, RESTORE}),
+    HostRule("E0405", check_endpoint_name, runs_for=ALL),
+    HostRule("W0477", check_endpoint_name_persists, runs_for=ALL),
+    HostRule("W0125", check_stable_endpoint, runs_for={BUILD}),
+    HostRule("E0409", check_virtual_ip, runs_for=ALL),
+    HostRule("E0834", check_flannel_interface, runs_for=ALL),
+    HostRule("E0805", check_mtu, runs_for=ALL),
 )

@@ -16,7 +16,7 @@ from ...module_utils._pki.authorities import no_key
 from ...module_utils._pki.authority import NAMES, VARIABLE, normalize
 from .._inventory.model import Inventory
 from .common import Rule, about, duplicates
-from .context import BUILD, UPGRADE, Context
+from .context import BUILD, UPGRADE, Context, HostRule
 from .findings import Finding
 
 _COPY_FIX = "copy the missing files to the control planes"
@@ -75,8 +75,6 @@ def check_etcd_hosts(inventory: Inventory) -> Iterator[Finding]:
 def check_in_use(context: Context) -> Iterator[Finding]:
     """Warn that an existing CA stays although the inventory has another one."""
     inventory = context.inventory
-    if context.maintains:
-        return
     servers = context.found(context.existing() or (*inventory.control_planes, *inventory.etcd_hosts))
     in_use = [facts.authorities.hashes for _host, facts in servers if facts.authorities]
     for name, desired in _hashes(inventory).items():
@@ -94,7 +92,7 @@ def _without_key(context: Context) -> dict[str, Sequence[str]]:
 def check_signing(context: Context) -> Iterator[Finding]:
     """Check that cluster.yml has the keys for the certificates that it must sign."""
     keyless = _without_key(context)
-    if context.purpose != BUILD or not keyless:
+    if not keyless:
         return
     joining = [host for host, facts in context.joining() if not facts.leftovers]
     servers, first = list(filter(context.inventory.is_control_plane, joining)), context.existing()[0]
@@ -126,5 +124,9 @@ def check_skipped_work(context: Context) -> Iterator[Finding]:
             yield Finding("W1209", "", "", f"{no_key(names)}, so {effect}", fix, host)
 
 
-RULES = (Rule("E1200", check_entries), Rule("E1206", check_distinct), Rule("E1200", check_etcd_hosts))
-HOST_RULES = (Rule("W1207", check_in_use), Rule("E1208", check_signing), Rule("W1209", check_skipped_work))
+INVENTORY_RULES = (Rule("E1200", check_entries), Rule("E1206", check_distinct), Rule("E1200", check_etcd_hosts))
+HOST_RULES = (
+    HostRule("W1207", check_in_use, runs_for={BUILD, UPGRADE}, in_repair=False),
+    HostRule("E1208", check_signing, runs_for={BUILD}, in_repair=False),
+    HostRule("W1209", check_skipped_work, runs_for={BUILD, UPGRADE, "backup"}, in_repair=False),
+)

@@ -36,4 +36,4 @@ def check_restore_source(inventory: Inventory) -> Iterator[Finding]:
         yield about(inventory, "E0731", name, "needs a repository", "set kube_backup_repository")
 
 
-RULES = (Rule("E0730", check_repository), Rule("E0731", check_restore_source))
+INVENTORY_RULES = (Rule("E0730", check_repository), Rule("E0731", check_restore_source))

@@ -13,7 +13,7 @@ from .._inventory.model import Inventory, Source
 from .._plan import addons, bootstrap
 from . import unrendered
 from .common import Rule, about
-from .context import BUILD, Context
+from .context import BUILD, Context, HostRule
 from .findings import Finding
 
 
@@ -45,7 +45,7 @@ def check_cloud_addresses(inventory: Inventory) -> Iterator[Finding]:
 
 def check_registered_nodes(context: Context) -> Iterator[Finding]:
     """Warn of nodes that joined without a cloud provider, because the kubelet sets the taint only at registration."""
-    if context.purpose != BUILD or not bootstrap.cloud_flags(context.inventory):
+    if not bootstrap.cloud_flags(context.inventory):
         return
     for host, facts in context.found(context.inventory.nodes):
         flags = [*facts.running_config.kubelet_flags, *(facts.kubelet_extra_args or ())]
@@ -55,9 +55,9 @@ def check_registered_nodes(context: Context) -> Iterator[Finding]:
             yield Finding("W1151", "node", "", problem, fix, host)
 
 
-RULES = (
+INVENTORY_RULES = (
     Rule("E1150", check_manifests),
     Rule("W1152", check_unrendered_manifests),
     Rule("W1393", check_cloud_addresses),
 )
-HOST_RULES = (Rule("W1151", check_registered_nodes),)
+HOST_RULES = (HostRule("W1151", check_registered_nodes, runs_for={BUILD}, in_repair=False),)

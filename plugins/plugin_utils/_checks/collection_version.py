@@ -7,8 +7,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from ...module_utils._api.collection_version import CURRENT, recorded
-from .common import Rule
-from .context import RESTORE, Context
+from .context import BUILD, MAINTAIN, UPGRADE, Context, HostRule
 from .findings import Finding
 from .scope import AFTER_RESTORE
 
@@ -16,7 +15,7 @@ from .scope import AFTER_RESTORE
 def check_collection_version(context: Context) -> Iterator[Finding]:
     """Compare the minor versions: a patch release adds no settings. A restore may always rejoin its nodes."""
     first = context.first_control_plane()
-    if first is None or context.purpose == RESTORE or (context.operation == AFTER_RESTORE and any(context.joining())):
+    if first is None or (context.operation == AFTER_RESTORE and any(context.joining())):
         return
     newest = recorded(first.cluster_nodes)
     if newest[:2] > CURRENT[:2]:
@@ -24,4 +23,4 @@ def check_collection_version(context: Context) -> Iterator[Finding]:
         yield Finding("E1342", "cluster", "", problem, f"install quorum.kubernetes {newest} or later")
 
 
-RULES = (Rule("E1342", check_collection_version),)
+HOST_RULES = (HostRule("E1342", check_collection_version, runs_for={BUILD, UPGRADE, MAINTAIN}),)

@@ -27,6 +27,9 @@ class Rule(Generic[Subject]):
     code: str
     check: Callable[[Subject], Iterable[Finding]]
 
+    def applies(self, _subject: Subject, /) -> bool:
+        return True
+
 
 def about(
     inventory: Inventory, code: str, name: str, problem: str, fix: str, host: str = "", observed: str | None = None

@@ -255,7 +255,7 @@ def check_ignored_preflight_errors(inventory: Inventory) -> Iterator[Finding]:
             yield about(inventory, "W0829", name, problem, "list only the checks to skip, such as Mem", host=host)
 
 
-RULES = (
+INVENTORY_RULES = (
     Rule("E0801", check_pod_network),
     Rule("E0804", check_mtu),
     Rule("W0807", check_kube_proxy),

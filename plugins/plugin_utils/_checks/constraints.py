@@ -24,7 +24,7 @@ from .._inventory.model import Inventory, parse_address
 from .._inventory.values import show
 from . import flags, settings
 from .common import Rule
-from .context import BUILD, UPGRADE, Context
+from .context import BUILD, UPGRADE, Context, HostRule
 from .findings import Finding
 from .settings import API_SERVER, ETCD, KUBELET, Setting, Settings
 
@@ -334,5 +334,5 @@ def check_listen_addresses(inventory: Inventory) -> Iterator[Finding]:
                     yield setting.finding(inventory, "E0856", problem, fix, f"{setting.name} {show(item)}")
 
 
-RULES = (Rule(_INVALID, check_component_settings), Rule("E0856", check_listen_addresses))
-HOST_RULES = (Rule(_CONFLICT, check_host_kubelet_flags),)
+INVENTORY_RULES = (Rule(_INVALID, check_component_settings), Rule("E0856", check_listen_addresses))
+HOST_RULES = (HostRule(_CONFLICT, check_host_kubelet_flags, runs_for={BUILD, UPGRADE}),)

@@ -203,4 +203,4 @@ def check_containerd_config(inventory: Inventory) -> Iterator[Finding]:
             yield about(inventory, problem.code, VARIABLE, problem.message, problem.fix, host, _toml_path(problem.path))
 
 
-RULES = (Rule(_FATAL, check_containerd_config),)
+INVENTORY_RULES = (Rule(_FATAL, check_containerd_config),)

@@ -11,8 +11,7 @@ from ...module_utils._host.runtime import CONTAINERD
 from ...module_utils._kubeadm.host_state import COMPLETE
 from ...module_utils._runtime import containerd_edits
 from .._plan import runtimes
-from .common import Rule
-from .context import BUILD, UPGRADE, Context
+from .context import BUILD, UPGRADE, Context, HostRule
 from .findings import Finding
 
 
@@ -21,7 +20,7 @@ def check_manual_changes(context: Context) -> Iterator[Finding]:
 
     Workers are skipped while a restore rebuilds all control planes, because their containerd is not changed then.
     """
-    for host, facts in context.found(context.inventory.nodes if context.purpose in (BUILD, UPGRADE) else ()):
+    for host, facts in context.found(context.inventory.nodes):
         if context.purpose == BUILD and facts.state == COMPLETE and not (facts.managed and context.existing()):
             continue
         if context.repair_only and not context.plan["hosts"][host]["sets_up_node"]:
@@ -38,4 +37,4 @@ def check_manual_changes(context: Context) -> Iterator[Finding]:
             yield Finding("E1090", CONTAINERD.config, "", problem, fix, host)
 
 
-RULES = (Rule("E1090", check_manual_changes),)
+HOST_RULES = (HostRule("E1090", check_manual_changes, runs_for={BUILD, UPGRADE}),)

@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
 
@@ -17,11 +17,13 @@ from .._inventory.model import Inventory
 from .._plan import cluster, node_addresses, upgrade
 from .._plan import state as cluster_state
 from .._plan.model import Plan
+from .common import Rule
 
 BUILD = "build"
 UPGRADE = "upgrade"
 MAINTAIN = "maintain"
 RESTORE = "restore"
+ALL = frozenset({BUILD, UPGRADE, MAINTAIN, RESTORE})
 
 
 @dataclass(frozen=True)
@@ -131,3 +133,21 @@ class Context:
         """Whether the user lets kubeadm ignore this preflight check on the host."""
         ignored = {name.lower() for name in self.inventory.strings("kube_ignore_preflight_errors", host)}
         return bool(ignored & {check.lower(), "all"})
+
+
+@dataclass(frozen=True)
+class HostRule(Rule[Context]):
+    """A check that needs facts.
+
+    `runs_for` has purposes, or single playbooks of MAINTAIN such as "patch". `in_repair` is false for a check of
+    changes to a running cluster, which a run that only repairs postpones.
+    """
+
+    runs_for: Collection[str]
+    in_repair: bool = True
+
+    def runs_in(self, purpose: str, operation: str) -> bool:
+        return purpose in self.runs_for or (operation not in ALL and operation in self.runs_for)
+
+    def applies(self, context: Context, /) -> bool:
+        return self.runs_in(context.purpose, context.operation) and (self.in_repair or not context.repair_only)

@@ -20,7 +20,7 @@ from .._plan.api_server_files import CLUSTER_INFO_PATH
 from .._plan.control_plane import VARIABLE
 from . import records, unrendered
 from .common import Rule, about, nested
-from .context import BUILD, UPGRADE, Context
+from .context import BUILD, UPGRADE, Context, HostRule
 from .findings import Finding
 from .records import Field
 
@@ -116,7 +116,7 @@ def _user_document(inventory: Inventory, flag: str) -> Mapping[str, object]:
 
 def check_manual_changes(context: Context) -> Iterator[Finding]:
     """Check that the run does not overwrite a manually created or edited file."""
-    files = control_plane.files(context.inventory) if context.purpose == BUILD else []
+    files = control_plane.files(context.inventory)
     for host, facts in context.found(context.inventory.control_planes):
         # After an interrupted change, the new files are not recorded yet and would look like manual edits.
         for file in () if host in context.delegates or facts.running_config.unverified else files:
@@ -131,7 +131,7 @@ def check_mounted_files(context: Context) -> Iterator[Finding]:
     """Check that unmanaged files referenced by flags exist and are identical on all control planes."""
     servers = {host: facts.files for host, facts in context.found(context.inventory.control_planes) if facts.files}
     first = context.first_control_plane()
-    if context.purpose not in (BUILD, UPGRADE) or not servers:
+    if not servers:
         return
     if context.purpose == UPGRADE:  # kubeadm upgrade reads the stored configuration
         configuration, written = first.stored_config if first else drift.Configuration(), set()
@@ -151,7 +151,7 @@ def check_files_of_replacements(context: Context) -> Iterator[Finding]:
     It joins with the flags in the kubeadm-config ConfigMap, because inventory changes are applied only after the join.
     """
     first = context.first_control_plane()
-    if first is None or context.purpose != BUILD:
+    if first is None:
         return
     managed = {path for path, state in (first.files or {}).items() if state.recorded}
     dropped = managed.difference(file["path"] for file in control_plane.files(context.inventory))
@@ -193,9 +193,9 @@ def _will_start(context: Context, host: str, component: str) -> bool:
     return host not in context.delegates and (context.facts[host].state != COMPLETE or bool(restarting))
 
 
-RULES = (Rule("E0750", check_entries), Rule("W1152", check_sources), Rule("W0758", check_node_access))
+INVENTORY_RULES = (Rule("E0750", check_entries), Rule("W1152", check_sources), Rule("W0758", check_node_access))
 HOST_RULES = (
-    Rule("E1091", check_manual_changes),
-    Rule("E1092", check_mounted_files),
-    Rule("E1092", check_files_of_replacements),
+    HostRule("E1091", check_manual_changes, runs_for={BUILD}, in_repair=False),
+    HostRule("E1092", check_mounted_files, runs_for={BUILD, UPGRADE}, in_repair=False),
+    HostRule("E1092", check_files_of_replacements, runs_for={BUILD}, in_repair=False),
 )

@@ -11,8 +11,7 @@ from ...module_utils._core.advice import Route, Run, SetVariable, advise
 from ...module_utils._kubeadm.host_state import NONE
 from .._inventory.model import split_list
 from .._plan import cluster, endpoint, endpoint_move
-from .common import Rule
-from .context import MAINTAIN, Context
+from .context import Context, HostRule
 from .findings import Finding
 
 _SUBJECT = "API endpoint"
@@ -35,8 +34,6 @@ def _hosts_at(context: Context, address: str) -> set[str]:
 
 def check_endpoint_remains(context: Context) -> Iterator[Finding]:
     """Refuse to reset the only hosts that serve the endpoint. E1002 covers the last control plane."""
-    if context.operation != "remove_node":
-        return
     selected = split_list(context.inventory.text("kube_remove_hosts"))
     removed = {host for host, facts in context.found(selected) if facts.state != NONE}
     remaining = [context.facts[host] for host in context.existing() if host not in removed]
@@ -52,8 +49,6 @@ def check_endpoint_remains(context: Context) -> Iterator[Finding]:
 
 def check_endpoint_matches(context: Context) -> Iterator[Finding]:
     """Warn that the admin kubeconfig does not get the inventory's endpoint."""
-    if context.purpose != MAINTAIN or context.operation not in _FETCH_KUBECONFIG:
-        return
     current, desired = _current_and_desired(context)
     if desired.host and current != desired:
         problem = f"is {current} in the cluster, but {desired} in the inventory; this run uses the cluster's"
@@ -61,4 +56,7 @@ def check_endpoint_matches(context: Context) -> Iterator[Finding]:
         yield Finding("W1341", _SUBJECT, "", problem, advise(move))
 
 
-RULES = (Rule("E1340", check_endpoint_remains), Rule("W1341", check_endpoint_matches))
+HOST_RULES = (
+    HostRule("E1340", check_endpoint_remains, runs_for={"remove_node"}),
+    HostRule("W1341", check_endpoint_matches, runs_for=_FETCH_KUBECONFIG),
+)

@@ -15,8 +15,7 @@ from ...module_utils._kubeadm import disk_limits
 from ...module_utils._kubeadm.host_state import COMPLETE
 from .._plan import data_directories
 from .._plan.upgrade import Action
-from .common import Rule
-from .context import BUILD, MAINTAIN, UPGRADE, Context
+from .context import BUILD, RESTORE, UPGRADE, Context, HostRule
 from .findings import Finding
 from .releases import target
 
@@ -29,7 +28,7 @@ _KERNEL_MIB = {"/boot": 100}
 
 def check_mounted(context: Context) -> Iterator[Finding]:
     """Check that no node is installed, reset or started without its data disks. Its files only seem to be missing."""
-    for host, facts in context.found(context.inventory.nodes if context.purpose != MAINTAIN or context.patches else ()):
+    for host, facts in context.found(context.inventory.nodes):
         missing = {} if host in context.delegates else data_directories.unmounted(context.inventory, host, facts)
         for point, directories in missing.items():
             problem = "is in /etc/fstab or a mount unit, but is not mounted"
@@ -58,7 +57,7 @@ def _downloads(context: Context, host: str, facts: HostFacts) -> Mapping[str, in
     """The MiB that this run writes to each directory. `machines.check_free_disk_space` covers a new node's images."""
     if context.patches:
         return _PACKAGES_MIB
-    if host not in context.inventory.nodes or context.purpose not in (BUILD, UPGRADE):
+    if host not in context.inventory.nodes:
         return {}
     installed = {name: versions.parse((facts.versions or {}).get(name, "")) for name in ("kubeadm", "kubelet")}
     packages = {} if installed["kubeadm"] == target(context.inventory) else _PACKAGES_MIB
@@ -101,4 +100,7 @@ def _eviction_threshold(facts: HostFacts, space: DiskSpace) -> float:
     return max((disk_limits.threshold_mib(limits, path, space["total_mib"]) for path in shared), default=0.0)
 
 
-RULES = (Rule("E1032", check_mounted), Rule("E0821", check_download_space))
+HOST_RULES = (
+    HostRule("E1032", check_mounted, runs_for={BUILD, UPGRADE, RESTORE, "patch"}),
+    HostRule("E0821", check_download_space, runs_for={BUILD, UPGRADE, "patch"}),
+)

@@ -16,7 +16,7 @@ from .._inventory.values import show
 from .._plan import dns
 from .._plan.dns import COREFILE, HOSTS, REPLICAS, RESOURCES, UPSTREAMS, ZONES
 from .common import Rule, about, is_dns_name
-from .context import UPGRADE, Context
+from .context import BUILD, UPGRADE, Context, HostRule
 from .findings import Finding
 
 MAX_SERVERS = 15  # the limit of the forward plugin
@@ -154,7 +154,7 @@ def check_manual_changes(context: Context) -> Iterator[Finding]:
     """Report settings that are not applied, and an edit that kubeadm would discard."""
     inventory, first = context.inventory, context.first_control_plane()
     state = dns.state(first)
-    if state is None or context.maintains or dns.is_disabled(inventory):
+    if state is None or dns.is_disabled(inventory):
         return
     planned = dns.settings(inventory, context.facts, first)
     desired = coredns.settings_of(planned)
@@ -175,7 +175,7 @@ def check_manual_changes(context: Context) -> Iterator[Finding]:
         yield Finding("W1146", "CoreDNS Corefile", "", problem, fix)
 
 
-RULES = (
+INVENTORY_RULES = (
     Rule("E1140", check_servers),
     Rule("E1141", check_names),
     Rule("E1142", check_resources),
@@ -183,4 +183,4 @@ RULES = (
     Rule("W1147", check_corefile),
     Rule("W1148", check_shadowing_zones),
 )
-HOST_RULES = (Rule("W1144", check_manual_changes),)
+HOST_RULES = (HostRule("W1144", check_manual_changes, runs_for={BUILD, UPGRADE}, in_repair=False),)

@@ -11,7 +11,7 @@ from ...module_utils._runtime import cri_dockerd
 from .._inventory.model import Inventory, parse_networks
 from .._plan import container_runtime
 from .common import Rule, about
-from .context import UPGRADE, Context
+from .context import ALL, UPGRADE, Context, HostRule
 from .findings import Finding
 
 _CONFIG = "kube_docker_config"
@@ -56,12 +56,16 @@ def check_bridge(context: Context) -> Iterator[Finding]:
 
 def check_new_gates(context: Context) -> Iterator[Finding]:
     """Warn of a feature gate that can be turned off only after the upgrade, because the old kubelet rejects it."""
-    for host, facts in context.found(context.inventory.nodes if context.purpose == UPGRADE else ()):
+    for host, facts in context.found(context.inventory.nodes):
         before, after = (container_runtime.disabled_gates(context.inventory, host, one) for one in (facts, None))
         for gate in sorted(set(after) - set(before)):
             problem = "is on after this upgrade, which breaks kubectl exec, attach and port-forward with cri-dockerd"
             yield Finding("W1234", "feature gate", gate, problem, "run cluster.yml after the upgrade", host)
 
 
-RULES = (Rule("E1230", check_additional_runtimes), Rule("E1231", check_checksum), Rule("W1232", check_log_driver))
-HOST_RULES = (Rule("W1233", check_bridge), Rule("W1234", check_new_gates))
+INVENTORY_RULES = (
+    Rule("E1230", check_additional_runtimes),
+    Rule("E1231", check_checksum),
+    Rule("W1232", check_log_driver),
+)
+HOST_RULES = (HostRule("W1233", check_bridge, runs_for=ALL), HostRule("W1234", check_new_gates, runs_for={UPGRADE}))

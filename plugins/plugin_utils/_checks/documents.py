@@ -206,4 +206,8 @@ def _expected_type(table: Table, field_type: str, path: str, value: object) -> t
     return "a list", f"change it to [{value}]" if isinstance(value, str) else f"use a list of {inner}"
 
 
-RULES = (Rule("E0831", check_managed_fields), Rule("E0831", check_replaced_flags), Rule("E0839", check_fields))
+INVENTORY_RULES = (
+    Rule("E0831", check_managed_fields),
+    Rule("E0831", check_replaced_flags),
+    Rule("E0839", check_fields),
+)

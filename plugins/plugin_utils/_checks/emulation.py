@@ -12,7 +12,7 @@ from .._inventory.accepted import accepted
 from .._inventory.model import Inventory
 from .._plan.upgrade import Action
 from .common import Rule
-from .context import Context
+from .context import UPGRADE, Context, HostRule
 from .findings import Finding
 from .releases import target
 from .settings import SECTIONS, Setting, flag_list, is_true
@@ -92,5 +92,5 @@ def _problems(flag: Setting, old: str, new: str) -> Iterator[tuple[str, str]]:
                 yield f"runtime-config {name}", alpha
 
 
-RULES = (Rule("E0522", check_emulated_version),)
-HOST_RULES = (Rule("E0522", check_trial_settings),)
+INVENTORY_RULES = (Rule("E0522", check_emulated_version),)
+HOST_RULES = (HostRule("E0522", check_trial_settings, runs_for={UPGRADE}),)

@@ -19,8 +19,7 @@ from ...module_utils._rotation import stages
 from .._plan import cluster, control_plane, encryption, hardening, state
 from .._plan.model import Encryption
 from . import unfinished
-from .common import Rule
-from .context import BUILD, UPGRADE, Context
+from .context import BUILD, UPGRADE, Context, HostRule
 from .findings import Finding
 from .restore import restore_run
 from .scope import AFTER_RESTORE
@@ -36,7 +35,7 @@ def _plan(context: Context) -> Encryption:
 def check_replaced_configuration(context: Context) -> Iterator[Finding]:
     """Check that the generated key does not replace the user's keys, or the other way round."""
     first = context.first_control_plane()
-    if first is None or context.purpose != BUILD:
+    if first is None:
         return
     in_use = {path for _host, facts in context.found(context.existing()) for path in encryption.files_in_use(facts)}
     if _plan(context)["source"] and (others := sorted(in_use - {PATH})):
@@ -57,7 +56,7 @@ def check_replaced_configuration(context: Context) -> Iterator[Finding]:
 def check_restored_configuration(context: Context) -> Iterator[Finding]:
     """Check that a lost cluster is rebuilt with the keys from its backup, not newer ones from the inventory."""
     user_file = hardening.user_flag(context.inventory, ENCRYPTION_FLAG)
-    if context.purpose != BUILD or context.existing() or user_file in ("", PATH):
+    if context.existing() or user_file in ("", PATH):
         return
     files = [file for file in control_plane.files(context.inventory) if file["path"] == user_file]
     for host, facts in context.found(context.inventory.control_planes):
@@ -72,7 +71,7 @@ def check_restored_configuration(context: Context) -> Iterator[Finding]:
 
 def check_key_files(context: Context) -> Iterator[Finding]:
     """Check that each control plane's key file is usable, or can be copied from another one."""
-    if context.purpose not in (BUILD, UPGRADE) or not (source := _plan(context)["source"]):
+    if not (source := _plan(context)["source"]):
         return
     for host, facts in context.found(context.existing() or [source]):
         if "encryption" in facts.failed:
@@ -89,7 +88,7 @@ def check_key_files(context: Context) -> Iterator[Finding]:
 def check_key(context: Context) -> Iterator[Finding]:
     """Check that all control planes have the key that encrypted the Secrets. A lost key is never regenerated."""
     plan, first = _plan(context), context.first_control_plane()
-    if context.purpose not in (BUILD, UPGRADE) or not plan["source"]:
+    if not plan["source"]:
         return
     servers = context.found(context.existing() or [plan["source"]])
     key_names = {f"on {host}": facts.encryption.key_name for host, facts in servers if facts.encryption}
@@ -114,9 +113,7 @@ def check_stored_flag(context: Context) -> Iterator[Finding]:
     first = context.first_control_plane()
     if not (first and first.encryption and first.encryption.encrypts and first.stored_config.cluster):
         return
-    if context.purpose == UPGRADE and not configured_file(
-        drift.component_settings(first.stored_config.cluster, API_SERVER)
-    ):
+    if not configured_file(drift.component_settings(first.stored_config.cluster, API_SERVER)):
         problem = "is missing from the ConfigMap kubeadm-config, so kubeadm would start an API server without the key"
         yield Finding("E1094", _SUBJECT, "", problem, unfinished.repair_first(context))
 
@@ -124,7 +121,7 @@ def check_stored_flag(context: Context) -> Iterator[Finding]:
 def check_all_control_planes(context: Context) -> Iterator[Finding]:
     """Check that the run includes all control planes when encryption is enabled or disabled."""
     inventory, first = context.inventory, context.first_control_plane()
-    if context.purpose != BUILD or first is None or not first.api_ready or context.delegates:
+    if first is None or not first.api_ready or context.delegates:
         return
     nodes = {node["name"] for node in first.cluster_nodes if CONTROL_PLANE_ROLE in node["roles"]}
     reached = {inventory.node_name(host) for host, _facts in context.found(inventory.control_planes)}
@@ -141,7 +138,7 @@ def check_all_control_planes(context: Context) -> Iterator[Finding]:
 
 def check_unset_variable(context: Context) -> Iterator[Finding]:
     """Warn that encryption stays on although the inventory no longer asks for it."""
-    if context.purpose == BUILD and _plan(context)["encrypt"] and not encryption.is_requested(context.inventory):
+    if _plan(context)["encrypt"] and not encryption.is_requested(context.inventory):
         fix = "set kube_encrypt_secrets: true, or false to decrypt them"
         yield Finding(
             "W1097",
@@ -152,14 +149,12 @@ def check_unset_variable(context: Context) -> Iterator[Finding]:
         )
 
 
-RULES = (
-    Rule("E1094", check_restored_configuration),
-    Rule("E1094", check_stored_flag),
-    Rule("E1095", check_key_files),
-    Rule("E1095", check_key),
-)
-CHANGE_RULES = (
-    Rule("E1094", check_replaced_configuration),
-    Rule("E1096", check_all_control_planes),
-    Rule("W1097", check_unset_variable),
+HOST_RULES = (
+    HostRule("E1094", check_restored_configuration, runs_for={BUILD}),
+    HostRule("E1094", check_stored_flag, runs_for={UPGRADE}),
+    HostRule("E1095", check_key_files, runs_for={BUILD, UPGRADE}),
+    HostRule("E1095", check_key, runs_for={BUILD, UPGRADE}),
+    HostRule("E1094", check_replaced_configuration, runs_for={BUILD}, in_repair=False),
+    HostRule("E1096", check_all_control_planes, runs_for={BUILD}, in_repair=False),
+    HostRule("W1097", check_unset_variable, runs_for={BUILD}, in_repair=False),
 )

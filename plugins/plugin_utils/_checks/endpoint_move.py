@@ -10,8 +10,8 @@ from ...module_utils._core.advice import SetVariable, advise
 from ...module_utils._kubeadm.drift import KUBEADM_MAP
 from .._inventory.model import parse_address
 from .._plan import cluster, endpoint, endpoint_move, load_balancer
-from .common import Rule, about
-from .context import BUILD, Context
+from .common import about
+from .context import BUILD, UPGRADE, Context, HostRule
 from .existing_cluster import nodes_not_in_inventory
 from .findings import Finding
 
@@ -23,7 +23,7 @@ def check_move_confirmed(context: Context) -> Iterator[Finding]:
     """Require the new endpoint on the command line, so that a typo cannot move the endpoint of a cluster."""
     first = context.first_control_plane()
     current = first.endpoints.get(KUBEADM_MAP, "") if first else ""
-    if not current or context.maintains:
+    if not current:
         return
     inventory = context.inventory
     addresses = cluster.first_addresses(inventory, context.facts)
@@ -77,7 +77,7 @@ def _check_all_nodes_move(context: Context, current: str) -> Iterator[Finding]:
 def check_old_addresses(context: Context) -> Iterator[Finding]:
     """Warn if load balancers must keep an old address or port because clients may still use it."""
     inventory, facts = context.inventory, context.facts
-    if context.purpose != BUILD or not context.existing():
+    if not context.existing():
         return
     new_endpoint = endpoint.decide(inventory, cluster.first_addresses(inventory, facts), inventory.control_planes[0])
     resolved = endpoint_move.listeners_in_use(inventory, facts, new_endpoint)
@@ -102,7 +102,7 @@ def check_vip_ip_family(context: Context) -> Iterator[Finding]:
     """Check that the old and new virtual IPs and the VRRP peers have one IP family, as keepalived requires."""
     inventory = context.inventory
     vip = parse_address(inventory.text("kube_api_vip"))
-    if vip is None or context.purpose != BUILD or (context.existing() and endpoint.kind_of(inventory) != endpoint.VIP):
+    if vip is None or (context.existing() and endpoint.kind_of(inventory) != endpoint.VIP):
         return
     for host, facts in context.found(inventory.load_balancers):
         address = next(iter(context.addresses(host)), "")
@@ -125,4 +125,8 @@ def check_vip_ip_family(context: Context) -> Iterator[Finding]:
             yield about(inventory, "E0443", "kube_api_vip", problem, fix)
 
 
-RULES = (Rule("E0412", check_move_confirmed), Rule("W0441", check_old_addresses), Rule("E0443", check_vip_ip_family))
+HOST_RULES = (
+    HostRule("E0412", check_move_confirmed, runs_for={BUILD, UPGRADE}),
+    HostRule("W0441", check_old_addresses, runs_for={BUILD}),
+    HostRule("E0443", check_vip_ip_family, runs_for={BUILD}),
+)

@@ -226,7 +226,7 @@ def check_api_on_localhost(inventory: Inventory) -> Iterator[Finding]:
         yield about(inventory, "E1325", name, problem, fix)
 
 
-RULES = (
+INVENTORY_RULES = (
     Rule("E0401", check_endpoint_syntax),
     Rule("E0403", check_ports),
     Rule("E0404", check_virtual_ip),

@@ -229,7 +229,7 @@ def for_stacked(inventory: Inventory, variable: str) -> str:
     return "remove it, and set auto-compaction-retention in kube_etcd_config" if is_retention else ""
 
 
-RULES = (
+INVENTORY_RULES = (
     Rule("E0601", check_member_count),
     Rule("E0508", check_external_etcd),
     Rule("E0604", check_quota),

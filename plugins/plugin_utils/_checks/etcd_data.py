@@ -16,8 +16,7 @@ from ...module_utils._facts.model import HostFacts
 from ...module_utils._facts.records import Unknown
 from ...module_utils._kubeadm.host_state import COMPLETE, CONTROL_PLANE, PARTIAL
 from .._inventory.model import split_list
-from .common import Rule
-from .context import BUILD, Context
+from .context import ALL, BUILD, Context, HostRule
 from .findings import Finding
 
 RESTORED = "quorum_restored"
@@ -72,7 +71,7 @@ def check_single_etcd_cluster(context: Context) -> Iterator[Finding]:
 
 def _rejoining_hosts(context: Context) -> list[str]:
     """Control planes that cluster.yml resets and joins again, and that may have etcd data."""
-    if context.purpose != BUILD or context.inventory.etcd_hosts or not context.existing():
+    if context.inventory.etcd_hosts or not context.existing():
         return []
     return [
         host
@@ -120,7 +119,7 @@ def check_rejoin_confirmed(context: Context) -> Iterator[Finding]:
 
 def check_old_data_copies(context: Context) -> Iterator[Finding]:
     """Report copies of old data. They use etcd's disk, and only reset.yml and remove_node.yml delete them."""
-    for host, facts in context.found(context.inventory.hosts) if context.purpose == BUILD else ():
+    for host, facts in context.found(context.inventory.hosts):
         sizes = facts.etcd_data["copies"] if facts.etcd_data else {}
         if sizes:
             problem = f"a copy from before a restore or rejoin uses {sum(sizes.values())} MiB of disk space"
@@ -131,7 +130,7 @@ def check_old_data_copies(context: Context) -> Iterator[Finding]:
 def check_directory_unchanged(context: Context) -> Iterator[Finding]:
     """Report an external member whose data is not where the inventory says. It keeps its directory."""
     name = "kube_etcd_data_directory"
-    for host, facts in context.found(context.inventory.etcd_hosts) if context.purpose == BUILD else ():
+    for host, facts in context.found(context.inventory.etcd_hosts):
         desired = normalize(context.inventory.text(name, host))
         if facts.etcd_member and (current := facts.etcd_member["directory"]) != desired:
             problem = f"is not applied, because this member has its data in {current}"
@@ -142,7 +141,7 @@ def check_directory_unchanged(context: Context) -> Iterator[Finding]:
 def check_member_name_conflict(context: Context) -> Iterator[Finding]:
     """Check that no healthy etcd member on another machine has a joining host's name. The join would remove it."""
     first = context.first_control_plane()
-    if first is None or context.purpose != BUILD:
+    if first is None:
         return
     for host, facts in context.found(context.inventory.control_planes):
         member = _find_member(context, first, host)
@@ -159,11 +158,11 @@ def check_member_name_conflict(context: Context) -> Iterator[Finding]:
             yield Finding("E1041", "etcd member", member["name"], problem, fix, host)
 
 
-RULES = (
-    Rule("W1040", check_single_etcd_cluster),
-    Rule("W1037", check_replaced_data),
-    Rule("E1038", check_rejoin_confirmed),
-    Rule("W1039", check_old_data_copies),
-    Rule("W1043", check_directory_unchanged),
-    Rule("E1041", check_member_name_conflict),
+HOST_RULES = (
+    HostRule("W1040", check_single_etcd_cluster, runs_for=ALL),
+    HostRule("W1037", check_replaced_data, runs_for={BUILD}),
+    HostRule("E1038", check_rejoin_confirmed, runs_for={BUILD}),
+    HostRule("W1039", check_old_data_copies, runs_for={BUILD}),
+    HostRule("W1043", check_directory_unchanged, runs_for={BUILD}),
+    HostRule("E1041", check_member_name_conflict, runs_for={BUILD}),
 )

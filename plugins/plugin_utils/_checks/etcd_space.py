@@ -13,7 +13,7 @@ from .._inventory.model import Inventory
 from .._inventory.variables import default_of
 from .._plan import changes, etcd_settings
 from .common import Rule, about
-from .context import BUILD, Context
+from .context import ALL, BUILD, Context, HostRule
 from .findings import Finding
 
 #: What the kubelet's default eviction threshold leaves of a file system.
@@ -23,7 +23,7 @@ _SNAPSHOT_PERCENT = 85
 def check_lowered_quota(context: Context) -> Iterator[Finding]:
     """Check that no member restarts with a quota that it has already used up. Its alarm would stop all writes."""
     inventory, first = context.inventory, context.first_control_plane()
-    if context.purpose != BUILD or first is None:
+    if first is None:
         return
     variable, desired = etcd_settings.desired_quota(inventory)
     lowered = [one for one in first.etcd_members if (one.get("db_size_quota") or 0) > desired]
@@ -64,7 +64,7 @@ def check_slow_defragmentation(context: Context) -> Iterator[Finding]:
 def check_snapshot_space(context: Context) -> Iterator[Finding]:
     """Warn if the scheduled snapshots would not fit even on an otherwise empty file system."""
     inventory, first = context.inventory, context.first_control_plane()
-    if context.purpose != BUILD or first is None or not inventory.text("kube_etcd_snapshot_schedule"):
+    if first is None or not inventory.text("kube_etcd_snapshot_schedule"):
         return
     size = max((one.get("db_size") or 0 for one in first.etcd_members), default=0) // quota.MIB
     needed = size * (inventory.number("kube_etcd_snapshot_keep") + snapshots.COPIES)
@@ -95,11 +95,11 @@ def check_overridden_quota(inventory: Inventory) -> Iterator[Finding]:
         yield about(inventory, "W1122", etcd_settings.QUOTA, problem, f"remove that flag from {variable}")
 
 
-RULES = (Rule("W1122", check_overridden_quota),)
+INVENTORY_RULES = (Rule("W1122", check_overridden_quota),)
 HOST_RULES = (
-    Rule("E1120", check_lowered_quota),
-    Rule("W1121", check_alarm),
-    Rule("W0940", check_unmanaged_etcd),
-    Rule("W1380", check_slow_defragmentation),
-    Rule("W1381", check_snapshot_space),
+    HostRule("E1120", check_lowered_quota, runs_for={BUILD}, in_repair=False),
+    HostRule("W1121", check_alarm, runs_for=ALL, in_repair=False),
+    HostRule("W0940", check_unmanaged_etcd, runs_for=ALL, in_repair=False),
+    HostRule("W1380", check_slow_defragmentation, runs_for={BUILD, "defrag", "rotate"}, in_repair=False),
+    HostRule("W1381", check_snapshot_space, runs_for={BUILD}, in_repair=False),
 )

@@ -21,8 +21,8 @@ from .._plan import authorities, changes, cluster, container_runtime, documents,
 from .._plan import images as plan_images
 from .._plan.quorum_loss import FROM_MEMBER
 from . import lost_quorum
-from .common import Rule, about, flags, nested, socket_path
-from .context import BUILD, MAINTAIN, RESTORE, UPGRADE, Context
+from .common import about, flags, nested, socket_path
+from .context import ALL, BUILD, RESTORE, UPGRADE, Context, HostRule
 from .findings import Finding
 from .restore import rebuild
 
@@ -48,7 +48,7 @@ def check_incomplete_control_planes(context: Context) -> Iterator[Finding]:
     """Report several incomplete control planes, or lost data. An interrupted first build causes neither."""
     partial = cluster.incomplete_control_planes(context.inventory, context.facts)
     lost = any(context.facts[host].data_loss for host in partial)
-    if (len(partial) > 1 or lost) and not context.existing() and not context.maintains:
+    if (len(partial) > 1 or lost) and not context.existing():
         problem = f"kubeadm has run, but no control plane is fully set up ({_reasons(context, partial)})"
         fix = advise(Route(Run("check"), when="to see whether one can be repaired"), rebuild(context), RESET_CLUSTER)
         yield Finding("E1014", ", ".join(partial), "", problem, fix)
@@ -89,7 +89,7 @@ def check_etcd_data_present(context: Context) -> Iterator[Finding]:
         directory = facts.etcd_member["directory"] if facts.etcd_member else directory
         missing = predicates.missing_mounts(directory, facts.unmounted or ())
         is_listening = str(ETCD_CLIENT_PORT) in (facts.ports or ())  # a running etcd has its data
-        if missing and not is_listening and context.purpose != MAINTAIN:
+        if missing and not is_listening:
             problem = f"is unavailable: {missing[-1]} is in /etc/fstab or a mount unit, but is not mounted"
             yield Finding("E1032", "etcd data", "", problem, f"mount {missing[-1]} and run again", host)
         elif facts.data_loss and context.existing() and context.purpose == BUILD:
@@ -154,7 +154,7 @@ def check_immutable_settings(context: Context) -> Iterator[Finding]:
     """Check that settings that certificates, nodes and Services depend on do not change."""
     first = context.first_control_plane()
     configuration = first.cluster_configuration if first else {}
-    if not configuration or context.maintains:
+    if not configuration:
         return
     inventory = context.inventory
     for code, name, path in (
@@ -236,7 +236,7 @@ def nodes_not_in_inventory(context: Context) -> list[str]:
 def check_unknown_nodes(context: Context) -> Iterator[Finding]:
     """Check that the inventory has all nodes of the cluster. Other nodes are reported but not changed."""
     extra = nodes_not_in_inventory(context)
-    if extra and not context.maintains:
+    if extra:
         fix = advise(Route(HostAction.ADD_TO_INVENTORY.of(*extra), when="to manage or to remove them"))
         members = context.facts[context.existing()[0]].etcd_members
         if down := [one["name"] for one in members if one["name"] in extra and not one["healthy"]]:
@@ -254,7 +254,7 @@ def check_image_repository(context: Context) -> Iterator[Finding]:
     """Warn if the cluster keeps an image repository that differs from the inventory's."""
     first = context.first_control_plane()
     configuration = first.cluster_configuration if first else {}
-    if not configuration or context.purpose not in (BUILD, UPGRADE):
+    if not configuration:
         return
     inventory = context.inventory
     current = configuration.get("imageRepository")
@@ -267,15 +267,15 @@ def check_image_repository(context: Context) -> Iterator[Finding]:
         )
 
 
-RULES = (
-    Rule("E1013", check_api_available),
-    Rule("E1014", check_incomplete_control_planes),
-    Rule("E1031", check_single_cluster),
-    Rule("E1032", check_etcd_data_present),
-    Rule("E1007", check_cluster_ca),
-    Rule("E1028", check_runtime_unchanged),
-    Rule("E1020", check_immutable_settings),
-    Rule("E1026", check_port_unchanged),
-    Rule("W1027", check_unknown_nodes),
-    Rule("W1025", check_image_repository),
+HOST_RULES = (
+    HostRule("E1013", check_api_available, runs_for=ALL),
+    HostRule("E1014", check_incomplete_control_planes, runs_for={BUILD, UPGRADE}),
+    HostRule("E1031", check_single_cluster, runs_for=ALL),
+    HostRule("E1032", check_etcd_data_present, runs_for={BUILD, UPGRADE, RESTORE}),
+    HostRule("E1007", check_cluster_ca, runs_for=ALL),
+    HostRule("E1028", check_runtime_unchanged, runs_for=ALL),
+    HostRule("E1020", check_immutable_settings, runs_for={BUILD, UPGRADE}),
+    HostRule("E1026", check_port_unchanged, runs_for=ALL),
+    HostRule("W1027", check_unknown_nodes, runs_for={BUILD, UPGRADE}),
+    HostRule("W1025", check_image_repository, runs_for={BUILD, UPGRADE}),
 )

@@ -13,7 +13,7 @@ from ...module_utils._network.packet_filter import Chain, Packet, refused_by
 from .._inventory.model import Inventory, IPNetwork
 from .._plan import cluster, firewall, ports, proxy
 from .common import Rule, about
-from .context import BUILD, MAINTAIN, Context
+from .context import BUILD, RESTORE, UPGRADE, Context, HostRule
 from .findings import Finding
 
 # For each tool: the command that opens a port, and the one that allows all traffic from a source.
@@ -45,7 +45,7 @@ def check_blocked_traffic(context: Context) -> Iterator[Finding]:
     addresses = cluster.first_addresses(inventory, context.facts)
     hosts_by_kind, flows = ports.host_groups(inventory), [flow for flow in ports.flows(inventory) if not flow.optional]
     clients = {kind: _sample_addresses(hosts, addresses) for kind, hosts in hosts_by_kind.items()}
-    for host, facts in context.found(inventory.hosts if context.purpose != MAINTAIN else ()):
+    for host, facts in context.found(inventory.hosts):
         rules, link = facts.packet_filter, facts.interface_of(addresses[host])
         inbound = [flow for flow in flows if host in hosts_by_kind[flow.listen]]
         if not rules or link is None or any(str(flow.port) in (facts.ports or ()) for flow in inbound):
@@ -155,7 +155,7 @@ def check_skipped_firewalls(context: Context) -> Iterator[Finding]:
     """Check that the firewalls of the other hosts can be opened for new nodes."""
     inventory = context.inventory
     new = [host for host, facts in context.joining() if facts.state == NONE and host not in context.delegates]
-    if context.purpose != BUILD or not new or not context.existing():
+    if not new or not context.existing():
         return
     for host in (host for host in inventory.hosts if firewall.is_enabled(inventory, host)):
         if host not in context.facts:
@@ -166,9 +166,9 @@ def check_skipped_firewalls(context: Context) -> Iterator[Finding]:
             yield Finding("E1271", "firewall", "", problem, "run without --limit", host)
 
 
-RULES = (Rule("E1270", check_api_clients),)
+INVENTORY_RULES = (Rule("E1270", check_api_clients),)
 HOST_RULES = (
-    Rule("E0850", check_blocked_traffic),
-    Rule("E1271", check_skipped_firewalls),
-    Rule("W0218", check_exposed_overlay),
+    HostRule("E0850", check_blocked_traffic, runs_for={BUILD, UPGRADE, RESTORE}),
+    HostRule("E1271", check_skipped_firewalls, runs_for={BUILD}),
+    HostRule("W0218", check_exposed_overlay, runs_for={BUILD, UPGRADE, RESTORE}),
 )

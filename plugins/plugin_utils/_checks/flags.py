@@ -371,7 +371,7 @@ def check_kubelet_certificates(inventory: Inventory) -> Iterator[Finding]:
             return
 
 
-RULES = (
+INVENTORY_RULES = (
     Rule("E0815", check_flag_names),
     Rule("E0830", check_feature_gates),
     Rule("E0835", check_api_server_usable),

@@ -168,7 +168,7 @@ def _connection(inventory: Inventory, host: str) -> tuple[str, str] | None:
 
 
 RAW_RULES = (Rule("E0116", check_misspelled_groups), Rule("E0124", check_groups_as_hosts))
-RULES = (
+INVENTORY_RULES = (
     Rule("W0123", check_unused_hosts),
     Rule("E0101", check_control_plane_count),
     Rule("W0104", check_schedulable_nodes),

@@ -12,8 +12,8 @@ from .._inventory.values import show
 from .._plan import state
 from .._plan.identity import Identities
 from . import lost_quorum
-from .common import Rule, duplicates
-from .context import Context
+from .common import duplicates
+from .context import ALL, Context, HostRule
 from .findings import Finding
 
 _NAME = "kube_node_name"
@@ -110,4 +110,4 @@ def _obstacle(context: Context, leaving: list[str]) -> str:
     return ""
 
 
-RULES = (Rule("E1098", check_identities),)
+HOST_RULES = (HostRule("E1098", check_identities, runs_for=ALL),)

@@ -9,8 +9,7 @@ from collections.abc import Iterable, Iterator
 from ...module_utils._distro.kubespray import ADOPTING
 from .._inventory.model import Inventory
 from . import existing_cluster, lost_quorum, machines, reachability, scope, takeover
-from .common import Rule
-from .context import MAINTAIN, Context
+from .context import ALL, BUILD, MAINTAIN, Context, HostRule
 from .findings import Finding
 
 NOTE = (
@@ -73,18 +72,22 @@ def _check_all_reachable(context: Context) -> Iterator[Finding]:
 
 
 _SAME_CLUSTER = (
-    Rule("E1007", existing_cluster.check_cluster_ca),
-    Rule("E1031", existing_cluster.check_single_cluster),
+    HostRule("E1007", existing_cluster.check_cluster_ca, runs_for=ALL),
+    HostRule("E1031", existing_cluster.check_single_cluster, runs_for=ALL),
 )
 #: These replace all other host rules, which would compare the inventory with kubespray's settings.
 ADOPTION_RULES = (
-    Rule("E1015", _check_all_reachable),
+    HostRule("E1015", _check_all_reachable, runs_for=ALL),
     *_SAME_CLUSTER,
     # These would otherwise stop the first cluster.yml, after the hosts were changed.
-    Rule("E0809", machines.check_operating_system),
-    Rule("E0818", machines.check_clocks),
-    Rule("E0820", machines.check_free_ports),
-    Rule("E1052", takeover.check_shared_load_balancers),
-    Rule("E1054", takeover.check_containerd_package),
+    HostRule("E0809", machines.check_operating_system, runs_for=ALL),
+    HostRule("E0818", machines.check_clocks, runs_for=ALL),
+    HostRule("E0820", machines.check_free_ports, runs_for=ALL),
+    HostRule("E1052", takeover.check_shared_load_balancers, runs_for={BUILD}),
+    HostRule("E1054", takeover.check_containerd_package, runs_for={BUILD}),
 )
-READ_ONLY_RULES = (Rule("E1012", reachability.check_missing_hosts), *_SAME_CLUSTER, lost_quorum.FROM_MEMBER_RULE)
+READ_ONLY_RULES = (
+    HostRule("E1012", reachability.check_missing_hosts, runs_for=ALL),
+    *_SAME_CLUSTER,
+    lost_quorum.FROM_MEMBER_RULE,
+)

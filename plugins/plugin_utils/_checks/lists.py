@@ -13,7 +13,7 @@ from ...module_utils._kubeadm import defaults, disk_limits
 from .._inventory.model import Inventory
 from . import settings
 from .common import Rule, about
-from .context import BUILD, Context
+from .context import BUILD, Context, HostRule
 from .findings import Finding
 from .settings import API_SERVER, CONTROLLER_MANAGER, KUBELET_ARGS, KUBELET_CONFIG
 
@@ -61,7 +61,7 @@ def check_eviction_thresholds(inventory: Inventory) -> Iterator[Finding]:
 def check_immediate_eviction(context: Context) -> Iterator[Finding]:
     """Check that adding a default threshold to a running kubelet does not make it evict pods immediately."""
     omitted = defaults.omitted_thresholds(context.inventory.mapping(KUBELET_CONFIG))
-    for host, facts in context.found(context.inventory.nodes if omitted and context.purpose == BUILD else ()):
+    for host, facts in context.found(context.inventory.nodes if omitted else ()):
         running = facts.running_config.kubelet
         added = {signal: omitted[signal] for signal in defaults.omitted_thresholds(running) if signal in omitted}
         for path, signal in disk_limits.SIGNALS.items():
@@ -80,5 +80,5 @@ def _format_thresholds(limits: dict[str, str]) -> str:
     return ",".join(f"{signal}<{limit}" for signal, limit in limits.items())
 
 
-RULES = (Rule("W0851", check_flag_lists), Rule("W0852", check_eviction_thresholds))
-HOST_RULES = (Rule("E0821", check_immediate_eviction),)
+INVENTORY_RULES = (Rule("W0851", check_flag_lists), Rule("W0852", check_eviction_thresholds))
+HOST_RULES = (HostRule("E0821", check_immediate_eviction, runs_for={BUILD}),)

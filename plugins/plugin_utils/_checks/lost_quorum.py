@@ -12,8 +12,7 @@ from .._inventory.model import split_list
 from .._inventory.values import show
 from .._plan import endpoint, quorum_loss
 from .._plan.quorum_loss import FROM_MEMBER
-from .common import Rule
-from .context import BUILD, Context
+from .context import BUILD, Context, HostRule
 from .findings import Finding
 
 
@@ -56,7 +55,7 @@ def _running_elsewhere(context: Context) -> dict[str, str]:
 def check_backup_from_member(context: Context) -> Iterator[Finding]:
     """Check that quorum is lost, that the member has data, and that the user knows the other hosts to be lost."""
     host = context.inventory.text(FROM_MEMBER)
-    if not host or context.operation != "backup":
+    if not host:
         return
     unreachable, confirmed = _unreachable(context), split_list(context.inventory.text("kube_confirm_lost"))
     if has_quorum(context):
@@ -88,7 +87,7 @@ def check_backup_from_member(context: Context) -> Iterator[Finding]:
 def check_corruption_is_repairable(context: Context) -> Iterator[Finding]:
     """Stop cluster.yml at a CORRUPT alarm that it cannot clear. It would only wait for etcd to become healthy."""
     first = context.first_control_plane()
-    members = first.etcd_members if first and context.purpose == BUILD else ()
+    members = first.etcd_members if first else ()
     alarmed = [one["name"] for one in members if corruption.CORRUPT in one["alarms"]]
     if alarmed and not corruption.replaceable(members):
         problem = f"has a CORRUPT alarm for {', '.join(alarmed)}, and no healthy majority to replace the data from"
@@ -96,5 +95,5 @@ def check_corruption_is_repairable(context: Context) -> Iterator[Finding]:
         yield Finding("E1347", "etcd", "", problem, fix)
 
 
-FROM_MEMBER_RULE = Rule("E1345", check_backup_from_member)
-RULES = (FROM_MEMBER_RULE, Rule("E1347", check_corruption_is_repairable))
+FROM_MEMBER_RULE = HostRule("E1345", check_backup_from_member, runs_for={"backup"})
+HOST_RULES = (FROM_MEMBER_RULE, HostRule("E1347", check_corruption_is_repairable, runs_for={BUILD}))

@@ -20,8 +20,8 @@ from .._inventory.values import show
 from .._inventory.variables import default_of
 from .._plan import addons, data_directories, endpoint, etcd_settings, node_settings, predicates
 from . import settings
-from .common import Rule, about, duplicates, nested
-from .context import Context
+from .common import about, duplicates, nested
+from .context import ALL, BUILD, RESTORE, UPGRADE, Context, HostRule
 from .endpoints import NODE_PORTS
 from .findings import Finding
 from .releases import target
@@ -297,7 +297,7 @@ def check_static_pods(context: Context) -> Iterator[Finding]:
 def check_containerd_version(context: Context) -> Iterator[Finding]:
     """Check that the installed containerd works with the new kubelet."""
     desired = target(context.inventory)
-    if desired is None or context.purpose != "upgrade":
+    if desired is None:
         return
     for host, facts in context.found(context.inventory.nodes):
         installed = versions.parse_package((facts.versions or {}).get("containerd", ""))
@@ -308,22 +308,22 @@ def check_containerd_version(context: Context) -> Iterator[Finding]:
             yield Finding("E0512", "containerd", str(installed), problem, fix, host)
 
 
-RULES = (
-    Rule("E0809", check_operating_system),
-    Rule("W1250", check_simulated_system),
-    Rule("E0810", check_control_plane_size),
-    Rule("E0813", check_reserved_memory),
-    Rule("E0814", check_swap),
-    Rule("E0817", check_cgroups),
-    Rule("E0862", check_cgroup_controllers),
-    Rule("E0892", check_kmsg),
-    Rule("W0863", check_forwarding_overrides),
-    Rule("E0832", check_kernel),
-    Rule("E0818", check_clocks),
-    Rule("E0820", check_free_ports),
-    Rule("E0821", check_free_disk_space),
-    Rule("E0821", check_disk_pressure),
-    Rule("W0216", check_unique_identity),
-    Rule("W0823", check_static_pods),
-    Rule("E0512", check_containerd_version),
+HOST_RULES = (
+    HostRule("E0809", check_operating_system, runs_for=ALL),
+    HostRule("W1250", check_simulated_system, runs_for=ALL),
+    HostRule("E0810", check_control_plane_size, runs_for={BUILD, UPGRADE, RESTORE}),
+    HostRule("E0813", check_reserved_memory, runs_for=ALL),
+    HostRule("E0814", check_swap, runs_for={BUILD, UPGRADE, RESTORE}),
+    HostRule("E0817", check_cgroups, runs_for={BUILD, UPGRADE, RESTORE}),
+    HostRule("E0862", check_cgroup_controllers, runs_for={BUILD, UPGRADE, RESTORE}),
+    HostRule("E0892", check_kmsg, runs_for={BUILD, UPGRADE, RESTORE}),
+    HostRule("W0863", check_forwarding_overrides, runs_for=ALL),
+    HostRule("E0832", check_kernel, runs_for=ALL),
+    HostRule("E0818", check_clocks, runs_for=ALL),
+    HostRule("E0820", check_free_ports, runs_for=ALL),
+    HostRule("E0821", check_free_disk_space, runs_for={BUILD, UPGRADE, RESTORE}),
+    HostRule("E0821", check_disk_pressure, runs_for={BUILD, UPGRADE, RESTORE}),
+    HostRule("W0216", check_unique_identity, runs_for=ALL),
+    HostRule("W0823", check_static_pods, runs_for=ALL),
+    HostRule("E0512", check_containerd_version, runs_for={UPGRADE}),
 )

@@ -10,8 +10,8 @@ from .._inventory.model import parse_address
 from .._inventory.variables import CIDR_VARIABLES
 from .._plan import cluster, dns, resolvers
 from .address_space import networks
-from .common import Rule, nested
-from .context import Context
+from .common import nested
+from .context import BUILD, RESTORE, UPGRADE, Context, HostRule
 from .findings import Finding
 
 _FIX = "list your network's name servers in a file on every node, and set resolvConf in kube_kubelet_config to its path"
@@ -59,4 +59,7 @@ def check_reachable_from_pods(context: Context) -> Iterator[Finding]:
                 yield Finding("E0848", path, f"name server {server}", problem, _FIX, host)
 
 
-RULES = (Rule("E0306", check_outside_cluster_cidrs), Rule("E0848", check_reachable_from_pods))
+HOST_RULES = (
+    HostRule("E0306", check_outside_cluster_cidrs, runs_for={BUILD, UPGRADE, RESTORE}),
+    HostRule("E0848", check_reachable_from_pods, runs_for={BUILD, UPGRADE, RESTORE}),
+)

@@ -200,7 +200,7 @@ def _label_value_problem(value: object) -> str:
     return "" if not text or _LABEL_NAME.fullmatch(text) else f"has the invalid value {show(text)}"
 
 
-RULES = (
+INVENTORY_RULES = (
     Rule("E0203", check_node_names),
     Rule("E0204", check_duplicate_names),
     Rule("E0206", check_cluster_name),

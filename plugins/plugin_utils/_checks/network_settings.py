@@ -200,7 +200,7 @@ def _check_native_routing_cidr(inventory: Inventory) -> Iterator[Finding]:
                 yield _finding(inventory, "W0455", path, problem, f"use {cidr} (kube_pod_subnet) or a wider CIDR")
 
 
-RULES = (
+INVENTORY_RULES = (
     Rule("W0940", check_unused_settings),
     Rule("E0456", check_calico_autodetection),
     Rule("E0453", check_cilium_values),

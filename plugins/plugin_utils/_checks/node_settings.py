@@ -77,4 +77,4 @@ def check_kubelet_fields(inventory: Inventory) -> Iterator[Finding]:
             yield about(inventory, "E1172", KUBELET_VARIABLE, problem, "move it to kube_kubelet_config", host, field)
 
 
-RULES = (Rule("E1170", check_packages), Rule("E1171", check_runtimes), Rule("E1172", check_kubelet_fields))
+INVENTORY_RULES = (Rule("E1170", check_packages), Rule("E1171", check_runtimes), Rule("E1172", check_kubelet_fields))

@@ -122,7 +122,7 @@ def _finding(inventory: Inventory, host: str, setting: Setting) -> Finding:
     )
 
 
-RULES = (
+INVENTORY_RULES = (
     Rule("E0907", check_foreign_settings),
     Rule("W0925", check_foreign_features),
     Rule("W0942", check_foreign_runtime),

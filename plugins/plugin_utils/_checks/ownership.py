@@ -90,4 +90,4 @@ RAW_RULES = (
     Rule("E0914", check_kubeconfig_path),
     Rule("E0917", check_outputs),
 )
-RULES = (Rule("E0614", check_data_directory), Rule("E0615", check_backup_directory))
+INVENTORY_RULES = (Rule("E0614", check_data_directory), Rule("E0615", check_backup_directory))

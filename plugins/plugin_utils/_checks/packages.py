@@ -16,8 +16,8 @@ from .._plan import cluster, packages
 from .._plan.packages import CONTAINERD, CONTAINERD_VARIABLE
 from .._plan.upgrade import Action
 from . import unfinished
-from .common import Rule, about
-from .context import BUILD, UPGRADE, Context
+from .common import about
+from .context import BUILD, UPGRADE, Context, HostRule
 from .findings import Finding
 from .releases import target
 
@@ -111,7 +111,7 @@ def check_runc_conflict(context: Context) -> Iterator[Finding]:
 def check_apparmor_restriction(context: Context) -> Iterator[Finding]:
     """Warn that the run disables an AppArmor restriction of the distribution."""
     inventory = context.inventory
-    for host, facts in context.found(inventory.nodes if context.purpose == BUILD else ()):
+    for host, facts in context.found(inventory.nodes):
         is_needed = packages.disables_apparmor_restriction(inventory, context.facts, host)
         if is_needed and facts.machine and facts.machine["apparmor"] == apparmor.RESTRICTED:
             problem = (
@@ -125,10 +125,10 @@ def check_apparmor_restriction(context: Context) -> Iterator[Finding]:
             yield Finding("W0890", apparmor.RESTRICTION, "", problem, fix, host)
 
 
-RULES = (
-    Rule("E0517", check_newer_kubernetes),
-    Rule("E0517", check_newer_containerd),
-    Rule("W0514", check_containerd_end_of_life),
-    Rule("E1054", check_runc_conflict),
-    Rule("W0890", check_apparmor_restriction),
+HOST_RULES = (
+    HostRule("E0517", check_newer_kubernetes, runs_for={BUILD, UPGRADE}),
+    HostRule("E0517", check_newer_containerd, runs_for={BUILD, UPGRADE}),
+    HostRule("W0514", check_containerd_end_of_life, runs_for={BUILD, UPGRADE}),
+    HostRule("E1054", check_runc_conflict, runs_for={BUILD, UPGRADE}),
+    HostRule("W0890", check_apparmor_restriction, runs_for={BUILD}),
 )

@@ -11,7 +11,7 @@ from .._inventory import hooks
 from .._inventory.model import Inventory, Source
 from .._inventory.values import show
 from .common import Rule, about
-from .context import UPGRADE, Context
+from .context import UPGRADE, Context, HostRule
 from .findings import Finding
 
 
@@ -39,7 +39,7 @@ def check_hook_modules(inventory: Inventory) -> Iterator[Finding]:
 def check_rollout_hooks(context: Context) -> Iterator[Finding]:
     """Stop a rollout that would fail in a hook. A short name may still resolve, in a role that the hook imports."""
     inventory = context.inventory
-    for host, _facts in context.found(inventory.nodes if context.patches or context.purpose == UPGRADE else ()):
+    for host, _facts in context.found(inventory.nodes):
         for point, path, name in _unresolved(inventory, host):
             if "." in name and point != hooks.AFTER_JOIN and host not in context.delegates:
                 yield _module_finding(inventory, "E1174", host, path, name)
@@ -60,8 +60,6 @@ def _module_finding(inventory: Inventory, code: str, host: str, path: str, name:
 
 def check_hosts_joined(context: Context) -> Iterator[Finding]:
     """Check that patch.yml can drain and verify every node."""
-    if not context.patches:
-        return
     if not context.existing():
         fix = "make a control plane reachable, or create the cluster with cluster.yml"
         yield Finding("E1102", "kube_control_plane", "", "has no reachable host that belongs to a cluster", fix)
@@ -72,5 +70,8 @@ def check_hosts_joined(context: Context) -> Iterator[Finding]:
             yield Finding("E1102", "", "", "has not joined the cluster, so it cannot be patched", fix, host)
 
 
-RULES = (Rule("E1100", check_hooks), Rule("W1173", check_hook_modules))
-HOST_RULES = (Rule("E1102", check_hosts_joined), Rule("E1174", check_rollout_hooks))
+INVENTORY_RULES = (Rule("E1100", check_hooks), Rule("W1173", check_hook_modules))
+HOST_RULES = (
+    HostRule("E1102", check_hosts_joined, runs_for={"patch"}),
+    HostRule("E1174", check_rollout_hooks, runs_for={UPGRADE, "patch"}),
+)

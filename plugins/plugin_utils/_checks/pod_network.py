@@ -10,8 +10,8 @@ from ...module_utils._core import versions
 from ...module_utils._facts.model import PodNetwork
 from ...module_utils._lifecycle.cleanup import IPVS_INTERFACE
 from .._plan import cni_takeover
-from .common import Rule, about
-from .context import BUILD, UPGRADE, Context
+from .common import about
+from .context import ALL, BUILD, UPGRADE, Context, HostRule
 from .findings import Finding
 from .releases import target, untested
 
@@ -32,7 +32,7 @@ def check_cilium_version_step(context: Context) -> Iterator[Finding]:
     desired, running = versions.parse(inventory.text(name)), versions.parse(_pod_network(context).cilium)
     if desired is None or running is None or inventory.text("kube_network_plugin") != "cilium":
         return
-    if context.purpose == BUILD and abs(desired.minor - running.minor) > 1:
+    if abs(desired.minor - running.minor) > 1:
         step = running.minor + (1 if desired > running else -1)
         problem = f"is more than one minor version away from the cluster's {running}"
         yield about(inventory, "E0530", name, problem, f"first install the latest {running.major}.{step}.x")
@@ -59,7 +59,7 @@ def check_tested_versions(context: Context) -> Iterator[Finding]:
 def check_cni_takeover(context: Context) -> Iterator[Finding]:
     """Check that an unmanaged CNI plugin keeps its settings when cluster.yml will manage it from now on."""
     inventory, name, cni = context.inventory, "kube_network_plugin", _pod_network(context).unmanaged
-    if context.maintains or cni is None or cni.plugin != inventory.text(name):
+    if cni is None or cni.plugin != inventory.text(name):
         return
     installed = f"was installed {'with Helm' if cni.helm else 'manually'}"
     changes = cni_takeover.changes(inventory, cni)
@@ -122,11 +122,11 @@ def check_ipvs_leftovers(context: Context) -> Iterator[Finding]:
                 yield Finding("W1291", "interface", IPVS_INTERFACE, problem, fix, host)
 
 
-RULES = (
-    Rule("E0530", check_cilium_version_step),
-    Rule("W0531", check_tested_versions),
-    Rule("E0450", check_existing_calico),
-    Rule("W1060", check_network_policies),
-    Rule("E1061", check_cni_takeover),
-    Rule("W1290", check_ipvs_leftovers),
+HOST_RULES = (
+    HostRule("E0530", check_cilium_version_step, runs_for={BUILD}, in_repair=False),
+    HostRule("W0531", check_tested_versions, runs_for={BUILD, UPGRADE}, in_repair=False),
+    HostRule("E0450", check_existing_calico, runs_for=ALL, in_repair=False),
+    HostRule("W1060", check_network_policies, runs_for=ALL, in_repair=False),
+    HostRule("E1061", check_cni_takeover, runs_for={BUILD, UPGRADE}, in_repair=False),
+    HostRule("W1290", check_ipvs_leftovers, runs_for=ALL, in_repair=False),
 )

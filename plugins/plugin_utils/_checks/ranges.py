@@ -261,7 +261,7 @@ def check_dns_address(inventory: Inventory) -> Iterator[Finding]:
         yield about(inventory, "E0314", name, problem, fix, observed=f"clusterDNS {text}")
 
 
-RULES = (
+INVENTORY_RULES = (
     Rule("E0301", check_cidr_syntax),
     Rule("E0315", check_reserved_ranges),
     Rule("E0303", check_cidr_overlap),

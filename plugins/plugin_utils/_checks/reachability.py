@@ -8,8 +8,7 @@ from collections.abc import Iterator
 
 from ...module_utils._core.advice import HostAction, Route, Run, advise
 from .._plan import cluster
-from .common import Rule
-from .context import BUILD, Context
+from .context import ALL, BUILD, Context, HostRule
 from .findings import Finding
 from .restore import rebuild
 
@@ -60,7 +59,7 @@ def check_missing_hosts(context: Context) -> Iterator[Finding]:
 def check_cluster_wide_changes(context: Context) -> Iterator[Finding]:
     """Warn if cluster-wide changes are postponed because --limit excludes all control planes."""
     existing = context.existing()
-    if context.purpose != BUILD or not existing or existing[0] not in context.delegates:
+    if not existing or existing[0] not in context.delegates:
         return
     parts = cluster.stored_changes(context.facts[existing[0]], context.plan["configuration"])
     if parts:
@@ -68,4 +67,7 @@ def check_cluster_wide_changes(context: Context) -> Iterator[Finding]:
         yield Finding("W1016", "cluster configuration", "", problem, "run cluster.yml without --limit to apply it")
 
 
-RULES = (Rule("E1012", check_missing_hosts), Rule("W1016", check_cluster_wide_changes))
+HOST_RULES = (
+    HostRule("E1012", check_missing_hosts, runs_for=ALL),
+    HostRule("W1016", check_cluster_wide_changes, runs_for={BUILD}),
+)

@@ -148,4 +148,4 @@ def check_trusted_cas(inventory: Inventory) -> Iterator[Finding]:
             yield about(inventory, "E0723", TRUSTED_CAS, problem, _PEM_FIX, host, observed="")
 
 
-RULES = (Rule("E0720", check_registries), Rule("E0723", check_trusted_cas), Rule("W0724", check_http_mirrors))
+INVENTORY_RULES = (Rule("E0720", check_registries), Rule("E0723", check_trusted_cas), Rule("W0724", check_http_mirrors))

@@ -146,7 +146,7 @@ def check_cni_versions(inventory: Inventory) -> Iterator[Finding]:
             yield about(inventory, "E0515", name, "is not a version of the form X.Y.Z", fix)
 
 
-RULES = (
+INVENTORY_RULES = (
     Rule("E0502", check_kubernetes_version),
     Rule("E0512", check_containerd_version),
     Rule("W0518", check_package_repository),

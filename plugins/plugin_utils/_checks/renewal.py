@@ -26,4 +26,4 @@ def check_days(inventory: Inventory) -> Iterator[Finding]:
         yield about(inventory, "E0746", "kube_renew_schedule", problem, "raise kube_renew_days")
 
 
-RULES: tuple[Rule[Inventory], ...] = (Rule("E0745", check_schedule), Rule("E0746", check_days))
+INVENTORY_RULES: tuple[Rule[Inventory], ...] = (Rule("E0745", check_schedule), Rule("E0746", check_days))

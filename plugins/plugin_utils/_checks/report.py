@@ -84,101 +84,95 @@ from . import (
 )
 from . import variables as checks_variables
 from .common import Rule
-from .context import BUILD, MAINTAIN, Context
+from .context import BUILD, MAINTAIN, Context, HostRule
 from .findings import Finding, in_order
 
-SOURCE_RULES: tuple[Rule[RawInventory], ...] = sources.RULES
+SOURCE_RULES: tuple[Rule[RawInventory], ...] = sources.SOURCE_RULES
 RAW_RULES: tuple[Rule[RawInventory], ...] = (
     *groups.RAW_RULES,
     *secrets.RAW_RULES,
     *checks_variables.RAW_RULES,
     *ownership.RAW_RULES,
 )
-RULES: tuple[Rule[Inventory], ...] = (
-    *groups.RULES,
-    *names.RULES,
-    *ranges.RULES,
-    *endpoints.RULES,
-    *releases.RULES,
-    *etcd.RULES,
-    *stacked_etcd.RULES,
-    *etcd_space.RULES,
-    *backup_repository.RULES,
-    *secrets.RULES,
-    *authorities.RULES,
-    *components.RULES,
-    *firewalls.RULES,
-    *documents.RULES,
-    *flags.RULES,
-    *constraints.RULES,
-    *lists.RULES,
-    *containerd.RULES,
-    *docker.RULES,
-    *node_settings.RULES,
-    *registries.RULES,
-    *checks_variables.RULES,
-    *other_tools.RULES,
-    *users.RULES,
-    *renewal.RULES,
-    *rotation.RULES,
-    *trial.RULES,
-    *emulation.RULES,
-    *patching.RULES,
-    *ownership.RULES,
-    *addons.RULES,
-    *network_settings.RULES,
-    *dns.RULES,
-    *bootstrap.RULES,
-    *control_plane_files.RULES,
-    *security.RULES,
+INVENTORY_RULES: tuple[Rule[Inventory], ...] = (
+    *groups.INVENTORY_RULES,
+    *names.INVENTORY_RULES,
+    *ranges.INVENTORY_RULES,
+    *endpoints.INVENTORY_RULES,
+    *releases.INVENTORY_RULES,
+    *etcd.INVENTORY_RULES,
+    *stacked_etcd.INVENTORY_RULES,
+    *etcd_space.INVENTORY_RULES,
+    *backup_repository.INVENTORY_RULES,
+    *secrets.INVENTORY_RULES,
+    *authorities.INVENTORY_RULES,
+    *components.INVENTORY_RULES,
+    *firewalls.INVENTORY_RULES,
+    *documents.INVENTORY_RULES,
+    *flags.INVENTORY_RULES,
+    *constraints.INVENTORY_RULES,
+    *lists.INVENTORY_RULES,
+    *containerd.INVENTORY_RULES,
+    *docker.INVENTORY_RULES,
+    *node_settings.INVENTORY_RULES,
+    *registries.INVENTORY_RULES,
+    *checks_variables.INVENTORY_RULES,
+    *other_tools.INVENTORY_RULES,
+    *users.INVENTORY_RULES,
+    *renewal.INVENTORY_RULES,
+    *rotation.INVENTORY_RULES,
+    *trial.INVENTORY_RULES,
+    *emulation.INVENTORY_RULES,
+    *patching.INVENTORY_RULES,
+    *ownership.INVENTORY_RULES,
+    *addons.INVENTORY_RULES,
+    *network_settings.INVENTORY_RULES,
+    *dns.INVENTORY_RULES,
+    *bootstrap.INVENTORY_RULES,
+    *control_plane_files.INVENTORY_RULES,
+    *security.INVENTORY_RULES,
 )
-#: The checks of changes to a running cluster. A run that only repairs skips them.
-_CHANGE_RULES: tuple[Rule[Context], ...] = (
-    *authorities.HOST_RULES,
-    *etcd_space.HOST_RULES,
-    *stacked_etcd.HOST_RULES,
-    *pod_network.RULES,
-    *addons.HOST_RULES,
-    *dns.HOST_RULES,
-    *bootstrap.HOST_RULES,
-    *takeover.CHANGE_RULES,
-    *unapplied.HOST_RULES,
-    *control_plane_files.HOST_RULES,
-    *encryption.CHANGE_RULES,
-)
-HOST_RULES: tuple[Rule[Context], ...] = (
-    *machines.RULES,
-    *disks.RULES,
-    *packages.RULES,
-    *addresses.RULES,
-    *virtual_ip.RULES,
-    *name_servers.RULES,
+HOST_RULES: tuple[HostRule, ...] = (
+    *machines.HOST_RULES,
+    *disks.HOST_RULES,
+    *packages.HOST_RULES,
+    *addresses.HOST_RULES,
+    *virtual_ip.HOST_RULES,
+    *name_servers.HOST_RULES,
     *constraints.HOST_RULES,
     *lists.HOST_RULES,
     *secrets.HOST_RULES,
     *firewalls.HOST_RULES,
-    *reachability.RULES,
-    *restore.RULES,
+    *reachability.HOST_RULES,
+    *restore.HOST_RULES,
     *patching.HOST_RULES,
-    *identity.RULES,
-    *existing_cluster.RULES,
-    *unfinished.RULES,
-    *stale_keys.RULES,
-    *upgrade.RULES,
+    *identity.HOST_RULES,
+    *existing_cluster.HOST_RULES,
+    *unfinished.HOST_RULES,
+    *stale_keys.HOST_RULES,
+    *upgrade.HOST_RULES,
     *trial.HOST_RULES,
     *emulation.HOST_RULES,
     *docker.HOST_RULES,
-    *etcd_data.RULES,
-    *running_nodes.RULES,
-    *lost_quorum.RULES,
-    *endpoint_move.RULES,
-    *current_endpoint.RULES,
-    *collection_version.RULES,
-    *takeover.RULES,
-    *containerd_edits.RULES,
-    *encryption.RULES,
-    *unknown_facts.RULES,
-    *_CHANGE_RULES,
+    *etcd_data.HOST_RULES,
+    *running_nodes.HOST_RULES,
+    *lost_quorum.HOST_RULES,
+    *endpoint_move.HOST_RULES,
+    *current_endpoint.HOST_RULES,
+    *collection_version.HOST_RULES,
+    *takeover.HOST_RULES,
+    *containerd_edits.HOST_RULES,
+    *encryption.HOST_RULES,
+    *unknown_facts.HOST_RULES,
+    *authorities.HOST_RULES,
+    *etcd_space.HOST_RULES,
+    *stacked_etcd.HOST_RULES,
+    *pod_network.HOST_RULES,
+    *addons.HOST_RULES,
+    *dns.HOST_RULES,
+    *bootstrap.HOST_RULES,
+    *unapplied.HOST_RULES,
+    *control_plane_files.HOST_RULES,
 )
 
 Subject = TypeVar("Subject")
@@ -237,11 +231,11 @@ class Report:
 
 
 def run_rules(rules: Sequence[Rule[Subject]], subject: Subject) -> list[Finding]:
-    """Run the rules and return their findings."""
+    """Run the rules that apply, and return their findings."""
     found: list[Finding] = []
     for rule in rules:
         try:
-            found.extend(rule.check(subject))
+            found.extend(rule.check(subject) if rule.applies(subject) else ())
         except Exception as error:  # one broken check must not hide what the others find
             found.append(_crash_finding(rule.code, error))
     return found
@@ -269,7 +263,7 @@ def check_inventory(raw: RawInventory, today: date, operation: str = scope.FIRST
     inventory = inventory_of(raw, today)
     found = run_rules(SOURCE_RULES, raw)
     if not any(part.is_fatal for part in raw.unread):
-        found += run_rules(RAW_RULES, raw) + run_rules(RULES, inventory)
+        found += run_rules(RAW_RULES, raw) + run_rules(INVENTORY_RULES, inventory)
     # Advice to quote a value is useless if the value is invalid even when quoted.
     invalid = {finding.subject for finding in found if finding.code != _NEEDS_QUOTES_CODE and finding.severity == ERROR}
     found = [one for one in found if one.code != _NEEDS_QUOTES_CODE or one.subject not in invalid]
@@ -323,7 +317,7 @@ def _check_all(context: Context) -> Report:
     inventory, operation = context.inventory, context.operation
     run_scope = scope.on_hosts(operation, context)
     # The other checks would take a host for a node that it is not, and their advice could harm that node.
-    conflicts = run_rules([rule for rule in HOST_RULES if rule in identity.RULES], context)
+    conflicts = run_rules([rule for rule in HOST_RULES if rule in identity.HOST_RULES], context)
     if (mistaken := report(inventory, conflicts, run_scope, operation)).errors:
         return mistaken
     # The keys and flags of an unfinished operation would be mistaken for manual changes.
@@ -333,9 +327,7 @@ def _check_all(context: Context) -> Report:
         return Report(stale or refusal, (), operation)
     if refusal := tuple(run_rules([rule for rule in HOST_RULES if rule in trial.STEP_RULES], context)):
         return Report(refusal, (), operation)
-    rules = [rule for rule in HOST_RULES if not (context.repair_only and rule in _CHANGE_RULES)]
-    if context.action == upgrade_plan.Action.ROLLBACK:
-        rules = list(trial.ROLLBACK_RULES)
+    rules = trial.ROLLBACK_RULES if context.action == upgrade_plan.Action.ROLLBACK else HOST_RULES
     deferred = scope.downgrade_errors(
         (Finding(**one) for one in inventory.deferred.get("findings", ())), run_scope, inventory
     )

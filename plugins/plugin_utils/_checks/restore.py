@@ -15,8 +15,7 @@ from ...module_utils._facts.model import HostFacts, Peer
 from ...module_utils._kubeadm.drift import flag_value
 from .._inventory.model import parse_address
 from .._plan import changes, cluster, endpoint, state
-from .common import Rule
-from .context import BUILD, RESTORE, Context
+from .context import BUILD, RESTORE, Context, HostRule
 from .findings import Finding
 
 LOST = "kube_confirm_lost"
@@ -48,7 +47,7 @@ def _obstacle_to_keeping_etcd(context: Context) -> str:
 
 def check_kept_etcd(context: Context) -> Iterator[Finding]:
     inventory = context.inventory
-    is_kept = context.purpose == RESTORE and inventory.etcd_hosts and inventory.flag(KEEP_ETCD)
+    is_kept = inventory.etcd_hosts and inventory.flag(KEEP_ETCD)
     if is_kept and (obstacle := _obstacle_to_keeping_etcd(context)):
         discard = Route(restore_run(context, inventory.confirmed_lost, False), when="to use the data in the backup")
         fix = advise(Route(Run("check"), when="to see whether it can be repaired"), discard)
@@ -96,8 +95,6 @@ def _witnesses(context: Context) -> dict[str, list[str]]:
 
 def check_unlisted_servers(context: Context) -> Iterator[Finding]:
     """Check that the inventory has every running server, and name those that the restore leaves out."""
-    if context.purpose != RESTORE:
-        return
     inventory = context.inventory
     listed = {host for group in ("kube_control_plane", "etcd") for host in inventory.groups.get(group, ())}
     witnesses = _witnesses(context)
@@ -136,8 +133,6 @@ def _irreplaceable(context: Context, lost: Iterable[str]) -> list[str]:
 
 def check_servers_reachable(context: Context) -> Iterator[Finding]:
     """Check that the restore reaches every server that is not confirmed lost, and the API endpoint."""
-    if context.purpose != RESTORE:
-        return
     inventory, confirmed = context.inventory, context.inventory.confirmed_lost
     servers = (*inventory.control_planes, *inventory.etcd_hosts)
     missing = [host for host in servers if host not in context.facts and host not in confirmed]
@@ -157,7 +152,7 @@ def check_servers_reachable(context: Context) -> Iterator[Finding]:
 def check_lost_hosts(context: Context) -> Iterator[Finding]:
     """Check that no host reaches a lost one. In a network partition, the lost majority may still be serving."""
     confirmed = context.inventory.confirmed_lost
-    if context.purpose != RESTORE or not confirmed:
+    if not confirmed:
         return
     witnesses = _witnesses(context)
     unknown = [host for host in confirmed if host not in context.inventory.hosts and host not in witnesses]
@@ -177,7 +172,7 @@ def check_lost_hosts(context: Context) -> Iterator[Finding]:
 def check_returned_members(context: Context) -> Iterator[Finding]:
     """Check that no external etcd host has data from before a restore. The API servers must not connect to it."""
     first = context.first_control_plane()
-    if context.purpose != BUILD or first is None or not first.etcd_members:
+    if first is None or not first.etcd_members:
         return
     members = {value for member in first.etcd_members for value in (member["name"], *member["peer_urls"])}
     in_use = set(flag_value(first.api_server_settings, "etcd-servers").split(","))
@@ -202,10 +197,10 @@ def check_returned_members(context: Context) -> Iterator[Finding]:
         )
 
 
-RULES = (
-    Rule("E1362", check_kept_etcd),
-    Rule("E1350", check_unlisted_servers),
-    Rule("E2364", check_servers_reachable),
-    Rule("E1351", check_lost_hosts),
-    Rule("E1353", check_returned_members),
+HOST_RULES = (
+    HostRule("E1362", check_kept_etcd, runs_for={RESTORE}),
+    HostRule("E1350", check_unlisted_servers, runs_for={RESTORE}),
+    HostRule("E2364", check_servers_reachable, runs_for={RESTORE}),
+    HostRule("E1351", check_lost_hosts, runs_for={RESTORE}),
+    HostRule("E1353", check_returned_members, runs_for={BUILD}),
 )

@@ -25,4 +25,4 @@ def check_confirmation(inventory: Inventory) -> Iterator[Finding]:
         yield about(inventory, "E1221", "kube_confirm_rotate", "is not the name of this cluster", fix)
 
 
-RULES: tuple[Rule[Inventory], ...] = (Rule("E1220", check_keys), Rule("E1221", check_confirmation))
+INVENTORY_RULES: tuple[Rule[Inventory], ...] = (Rule("E1220", check_keys), Rule("E1221", check_confirmation))

@@ -16,8 +16,7 @@ from ...module_utils._kubeadm.host_state import COMPLETE, EMBEDDED_CERTIFICATE, 
 from .._inventory.model import split_list
 from .._inventory.values import show
 from .._plan import bootstrap, node_settings
-from .common import Rule
-from .context import BUILD, Context
+from .context import ALL, BUILD, Context, HostRule
 from .findings import Finding
 from .scope import AFTER_RESTORE
 
@@ -30,7 +29,7 @@ _USE_ROTATED_CERTIFICATE = (
 
 def check_ready_nodes_stay(context: Context) -> Iterator[Finding]:
     """Require confirmation to reset a Ready node. After a restore, a Node's status may be that of the backup."""
-    if context.purpose != BUILD or context.operation == AFTER_RESTORE:
+    if context.operation == AFTER_RESTORE:
         return
     ready = {node["name"] for node in context.cluster_nodes() if node["ready"]}
     confirmed = split_list(context.inventory.text(CONFIRM_REJOIN))
@@ -80,7 +79,7 @@ def check_host_names(context: Context) -> Iterator[Finding]:
 def check_manager_policies(context: Context) -> Iterator[Finding]:
     """Check that no CPU or memory manager policy changes while the kubelet has a checkpoint of the old one."""
     inventory = context.inventory
-    for host, facts in context.found(inventory.nodes) if context.purpose == BUILD else ():
+    for host, facts in context.found(inventory.nodes):
         running, config = facts.running_config, node_settings.kubelet_config(inventory, host)
         arguments = list(drift.flag_lines(bootstrap.kubelet_args(inventory, host)))
         for manager, recorded in (facts.manager_policies or {}).items():
@@ -104,4 +103,8 @@ def _flags(facts: HostFacts, arguments: Sequence[str]) -> Mapping[str, str]:
     return dict(kubelet_environment.flags((*arguments, *(facts.kubelet_extra_args or ()))))
 
 
-RULES = (Rule("E1390", check_ready_nodes_stay), Rule("W1391", check_host_names), Rule("E1392", check_manager_policies))
+HOST_RULES = (
+    HostRule("E1390", check_ready_nodes_stay, runs_for={BUILD}),
+    HostRule("W1391", check_host_names, runs_for=ALL),
+    HostRule("E1392", check_manager_policies, runs_for={BUILD}),
+)

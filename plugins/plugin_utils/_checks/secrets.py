@@ -13,7 +13,7 @@ from ...module_utils._kubeadm.documents import seconds
 from .._inventory.model import UNLESS_CLUSTER_EXISTS, Inventory, RawInventory
 from .._inventory.variables import VARIABLES
 from .common import Rule, about, has_password
-from .context import BUILD, Context
+from .context import BUILD, Context, HostRule
 from .findings import Finding
 
 _CONFIGURATION = "kube_cluster_configuration"
@@ -92,7 +92,7 @@ def check_passphrase(inventory: Inventory) -> Iterator[Finding]:
 def check_key_algorithm(context: Context) -> Iterator[Finding]:
     """Check that the hosts' OpenSSL supports the key algorithm. Health checks and backups depend on it."""
     algorithm = str(context.inventory.mapping(_CONFIGURATION).get("encryptionAlgorithm"))
-    for host, facts in context.joining() if algorithm.startswith("ML-DSA") and context.purpose == BUILD else ():
+    for host, facts in context.joining() if algorithm.startswith("ML-DSA") else ():
         if facts.os and (facts.os["id"], facts.os["version_id"]) in _WITHOUT_ML_DSA:
             problem = f"needs OpenSSL 3.5, which {facts.os['id']} {facts.os['version_id']} does not have"
             fix = "omit encryptionAlgorithm, or use Debian 13 or Ubuntu 26.04"
@@ -123,11 +123,11 @@ def _strings(value: object) -> Iterator[str]:
 
 
 RAW_RULES = (Rule("W0707", check_plain_text_secrets),)
-RULES = (
+INVENTORY_RULES = (
     Rule("E0708", check_fingerprints),
     Rule("E0712", check_checksums),
     Rule("E0710", check_certificate_validity),
     Rule("W0711", check_passwords_in_urls),
     Rule("E0713", check_passphrase),
 )
-HOST_RULES = (Rule("E0714", check_key_algorithm),)
+HOST_RULES = (HostRule("E0714", check_key_algorithm, runs_for={BUILD}),)

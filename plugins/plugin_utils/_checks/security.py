@@ -228,7 +228,7 @@ def check_exposed_metrics(inventory: Inventory) -> Iterator[Finding]:
         yield about(inventory, "W1123", "kube_metrics", problem, fix, observed="")
 
 
-RULES = (
+INVENTORY_RULES = (
     Rule("W1123", check_exposed_metrics),
     Rule("E0751", check_issuers),
     Rule("E0752", check_audit_policy),

@@ -17,4 +17,4 @@ def unread(raw: RawInventory) -> Iterator[Finding]:
         yield Finding(part.code, place, "", part.message, part.fix, blocks=part.blocks)
 
 
-RULES = (Rule("E0118", unread),)
+SOURCE_RULES = (Rule("E0118", unread),)

@@ -12,7 +12,7 @@ from .._inventory.model import Inventory
 from .._plan.stacked_etcd import CONFIGURATION, TAG, VARIABLE, StackedEtcd
 from .._plan.upgrade import Action, action
 from .common import Rule, about
-from .context import UPGRADE, Context
+from .context import BUILD, UPGRADE, Context, HostRule
 from .etcd import VULNERABLE
 from .findings import Finding
 from .releases import target
@@ -34,7 +34,7 @@ def _etcd(context: Context) -> StackedEtcd:
 def check_version(context: Context) -> Iterator[Finding]:
     """Report the most important problem with the version. Nothing may delay the way back from an upgrade."""
     desired = target(context.inventory)
-    if context.maintains or desired is None:
+    if desired is None:
         return
     if context.purpose == UPGRADE and context.version and versions.upgrade_problem(context.version, desired):
         return  # the cluster cannot get the etcd of that version
@@ -140,5 +140,5 @@ def check_upgrade_path(context: Context, kubernetes: versions.Version) -> Iterat
             yield Finding("E0508", f"etcd member {name}", str(running), problem, fix)
 
 
-RULES = (Rule("E0515", check_format),)
-HOST_RULES = (Rule("W0528", check_version),)
+INVENTORY_RULES = (Rule("E0515", check_format),)
+HOST_RULES = (HostRule("W0528", check_version, runs_for={BUILD, UPGRADE}, in_repair=False),)

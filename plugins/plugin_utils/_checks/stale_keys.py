@@ -9,8 +9,7 @@ from collections.abc import Iterator
 from ...module_utils._facts.records import Unknown
 from ...module_utils._rotation.stale import Journals
 from .._plan import rotation
-from .common import Rule
-from .context import RESTORE, Context
+from .context import BUILD, MAINTAIN, UPGRADE, Context, HostRule
 from .findings import Finding
 from .scope import ROTATE
 
@@ -19,7 +18,7 @@ STALE = "E1223"
 
 def check_journals(context: Context) -> Iterator[Finding]:
     """A restore ends the rotation on all hosts, and rotate.yml makes this check before each stage."""
-    if context.purpose == RESTORE or context.operation == ROTATE:
+    if context.operation == ROTATE:
         return
     inventory, facts = context.inventory, context.facts
     journals = Journals(
@@ -35,4 +34,4 @@ def check_journals(context: Context) -> Iterator[Finding]:
         yield Finding(STALE, "", "", problem, journals.advice(stale), host)
 
 
-RULES = (Rule(STALE, check_journals),)
+HOST_RULES = (HostRule(STALE, check_journals, runs_for={BUILD, UPGRADE, MAINTAIN}),)

@@ -18,8 +18,8 @@ from ...module_utils._kubeadm.documents import merge
 from ...module_utils._kubeadm.host_state import COMPLETE
 from .._inventory.model import Inventory
 from .._plan import bootstrap, cluster, load_balancer, node_settings, unmanaged_settings
-from .common import Rule, about
-from .context import BUILD, UPGRADE, Context
+from .common import about
+from .context import ALL, BUILD, UPGRADE, Context, HostRule
 from .findings import Finding
 from .settings import kubelet_variable
 
@@ -44,7 +44,7 @@ def check_unmanaged_settings(context: Context) -> Iterator[Finding]:
     existing = context.existing()
     nodes = [(host, facts) for host, facts in context.found(context.inventory.nodes) if facts.state == COMPLETE]
     unmanaged = [(host, facts) for host, facts in nodes if not facts.managed]
-    if context.purpose != BUILD or not existing or not unmanaged:
+    if not existing or not unmanaged:
         return
     documents = context.plan["configuration"]
     stored = context.facts[existing[0]].stored_config
@@ -70,7 +70,7 @@ def check_unmanaged_settings(context: Context) -> Iterator[Finding]:
 def check_edited_manifests(context: Context) -> Iterator[Finding]:
     """Check that no run drops a manual change of a static pod's manifest, or starts etcd on another directory."""
     first = context.first_control_plane()
-    if first is None or context.purpose not in (BUILD, UPGRADE):
+    if first is None:
         return
     stored, desired = first.stored_config, drift.desired_configuration(context.plan["configuration"])
     for host in context.existing():
@@ -150,7 +150,7 @@ def check_data_directory(context: Context) -> Iterator[Finding]:
     """Check that kubeadm keeps etcd's data where this collection protects and removes it."""
     first = context.first_control_plane()
     directory = manual_changes.data_directory(first.cluster_configuration) if first else ETCD_DATA
-    if context.purpose == BUILD and directory != ETCD_DATA:
+    if directory != ETCD_DATA:
         problem = (
             f"is in {log_lines.sanitized(directory)} (dataDir in kubeadm-config), not in {ETCD_DATA}: reset.yml and"
             " remove_node.yml do not delete it, and new members are not prevented from starting without data"
@@ -161,7 +161,7 @@ def check_data_directory(context: Context) -> Iterator[Finding]:
 
 def check_graceful_shutdown(context: Context) -> Iterator[Finding]:
     """Check that logind allows the kubelet's shutdown grace period. The run masks unattended-upgrades' limit."""
-    for host, facts in context.found(context.inventory.nodes if context.purpose == BUILD else ()):
+    for host, facts in context.found(context.inventory.nodes):
         period = kubelet_shutdown.grace_period(node_settings.kubelet_config(context.inventory, host))
         variable = kubelet_variable(context.inventory, host, "shutdownGracePeriod", "shutdownGracePeriodByPodPriority")
         for path, limit in facts.running_config.shutdown_limit.items():
@@ -184,7 +184,7 @@ def _missing_containerd_settings(inventory: Inventory, host: str, facts: HostFac
 def check_api_downtime(context: Context) -> Iterator[Finding]:
     """Warn that the API is unavailable while the only control plane restarts its API server or etcd."""
     existing = context.existing()
-    if context.purpose != BUILD or len(existing) != 1 or len(context.inventory.control_planes) != 1:
+    if len(existing) != 1 or len(context.inventory.control_planes) != 1:
         return
     parts = context.plan["changes"].get(existing[0], [])
     restarting = [name for name in (drift.ETCD, API_SERVER) if name in parts or RESTART.get(name) in parts]
@@ -197,7 +197,7 @@ def check_api_downtime(context: Context) -> Iterator[Finding]:
 
 def check_shared_load_balancers(context: Context) -> Iterator[Finding]:
     """Check that HAProxy and keepalived serve only this cluster's API, because their configuration is replaced."""
-    for host in context.inventory.hosts if context.purpose == BUILD else ():
+    for host in context.inventory.hosts:
         for program, sections in load_balancer.unmanaged_sections(context.inventory, context.facts, host).items():
             problem = (
                 f"also serves other applications ({', '.join(sections)}); this run would replace its configuration"
@@ -212,7 +212,7 @@ def check_shared_load_balancers(context: Context) -> Iterator[Finding]:
 def check_existing_cni(context: Context) -> Iterator[Finding]:
     """Check that the run installs no second CNI plugin, and no flannel that conflicts with the existing one."""
     first, plugin = context.first_control_plane(), context.inventory.text("kube_network_plugin")
-    if first is None or context.purpose != BUILD or plugin in ("manifests", "none"):
+    if first is None or plugin in ("manifests", "none"):
         return
     files = first.existing_setup.networks if first.existing_setup else ()
     installed = next(filter(None, map(_CNI_NAME.search, files)), None)  # the container runtime uses the first file
@@ -231,7 +231,7 @@ def check_containerd_package(context: Context) -> Iterator[Finding]:
     """Check for the distribution's containerd package, which containerd.io cannot replace on a running node."""
     for host, facts in context.found(context.inventory.nodes):
         package = (facts.package_states or {}).get("containerd")
-        if package and package["version"] and package["status"].startswith("ii") and context.purpose == BUILD:
+        if package and package["version"] and package["status"].startswith("ii"):
             found = versions.parse_package(package["version"]) or package["version"]
             vendor = (facts.os and facts.os["id"]) or "the distribution"
             problem = f"is the package from {vendor}, which conflicts with containerd.io"
@@ -242,7 +242,7 @@ def check_containerd_package(context: Context) -> Iterator[Finding]:
 
 def check_kubelet_versions(context: Context) -> Iterator[Finding]:
     """Check that every node has the cluster's version."""
-    for host, facts in context.found(context.inventory.nodes if context.purpose == BUILD else ()):
+    for host, facts in context.found(context.inventory.nodes):
         older = cluster.older_kubelet(context.inventory, facts)
         if older:
             desired = context.inventory.text("kube_version")
@@ -252,17 +252,15 @@ def check_kubelet_versions(context: Context) -> Iterator[Finding]:
             yield Finding("W1057", "kubelet", older, problem, advise(Run("upgrade")), host)
 
 
-RULES = (
-    Rule("E1055", check_distribution),
-    Rule("E1050", check_unmanaged_settings),
-    Rule("W1074", check_data_directory),
-    Rule("W1075", check_graceful_shutdown),
-    Rule("E1052", check_shared_load_balancers),
-    Rule("E1054", check_containerd_package),
-)
-CHANGE_RULES = (
-    Rule("E1070", check_edited_manifests),
-    Rule("W1051", check_api_downtime),
-    Rule("E1053", check_existing_cni),
-    Rule("W1057", check_kubelet_versions),
+HOST_RULES = (
+    HostRule("E1055", check_distribution, runs_for=ALL),
+    HostRule("E1050", check_unmanaged_settings, runs_for={BUILD}),
+    HostRule("W1074", check_data_directory, runs_for={BUILD}),
+    HostRule("W1075", check_graceful_shutdown, runs_for={BUILD}),
+    HostRule("E1052", check_shared_load_balancers, runs_for={BUILD}),
+    HostRule("E1054", check_containerd_package, runs_for={BUILD}),
+    HostRule("E1070", check_edited_manifests, runs_for={BUILD, UPGRADE}, in_repair=False),
+    HostRule("W1051", check_api_downtime, runs_for={BUILD}, in_repair=False),
+    HostRule("E1053", check_existing_cni, runs_for={BUILD}, in_repair=False),
+    HostRule("W1057", check_kubelet_versions, runs_for={BUILD}, in_repair=False),
 )

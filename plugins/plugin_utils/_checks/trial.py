@@ -14,7 +14,7 @@ from .._plan import state, upgrade
 from .._plan.upgrade import CONFIRMATION, TRIAL_VARIABLE, Action
 from . import existing_cluster, unfinished
 from .common import Rule, about
-from .context import UPGRADE, Context
+from .context import BUILD, UPGRADE, Context, HostRule
 from .findings import Finding
 from .releases import target
 
@@ -51,7 +51,7 @@ def check_next_step(context: Context) -> Iterator[Finding]:
     """Check that kube_version and the confirmation select a possible next step of the cluster's trial."""
     inventory, trial, desired = context.inventory, context.trial, target(context.inventory)
     tried = versions.parse(trial.version) if trial else None
-    if trial is None or tried is None or desired is None or context.maintains or context.repair_only:
+    if trial is None or tried is None or desired is None or context.repair_only:
         return
     fix, is_commit_target = unfinished.finish(context), desired.line == tried.line and desired >= tried
     if trial.committed and context.purpose == UPGRADE and desired.line == trial.emulated:
@@ -118,9 +118,12 @@ def check_rollback_hosts(context: Context) -> Iterator[Finding]:
             )
 
 
-RULES = (Rule("E1221", check_confirmation),)
+INVENTORY_RULES = (Rule("E1221", check_confirmation),)
 #: If one of these refuses the run, no other check is run: their advice would lead away from the trial.
-STEP_RULES = (Rule("E0521", check_start), Rule("E0519", check_next_step))
-HOST_RULES = (*STEP_RULES, Rule("E1042", check_all_control_planes))
+STEP_RULES = (
+    HostRule("E0521", check_start, runs_for={UPGRADE}),
+    HostRule("E0519", check_next_step, runs_for={BUILD, UPGRADE}),
+)
+HOST_RULES = (*STEP_RULES, HostRule("E1042", check_all_control_planes, runs_for={UPGRADE}))
 #: A rollback may be what repairs the cluster, so these replace all checks of its health and settings.
-ROLLBACK_RULES = (Rule("E1007", check_rollback_hosts),)
+ROLLBACK_RULES = (HostRule("E1007", check_rollback_hosts, runs_for={UPGRADE}),)

@@ -8,8 +8,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 
 from ...module_utils._kubeadm import cluster_objects, drift
-from .common import Rule, about, flags
-from .context import BUILD, UPGRADE, Context
+from .common import about, flags
+from .context import BUILD, UPGRADE, Context, HostRule
 from .findings import Finding
 from .settings import CONFIGURATION, KUBELET_ARGS, KUBELET_CONFIG
 
@@ -46,7 +46,7 @@ def _unapplied_paths(
 
 def check_cluster_fields(context: Context) -> Iterator[Finding]:
     first, inventory = context.first_control_plane(), context.inventory
-    if first is None or not first.stored_config.cluster or context.purpose not in (BUILD, UPGRADE):
+    if first is None or not first.stored_config.cluster:
         return
     desired = drift.desired_configuration(context.plan["configuration"])
     for path in _unapplied_paths(inventory.mapping(CONFIGURATION), first.stored_config, desired):
@@ -58,7 +58,7 @@ def check_cluster_fields(context: Context) -> Iterator[Finding]:
 def check_omitted_fields(context: Context) -> Iterator[Finding]:
     """Report environment variables and disabled add-ons that stay in effect although the inventory omits them."""
     first, inventory = context.first_control_plane(), context.inventory
-    if first is None or context.purpose != BUILD:
+    if first is None:
         return
     empty_values: dict[tuple[str, ...], str] = {
         **{(*section, drift.ENVIRONMENT): "[]" for section in drift.COMPONENTS.values()},
@@ -76,8 +76,6 @@ def check_omitted_fields(context: Context) -> Iterator[Finding]:
 def check_node_settings(context: Context) -> Iterator[Finding]:
     """Report settings of the kubelet and kube-proxy that have no effect."""
     first, inventory = context.first_control_plane(), context.inventory
-    if context.purpose != BUILD:
-        return
     if inventory.nested(KUBELET_CONFIG, "rotateCertificates") is False:
         problem = "is not applied, because kubeadm always sets it to true"
         yield about(inventory, _CODE, KUBELET_CONFIG, problem, "remove it", observed="rotateCertificates")
@@ -97,4 +95,8 @@ def check_node_settings(context: Context) -> Iterator[Finding]:
                 yield about(inventory, _CODE, KUBELET_ARGS, problem, fix, host, observed=name)
 
 
-HOST_RULES = tuple(Rule(_CODE, check) for check in (check_cluster_fields, check_omitted_fields, check_node_settings))
+HOST_RULES = (
+    HostRule(_CODE, check_cluster_fields, runs_for={BUILD, UPGRADE}, in_repair=False),
+    HostRule(_CODE, check_omitted_fields, runs_for={BUILD}, in_repair=False),
+    HostRule(_CODE, check_node_settings, runs_for={BUILD}, in_repair=False),
+)

@@ -14,8 +14,7 @@ from ...module_utils._rotation import stages
 from .._plan import cluster, state, upgrade
 from .._plan.state import Permission, State
 from . import lost_quorum
-from .common import Rule
-from .context import BUILD, Context
+from .context import ALL, BUILD, Context, HostRule
 from .findings import Finding
 from .releases import target
 from .restore import rebuild, restore_run
@@ -145,7 +144,7 @@ def repair_first(context: Context) -> Advice:
 
 def check_postponed_changes(context: Context) -> Iterator[Finding]:
     """Warn that this run repairs, but does not apply the inventory."""
-    replaced = cluster.replaced_control_planes(context.inventory, context.facts) if context.purpose == BUILD else []
+    replaced = cluster.replaced_control_planes(context.inventory, context.facts)
     if context.repair_only and context.state == State.STEADY:
         problem = f"runs Kubernetes {context.version}, which differs from kube_version, so changes are postponed"
         fix = advise(Route(SetVariable("kube_version", str(context.version)), Run("cluster"), when="after this run"))
@@ -162,4 +161,7 @@ def check_postponed_changes(context: Context) -> Iterator[Finding]:
     yield Finding("W1034", "cluster", "", problem, fix)
 
 
-RULES = (Rule("E1222", check_permitted), Rule("W1034", check_postponed_changes))
+HOST_RULES = (
+    HostRule("E1222", check_permitted, runs_for=ALL),
+    HostRule("W1034", check_postponed_changes, runs_for={BUILD}),
+)

@@ -9,8 +9,7 @@ from collections.abc import Iterator, Mapping
 from ...module_utils._kubeadm.cluster_objects import ADMIN_BINDING, KUBEADM_CONFIG_MAP, KUBELET_CONFIG_MAP
 from .._plan import repair
 from . import unfinished
-from .common import Rule
-from .context import BUILD, UPGRADE, Context
+from .context import ALL, BUILD, UPGRADE, Context, HostRule
 from .findings import Finding
 
 # Without these queries the plan would miss changes and errors. The token query is optional: cleanup runs without it.
@@ -54,7 +53,7 @@ def check_deleted_objects(context: Context) -> Iterator[Finding]:
     """Report missing kubeadm objects. cluster.yml restores them, and an upgrade needs some of them."""
     existing = context.existing()
     found = repair.objects(context.inventory, context.facts, existing[0]) if existing else []
-    if not found or context.maintains:
+    if not found:
         return
     problem = f"is missing {', '.join(map(str, found))}"
     cluster = context.facts[existing[0]].cluster
@@ -71,4 +70,8 @@ def check_deleted_objects(context: Context) -> Iterator[Finding]:
         yield Finding("W1083", "cluster", "", problem, unfinished.repair_first(context))
 
 
-RULES = (Rule("E1080", check_failed_queries), Rule("W1082", check_failed_probes), Rule("W1083", check_deleted_objects))
+HOST_RULES = (
+    HostRule("E1080", check_failed_queries, runs_for=ALL),
+    HostRule("W1082", check_failed_probes, runs_for=ALL),
+    HostRule("W1083", check_deleted_objects, runs_for={BUILD, UPGRADE}),
+)

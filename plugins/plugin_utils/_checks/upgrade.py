@@ -15,8 +15,8 @@ from ...module_utils._lifecycle.upgrade_plan import has_outdated_addons
 from .._plan import predicates, repair, state, upgrade
 from .._plan.upgrade import Action
 from . import stacked_etcd, unfinished
-from .common import Rule, about
-from .context import BUILD, UPGRADE, Context
+from .common import about
+from .context import BUILD, UPGRADE, Context, HostRule
 from .findings import Finding
 from .releases import target
 
@@ -24,7 +24,7 @@ from .releases import target
 def check_version_change(context: Context) -> Iterator[Finding]:
     """Check that cluster.yml keeps the version, and that upgrade.yml goes up at most one minor version."""
     desired, current = target(context.inventory), context.version
-    if desired is None or current is None or context.maintains or context.repair_only:
+    if desired is None or current is None or context.repair_only:
         return
     if context.action == Action.DOWNGRADE:
         return
@@ -134,8 +134,6 @@ def _check_upgrade(context: Context, current: versions.Version, desired: version
 
 def check_nodes_ready(context: Context) -> Iterator[Finding]:
     """Check that every node is Ready before an upgrade, except workers without facts and the hosts of E1030."""
-    if context.purpose != UPGRADE:
-        return
     inventory = context.inventory
     hosts = {inventory.node_name(host): host for host in inventory.nodes}
     skipped = {*(set(inventory.workers) - context.facts.keys()), *state.hosts_to_repair(inventory, context.facts)}
@@ -166,7 +164,7 @@ def _was_interrupted(context: Context, host: str, node: NodeSummary) -> bool:
 
 def check_hosts_joined(context: Context) -> Iterator[Finding]:
     """Check that no host needs a repair, which upgrade.yml does not do. One working load balancer is enough."""
-    if context.purpose != UPGRADE or not context.cluster_nodes():
+    if not context.cluster_nodes():
         return
     inventory = context.inventory
     hosts = state.hosts_to_repair(inventory, context.facts)
@@ -180,7 +178,7 @@ def check_hosts_joined(context: Context) -> Iterator[Finding]:
 def check_stored_settings(context: Context) -> Iterator[Finding]:
     """Check that kubeadm-config has the settings that cluster.yml applied. kubeadm upgrade drops all others."""
     first = context.first_control_plane()
-    if first is None or context.purpose != UPGRADE:
+    if first is None:
         return
     stored, current = first.stored_config.cluster, repair.refreshed(first, context.plan["configuration"])
     for name, applied in first.running_config.applied.items():
@@ -193,7 +191,7 @@ def check_stored_settings(context: Context) -> Iterator[Finding]:
 def check_addons(context: Context) -> Iterator[Finding]:
     """Warn if an upgrade has missed kube-proxy and CoreDNS."""
     first = context.first_control_plane()
-    if not (first and first.cluster) or context.purpose != BUILD or context.plan["repair"]["upgrade_addons"]:
+    if not (first and first.cluster) or context.plan["repair"]["upgrade_addons"]:
         return
     proxy = managed_proxy_version(first.cluster.proxy_image or "", first.stored_config)
     kubelets = map(str, state.kubelet_versions(context.inventory, context.facts).values())
@@ -203,10 +201,10 @@ def check_addons(context: Context) -> Iterator[Finding]:
         )
 
 
-RULES = (
-    Rule("W1057", check_addons),
-    Rule("E0511", check_version_change),
-    Rule("E1010", check_nodes_ready),
-    Rule("E1030", check_hosts_joined),
-    Rule("E1081", check_stored_settings),
+HOST_RULES = (
+    HostRule("W1057", check_addons, runs_for={BUILD}),
+    HostRule("E0511", check_version_change, runs_for={BUILD, UPGRADE}),
+    HostRule("E1010", check_nodes_ready, runs_for={UPGRADE}),
+    HostRule("E1030", check_hosts_joined, runs_for={UPGRADE}),
+    HostRule("E1081", check_stored_settings, runs_for={UPGRADE}),
 )

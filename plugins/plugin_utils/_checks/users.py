@@ -50,7 +50,7 @@ def check_endpoint(inventory: Inventory) -> Iterator[Finding]:
         yield about(inventory, "E0401", name, str(error), fix)
 
 
-RULES: tuple[Rule[Inventory], ...] = (
+INVENTORY_RULES: tuple[Rule[Inventory], ...] = (
     Rule("E0740", check_name),
     Rule("E0741", check_object_names),
     Rule("E0742", check_lifetime),

@@ -399,7 +399,7 @@ RAW_RULES = (
     Rule("E0903", check_types),
     Rule("E0911", check_manifest_files),
 )
-RULES = (
+INVENTORY_RULES = (
     Rule("E0905", check_required_variables),
     Rule("E0909", check_cluster_wide_values),
     Rule("E0912", check_minimums),

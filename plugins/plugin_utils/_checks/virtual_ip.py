@@ -12,8 +12,8 @@ from .._inventory.model import UNLESS_CLUSTER_EXISTS, IPAddress, parse_address
 from .._plan import load_balancer
 from .._plan.sans import endpoint_host
 from .address_space import gathered_uses
-from .common import Rule, about
-from .context import MAINTAIN, Context
+from .common import about
+from .context import BUILD, RESTORE, UPGRADE, Context, HostRule
 from .endpoints import USE_FREE_ADDRESS
 from .findings import Finding
 
@@ -24,7 +24,7 @@ def check_unused(context: Context) -> Iterator[Finding]:
     """Check that neither the facts nor the probes of the load balancers show another owner of the virtual IP."""
     inventory = context.inventory
     vip = parse_address(inventory.text(_VIP))
-    if vip is None or context.purpose == MAINTAIN:
+    if vip is None:
         return
     servers = {host for host, facts in context.facts.items() if _serves(facts, vip, host in inventory.load_balancers)}
     is_endpoint = any(_is_endpoint(context.facts[host], vip) for host in context.existing())
@@ -65,4 +65,4 @@ def _is_endpoint(facts: HostFacts, vip: IPAddress) -> bool:
     return any(vip == parse_address(one) for name in names for one in (facts.resolved or {}).get(name, [name]))
 
 
-RULES = (Rule("E0476", check_unused),)
+HOST_RULES = (HostRule("E0476", check_unused, runs_for={BUILD, UPGRADE, RESTORE}),)

@@ -85,7 +85,7 @@ def test_a_new_check_stops_no_playbook_that_applies_no_settings(monkeypatch: pyt
     rule: Rule[Any] = Rule(
         "E0000", lambda _subject: [Finding("E0000", "kube_containerd_config", "", "is wrong", "fix")]
     )
-    for kind in ("RULES", "HOST_RULES"):
+    for kind in ("INVENTORY_RULES", "HOST_RULES"):
         with monkeypatch.context() as patch:
             patch.setattr(report, kind, (rule,))
             assert stopped(lambda _made: None) == {"build"}

@@ -7,8 +7,9 @@ from functools import cache
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks import report
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks import report, scope
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks.common import Rule
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks.context import ALL
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory import codes
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.variables import VARIABLES
 from ansible_collections.quorum.kubernetes.tests.unit.checks.cases import BY_FILE, CASES
@@ -62,12 +63,16 @@ def test_lines_are_single_lines_with_a_fix() -> None:
             assert line.endswith(".")
 
 
-KINDS = ("SOURCE_RULES", "RAW_RULES", "RULES", "HOST_RULES")
+KINDS = ("SOURCE_RULES", "RAW_RULES", "INVENTORY_RULES", "HOST_RULES")
 
 
 def file_of(rule: Rule[Any]) -> str:
     """The name of the module that defines a rule."""
     return rule.check.__module__.rpartition(".")[2]
+
+
+def test_host_rules_run_for_playbooks_that_exist() -> None:
+    assert all(rule.runs_for and set(rule.runs_for) <= {*ALL, *scope.SCOPES} for rule in report.HOST_RULES)
 
 
 def test_every_file_with_rules_has_its_cases() -> None:
