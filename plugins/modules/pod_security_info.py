@@ -49,6 +49,7 @@ violations:
   sample: {"shop": ["web-0 (and 2 other pods): runAsNonRoot != true, seccompProfile"]}
 """
 
+import re
 from typing import TypedDict
 
 from ansible.module_utils.basic import AnsibleModule
@@ -60,6 +61,10 @@ from ..module_utils._core.module import Result, finish
 from ..module_utils._core.runner import SubprocessRunner
 
 LABEL = "pod-security.kubernetes.io/enforce"
+# The warnings of EvaluatePodsInNamespace in k8s.io/pod-security-admission: a heading, then a line per group of pods.
+HEADING = re.compile(r"existing pods in namespace .* PodSecurity ")
+PODS = re.compile(r"[a-z0-9.-]+( \(and \d+ other pods?\))?: ")
+INCOMPLETE = "new PodSecurity enforce level"  # it could not list the pods, or checked only some
 
 
 class Params(TypedDict):
@@ -69,10 +74,16 @@ class Params(TypedDict):
 
 
 def violations_in(kubectl: Kubectl, namespace: str, level: str) -> list[str]:
-    """The API server's warnings, without their heading. One call per namespace, as kubectl drops repeated warnings."""
+    """Pod Security's warnings, without their heading. One call per namespace, as kubectl drops repeated warnings."""
     lines = kubectl.checked(["label", "namespace", namespace, f"{LABEL}={level}", "--dry-run=server"]).stderr
     warnings = (line.removeprefix("Warning: ") for line in lines.splitlines() if line.startswith("Warning: "))
-    return [log_lines.printable(warning) for warning in warnings if not warning.startswith("existing pods in")]
+    found, in_list = [], False
+    for warning in warnings:
+        is_heading = bool(HEADING.match(warning))
+        in_list = is_heading or (in_list and bool(PODS.match(warning)))
+        if not is_heading and (in_list or INCOMPLETE in warning):
+            found.append(log_lines.printable(warning))
+    return found
 
 
 def run(params: Params, check_mode: bool, kubectl: Kubectl) -> Result:

@@ -30,3 +30,21 @@ def test_violations_are_listed_if_they_are_allowed_and_in_check_mode(check_mode)
 def test_violations_stop_a_real_run():
     with pytest.raises(QuorumError, match=r"E2594 .*shop"):
         run(True, False)
+
+
+POLICY = "Warning: Validation failed for ValidatingAdmissionPolicy 'owner' with binding 'owner': no owner\n"
+INCOMPLETE = "new PodSecurity enforce level only checked against the first 5 of 9 existing pods"
+GROUP = "db-0 (and 2 other pods): runAsNonRoot != true"
+
+
+@pytest.mark.parametrize(
+    ("stderr", "expected"),
+    [
+        (f"{POLICY}Warning: owner: missing\n", []),
+        (f"Warning: owner: missing\n{WARNINGS}Warning: {GROUP}\n{POLICY}", ["web: privileged", GROUP]),
+        (f"Warning: {INCOMPLETE}\n{POLICY}", [INCOMPLETE]),
+    ],
+)
+def test_only_warnings_of_pod_security_count(stderr, expected):
+    kubectl = kubectl_of(FakeRunner().on("label", Result(0, "", stderr)))
+    assert module.violations_in(kubectl, "shop", "baseline") == expected
