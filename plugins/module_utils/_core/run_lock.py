@@ -20,6 +20,7 @@ from dataclasses import asdict, dataclass
 from .disk import Disk
 from .errors import QuorumError
 from .long_command import RUN_DIRECTORY, remove_files, write_private
+from .paths import REVOKED_LOCKS
 
 FILE = "lock.json"
 #: The run ID of a timer is this prefix and its node name. Its lock expires after TIMER_SECONDS.
@@ -89,12 +90,16 @@ def format_time(timestamp: float) -> str:
 
 
 class LockFile:
-    """The lock file. If two runs try to acquire the lock at once, only one succeeds."""
+    """The lock file. If two runs try to acquire the lock at once, only one succeeds.
 
-    def __init__(self, directory: str = RUN_DIRECTORY) -> None:
+    `durable` is a copy of the revocations on disk, because the run that takes the lock over may reboot the host.
+    """
+
+    def __init__(self, directory: str = RUN_DIRECTORY, durable: str = "") -> None:
         self._directory = directory
         self._path = os.path.join(directory, FILE)
         self._revoked = self._path + ".revoked"
+        self._durable = durable or (REVOKED_LOCKS if directory == RUN_DIRECTORY else self._revoked)
 
     def held(self) -> Lock | None:
         """The current lock, or None."""
@@ -108,12 +113,12 @@ class LockFile:
                 if held != previous:
                     raise refusal(held)
                 if held.renewed:
-                    _replace(self._revoked, f"{Disk().read(self._revoked)}{held.name}\n")
+                    self._revoke(held)
             _replace(self._path, json.dumps(asdict(lock)))
 
     def is_revoked(self, lock: Lock) -> bool:
         """Whether another run has taken this lock over, even if that run has finished since."""
-        return lock.name in Disk().read(self._revoked).split()
+        return lock.name in self._revocations()
 
     def release(self, run_id: str) -> None:
         """Remove the lock if this run holds it."""
@@ -121,6 +126,16 @@ class LockFile:
             held = self.held()
             if held and held.run_id == run_id:
                 remove_files([self._path])
+
+    def _revocations(self) -> set[str]:
+        return {name for path in (self._revoked, self._durable) for name in Disk().read(path).split()}
+
+    def _revoke(self, lock: Lock) -> None:
+        text = "".join(f"{name}\n" for name in sorted({*self._revocations(), lock.name}))
+        _replace(self._revoked, text)
+        with contextlib.suppress(OSError):  # a full or read-only disk must not block a repair
+            os.makedirs(os.path.dirname(self._durable), mode=0o755, exist_ok=True)
+            _replace(self._durable, text)
 
     @contextlib.contextmanager
     def _guard(self) -> Iterator[None]:

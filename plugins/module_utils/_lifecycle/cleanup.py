@@ -71,6 +71,7 @@ FILES = (
     core_paths.PATCH_PROGRESS,
     core_paths.ADOPTION_UNFINISHED,
     core_paths.RESTORE_UNFINISHED,
+    core_paths.REVOKED_LOCKS,
     SAVED_PKI,
 )
 CNI_DIRECTORY = sandboxes.CNI_DIRECTORY

@@ -23,3 +23,15 @@ def test_only_one_of_two_concurrent_runs_takes_the_lock(tmp_path: Path) -> None:
 def test_corrupt_lock_file_is_ignored(tmp_path: Path) -> None:
     (tmp_path / "lock.json").write_text("{")
     assert run_lock.LockFile(str(tmp_path)).held() is None
+
+
+@pytest.mark.parametrize("is_writable", [True, False])
+def test_a_revocation_survives_a_reboot_if_the_disk_is_writable(tmp_path: Path, is_writable: bool) -> None:
+    if not is_writable:
+        (tmp_path / "lib").touch()
+    before, after = (run_lock.LockFile(str(tmp_path / boot), str(tmp_path / "lib/revoked")) for boot in "ab")
+    suspended, other = run_lock.Lock("r1", "a", 0, 9, renewed=1), run_lock.Lock("r2", "b", 10, 19, renewed=10)
+    before.take(suspended, None)
+    before.take(other, suspended)
+    assert before.is_revoked(suspended)
+    assert (after.is_revoked(suspended), after.is_revoked(other)) == (is_writable, False)
