@@ -83,6 +83,7 @@ from ..module_utils._core.disk import Disk
 from ..module_utils._core.errors import QuorumError
 from ..module_utils._core.module import Result, changed, finish, require
 from ..module_utils._core.runner import Runner, SubprocessRunner, run_checked
+from ..module_utils._core.temporary import private_directory, private_file
 from ..module_utils._kubeadm import disk_facts
 from ..module_utils._pki import authorities, key_ids, reissue, x509
 from ..module_utils._pki.authority import Authority
@@ -123,13 +124,33 @@ def replace_ca(disk: Disk, ca: str, certificate: str) -> None:
     reissue.write(disk, CA.public, ca)
 
 
+def has_retired_signer(runner: Runner, disk: Disk) -> bool:
+    """Whether the kubelet's certificate is from another CA of this cluster than the one that it trusts.
+
+    A control plane that was not restored yet may have signed it. An administrator's separate signer does not count.
+    """
+    certificate = reissue.certificate_in(disk, paths.KUBELET_CONF)
+    retired = x509.certificates(disk.read(paths.RETIRED_AUTHORITIES))
+    if not retired or reissue.is_signed_by(runner, certificate, disk.path(CA.public)):
+        return False
+    # One at a time: the CAs have the same subject, and openssl may try only the first that matches.
+    with private_directory() as directory, contextlib.ExitStack() as stack:
+        files = (stack.enter_context(private_file(directory, "", pem)) for pem in retired)
+        return any(reissue.is_signed_by(runner, certificate, path) for path in files)
+
+
 def restore(params: Params, runner: Runner, disk: Disk) -> Result:
     require(params, "ca")
     current, restored = disk_facts.ca_hash(disk.read(CA.public)), x509.ca_cert_hash(params["ca"])
     if current not in (restored, *params["related_ca_hashes"]):
         return changed([])
     steps = []
-    if current != restored or disk.exists(paths.ROTATION) or disk.exists(UNFINISHED):
+    if (
+        current != restored
+        or disk.exists(paths.ROTATION)
+        or disk.exists(UNFINISHED)
+        or has_retired_signer(runner, disk)
+    ):
         unsigned = reissue.certificate_in(disk, paths.KUBELET_CONF)
         if unsigned and not params["certificate"]:
             return {"changed": False, "unsigned": unsigned}

@@ -131,15 +131,16 @@ def unpack(content: bytes, below: str, root: str = "/", without: Sequence[str] =
 
 
 def _write(archive: tarfile.TarFile, member: tarfile.TarInfo, path: str) -> None:
+    def set_attributes(target: str) -> None:
+        os.chown(target, member.uid, member.gid)
+        os.chmod(target, member.mode & 0o7777)
+
     if member.isdir():
         host_files.make_directory(path)
-    else:
-        host_files.make_directory(os.path.dirname(path))
+        set_attributes(path)
+    else:  # atomically, because the next restore keeps a CA key that exists
         content = archive.extractfile(member)
-        with open(path, "wb", opener=private_opener) as file:
-            file.write(content.read() if content else b"")
-    os.chown(path, member.uid, member.gid)
-    os.chmod(path, member.mode & 0o7777)
+        host_files.replace(os.path.realpath(path), content.read() if content else b"", set_attributes)
 
 
 def seal(runner: Runner, content: bytes, passphrase: str) -> str:

@@ -51,7 +51,7 @@ def make(inventory: Inventory, facts: Mapping[str, HostFacts], plan: Plan) -> Re
         "members": [{"name": hosts[one]["node_name"], "address": hosts[one]["node_ip"]} for one in phases["stacked"]],
         "lost": list(inventory.confirmed_lost),
         "ca_cert_hash": next(filter(None, ca_hashes), ""),
-        "can_keep_etcd": plan["etcd"]["external"] and not plan["initialized"],
+        "can_keep_etcd": plan["etcd"]["external"] and (not plan["initialized"] or _is_rebuilding(inventory, facts)),
         "version": _newest_version([facts[host] for host in phases["start"]]) or plan["versions"]["kubernetes"],
         "nodes": _remaining_nodes(inventory, facts, plan),
         "restarted": [inventory.node_name(host) for host in phases["start"]],
@@ -63,6 +63,12 @@ def make(inventory: Inventory, facts: Mapping[str, HostFacts], plan: Plan) -> Re
     }
 
 
+def _is_rebuilding(inventory: Inventory, facts: Mapping[str, HostFacts]) -> bool:
+    """Whether control planes have yet to join, as after an interrupted restore that kept etcd and so left no marker."""
+    is_rotating = any(one.rotation and one.rotation.is_midway for one in facts.values())
+    return not is_rotating and any(facts[host].state != COMPLETE for host in inventory.control_planes)
+
+
 def _phases(inventory: Inventory, facts: Mapping[str, HostFacts], plan: Plan) -> dict[str, list[str]]:
     """Complete control planes are restored in place, or else the first one alone. cluster.yml joins the others."""
     control_planes, etcd_hosts, exists = list(inventory.control_planes), list(inventory.etcd_hosts), plan["initialized"]
@@ -72,14 +78,16 @@ def _phases(inventory: Inventory, facts: Mapping[str, HostFacts], plan: Plan) ->
     # cluster.yml replaces such a member before it checks etcd's health.
     has_blank_member = any((data := facts[host].etcd_data) and not data["has_data"] for host in etcd_hosts)
 
-    def may_be_running(one: HostFacts) -> bool:
+    def must_stop(one: HostFacts) -> bool:
+        if exists and plan["restore_keep_etcd"]:  # neither keys nor data change, so nothing has to stop
+            return False
         return one.state != NONE and bool(exists or one.data_loss or one.manifests)
 
     return {
         "servers": control_planes + etcd_hosts,
         "control_planes": control_planes,
         "kept_etcd": etcd_hosts[:1] if plan["restore_keep_etcd"] and not has_blank_member else [],
-        "stop": [host for host in control_planes if may_be_running(facts[host])],
+        "stop": [host for host in control_planes if must_stop(facts[host])],
         "pki": [] if exists else restored,
         "stacked": [] if plan["etcd"]["external"] else restored,
         "external": [] if plan["restore_keep_etcd"] else etcd_hosts,

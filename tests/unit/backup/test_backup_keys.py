@@ -222,14 +222,14 @@ def test_interrupted_restore_finishes(tmp_path, writes, same_backup):
 
 def reconnect(worker, signer, related, key_ids=(), rc=0):
     """Run the role's three tasks. Return whether the kubelet was restarted."""
-    runner = FakeRunner().on("systemctl try-restart", Result(rc))
+    runner = FakeRunner(RUNNER).on("systemctl try-restart", Result(rc))
     params = {"state": "restored", "ca": signer.read(CA.public), "related_ca_hashes": related}
     params |= {"token_key_ids": key_ids, "certificate": "", "node_name": "w1"}
     if unsigned := restore_kubelet.run(params, runner, worker).get("unsigned"):
         assert "PRIVATE" not in unsigned
         signed = restore_kubelet.run(params | {"state": "signed", "certificate": unsigned}, RUNNER, signer)
         restore_kubelet.run(params | signed, runner, worker)
-    return bool(runner.lines())
+    return any("systemctl" in line for line in runner.lines())
 
 
 def test_worker_gets_a_node_certificate_also_after_a_failed_restart(old, new):
@@ -244,6 +244,31 @@ def test_worker_gets_a_node_certificate_also_after_a_failed_restart(old, new):
     assert (x509.usages(pem), x509.alternative_names(pem)) == (["client"], [])
     assert (new.read(CA.public), new.exists(backup_keys.KUBELET_SERVING)) == (old.read(CA.public), False)
     assert not reconnect(new, old, related)
+
+
+def test_certificate_from_a_signer_that_was_not_restored_yet_is_reissued(old, new):
+    related = authorities.state(new).related
+    restore_kubelet.replace_ca(new, old.read(CA.public), reissue.certificate_in(new, paths.KUBELET_CONF))
+    new.remove(restore_kubelet.UNFINISHED)
+    assert reconnect(new, old, related)
+    load(reissue.certificate_in(new, paths.KUBELET_CONF)).verify_directly_issued_by(load(old.read(CA.public)))
+    assert not reconnect(new, old, related)
+
+
+def test_certificate_from_a_separate_kubelet_signer_stays(old, new):
+    new.put(CA.public, old.read(CA.public))
+    assert not reconnect(new, old, [])
+
+
+def test_interrupted_unpacking_leaves_no_partial_key(tmp_path, monkeypatch):
+    def fail(*_arguments):
+        raise InterruptedError
+
+    archive = sealed.pack([], {"ca.key": "key"})
+    monkeypatch.setattr(sealed.tarfile.ExFileObject, "read", fail)
+    with pytest.raises(InterruptedError):
+        sealed.unpack(archive, "ca.key", str(tmp_path))
+    assert list(tmp_path.iterdir()) == []
 
 
 def test_worker_of_another_cluster_is_left_alone(old, new):

@@ -155,3 +155,32 @@ def test_what_would_stop_a_join_stops_the_restore_before_any_change(mistake: Cha
 def test_workers_register_by_themselves_only_if_cluster_yml_cannot_see_that_they_are_missing() -> None:
     assert planned(healthy())["reconnecting"] == []
     assert planned(changed(healthy, reset(*ALL, "w2")))["reconnecting"] == ["w1"]
+
+
+def test_a_restore_that_keeps_etcd_continues_after_kubeadm_init() -> None:
+    keep = value("kube_restore_keep_etcd", True)
+    running = [fact(f"etcd{number}", "ports", {"2379": {"process": "etcd"}}) for number in (1, 2, 3)]
+    found = planned(changed(external, *running, keep, reset("cp2", "cp3")))
+    assert found["can_keep_etcd"]
+    assert [found["phases"][name] for name in ("stop", "pki", "stacked", "external")] == [[], [], [], []]
+    assert not planned(changed(external, *running, keep))["can_keep_etcd"]
+
+
+@pytest.mark.parametrize("site", [healthy, external])
+@pytest.mark.parametrize("down", [("cp1",), ("cp2", "cp3"), ALL])
+def test_a_restore_continues_with_stopped_hosts_and_mixed_cas(site: Any, down: tuple[str, ...]) -> None:
+    made = changed(site, stopped(*down), *(fact(host, "restoring", True) for host in ALL))
+    related = [made.context.facts["cp1"].ca_sha256, "sha256:old"]
+    for host in down:
+        made.facts[host]["kubeadm"]["ca_sha256"] = related[1]
+        made.facts[host]["authorities"] = {"related": related}
+    assert planned(made)["phases"] == planned(site())["phases"]
+
+
+@pytest.mark.parametrize("site", [healthy, external])
+def test_a_rebuild_continues_after_the_keys_were_written(site: Any) -> None:
+    made = changed(site, reset(*ALL))
+    first = planned(made)
+    made.facts["cp1"]["kubeadm"].update(state="partial", role="control_plane", ca_sha256=first["ca_cert_hash"])
+    made.facts["cp1"].update(restoring=True, etcd_data={"has_data": site is healthy, "copies": {}})
+    assert planned(made) == first
