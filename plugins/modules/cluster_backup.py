@@ -43,6 +43,13 @@ options:
     type: dict
     default: {}
     aliases: [host_archives]
+  require_etcd_ca:
+    description:
+      - Whether to fail if the cluster uses external etcd that this collection installed, and O(more_secrets) is empty.
+        Otherwise the module only warns that the backup lacks the key of etcd's CA.
+    type: bool
+    default: false
+    version_added: 1.1.0
   etcdutl:
     description: Path of etcdutl, version 3.6 or later.
     type: path
@@ -92,7 +99,9 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils._api.kubectl import Kubectl
 from ..module_utils._backup import backup_file, backup_secrets, backups, disk_space, sealed
+from ..module_utils._core import paths
 from ..module_utils._core.disk import Disk
+from ..module_utils._core.errors import QuorumError
 from ..module_utils._core.module import Result, finish
 from ..module_utils._core.paths import API_SERVER_MANIFEST
 from ..module_utils._core.runner import Runner, SubprocessRunner
@@ -114,12 +123,25 @@ def data_version(kubectl: Kubectl) -> str:
     return "v" + (cluster_facts.configured_version(kubectl) or f"1.{emulated}.0")
 
 
+def check_etcd_ca(module: AnsibleModule, client_certificate: str) -> list[str]:
+    """Refuse or warn if the backup would lack the CA key of managed external etcd, which only its hosts have."""
+    is_managed = client_certificate == f"{paths.EXTERNAL_ETCD_PKI}/apiserver.crt"
+    if not is_managed or module.params["more_secrets"] or Disk().exists(f"{paths.EXTERNAL_ETCD_PKI}/ca.key"):
+        return []
+    problem = "no etcd host has provided the key of etcd's CA, which a restore needs if all etcd hosts are lost"
+    fix = "run backup.yml with a reachable etcd host"
+    if module.params["require_etcd_ca"]:
+        raise QuorumError("E2359", problem, fix)
+    return [f"{problem}. Fix: {fix}"]
+
+
 def run(module: AnsibleModule, runner: Runner) -> Result:
     """Create the backup and return the module's result."""
     params = module.params
     sealed.validate_passphrase(params["passphrase"])
     encryption_path = backup_secrets.encryption_config_path(runner, params["api_server_manifest"])
     endpoints, gateway = etcd_options.connection_of(params)
+    ca_warnings = check_etcd_ca(module, gateway.credentials.cert)
     member = snapshots.find_member(gateway, endpoints)
     cluster, directory, timestamp = params["cluster"], params["directory"], backups.now()
     path = os.path.join(directory, f"{cluster}-{timestamp}.tar")
@@ -143,8 +165,8 @@ def run(module: AnsibleModule, runner: Runner) -> Result:
         secrets, warnings = backup_secrets.pack(encryption_path, params["more_secrets"])
         backup = backup_file.Backup(manifest, database, secrets, cluster_facts.stored_configuration(kubectl))
         manifest = backup_file.write(runner, backup, path, params["passphrase"])
-    removed = backups.prune(directory, cluster, params["keep"])
-    return {"changed": True, "path": path, "manifest": manifest, "removed": removed, "warnings": warnings}
+    removed = backups.prune(directory, cluster, params["keep"], written=path)
+    return {"changed": True, "path": path, "manifest": manifest, "removed": removed, "warnings": ca_warnings + warnings}
 
 
 def main() -> None:
@@ -157,6 +179,7 @@ def main() -> None:
             "keep": {"type": "int", "default": 7},
             "passphrase": {"type": "str", "required": True, "no_log": True},
             "more_secrets": {"type": "dict", "default": {}, "no_log": False, "aliases": ["host_archives"]},
+            "require_etcd_ca": {"type": "bool", "default": False},
             "etcdutl": {"type": "path", "default": "/usr/local/bin/etcdutl"},
             "api_server_manifest": {"type": "path", "default": API_SERVER_MANIFEST},
         },

@@ -121,7 +121,7 @@ def run(module: AnsibleModule, runner: Runner) -> Result:
     )
     with writeback.batched_sync(runner, Disk(), job.directory):
         path, snapshot = snapshot_job.save(job, gateway, runner)
-    return {"changed": True, "path": path, "snapshot": snapshot, "removed": snapshot_job.prune(job)}
+    return {"changed": True, "path": path, "snapshot": snapshot, "removed": snapshot_job.prune(job, path)}
 
 
 def main() -> None:

@@ -17,6 +17,7 @@ import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils._backup import (
     backups,
     monitoring,
+    remote_backups,
     restic,
     scheduled_snapshot,
     sealed,
@@ -181,3 +182,17 @@ def test_failures_keep_local_files(host: ControlPlane, tmp_path: Path, monkeypat
         assert "hunter2" not in str(raised.value)
     assert [path.suffix for path in host.saved.iterdir()] == [".tar", ".tar"]
     assert monitoring.newest_upload(host.runner, Disk(), repository, "kubernetes", 3)["error"]
+
+
+def test_the_new_upload_stays_if_the_clock_is_behind(tmp_path: Path) -> None:
+    with servers.rest(tmp_path) as variables:
+        repository = restic.Repository.from_json(servers.option(variables, keep={"last": 1}))
+        client = restic.Restic(SubprocessRunner(), repository)
+        client.initialize()
+        for year in (2019, 2099, 2020):
+            path = tmp_path / f"k8s-{year}0101T000000Z.tar"
+            path.write_text("backup")
+            options = ["--tag=quorum.kubernetes,cluster=k8s", f"--time={year}-01-01 00:00:00"]
+            client.write(["backup", *options, str(path)], "E2368")
+        remote_backups.apply_retention(client, "k8s")
+        assert [time.gmtime(one.created).tm_year for one in remote_backups.entries(client, "k8s")] == [2020, 2099]

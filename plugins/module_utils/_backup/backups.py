@@ -83,9 +83,15 @@ def snapshot_name(cluster: str, timestamp: str, member: str) -> str:
     return f"{cluster}-{timestamp}-{member}.snapshot.tar"
 
 
-def outdated(names: Sequence[str], cluster: str, keep: int, pattern: re.Pattern[str] = BACKUP_NAME) -> list[str]:
-    """This cluster's files that match ``pattern``, except the ``keep`` newest. Returns none if ``keep`` is 0."""
-    return oldest_first(names, cluster, pattern)[:-keep] if keep > 0 else []
+def outdated(
+    names: Sequence[str], cluster: str, keep: int, pattern: re.Pattern[str] = BACKUP_NAME, written: str = ""
+) -> list[str]:
+    """This cluster's files that match ``pattern``, except the ``keep`` newest. Returns none if ``keep`` is 0.
+
+    The file that was just ``written`` is the newest whatever its name says, because the clock may be behind.
+    """
+    ordered = sorted(oldest_first(names, cluster, pattern), key=lambda name: name == os.path.basename(written))
+    return ordered[:-keep] if keep > 0 else []
 
 
 def oldest_first(names: Sequence[str], cluster: str, pattern: re.Pattern[str]) -> list[str]:
@@ -93,9 +99,11 @@ def oldest_first(names: Sequence[str], cluster: str, pattern: re.Pattern[str]) -
     return sorted(name for name in names for match in [pattern.match(name)] if match and match["cluster"] == cluster)
 
 
-def prune(directory: str, cluster: str, keep: int, pattern: re.Pattern[str] = BACKUP_NAME) -> list[str]:
+def prune(
+    directory: str, cluster: str, keep: int, pattern: re.Pattern[str] = BACKUP_NAME, written: str = ""
+) -> list[str]:
     """Delete the files that `outdated` selects, and return their names."""
-    names = outdated(os.listdir(directory), cluster, keep, pattern)
+    names = outdated(os.listdir(directory), cluster, keep, pattern, written)
     for name in names:
         os.unlink(os.path.join(directory, name))
     return names

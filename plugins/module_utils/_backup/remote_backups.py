@@ -23,6 +23,7 @@ from .restic import Restic
 
 MANUAL, SCHEDULED = "backup", "scheduled"
 LATEST = "latest"
+SKEW_SECONDS = 60  # between hosts that upload at the same time
 
 _CREATED = re.compile(r"-(\d{8}T\d{6}Z)\.tar$")
 
@@ -62,6 +63,12 @@ def apply_retention(client: Restic, cluster: str) -> bool:
     Pruning needs an exclusive lock. A host that is still uploading applies the same policy when it has finished.
     """
     policy = client.repository.retention_flags()
+    if policy and any(
+        one.created > time.time() + SKEW_SECONDS for one in entries(client, cluster, restic.TRANSFER_SECONDS)
+    ):
+        # The clock is behind, so the new upload counts as old.
+        # restic measures this period from the newest snapshot that is not in the future.
+        policy.append("--keep-within=1h")
     arguments = ["forget", "--prune", f"--tag={_tags(cluster)}", "--group-by=tags", *policy]
     fix = "the upload succeeded; if the server is append-only, set kube_backup_repository_keep to {}"
     return not policy or client.write_unless_locked(arguments, "E2369", fix)

@@ -42,7 +42,7 @@ def run(arguments: Sequence[str], runner: Runner) -> Iterator[str]:
     path, snapshot = snapshot_job.save(job, gateway, runner)
     summary = f"{snapshot['keys']} keys at revision {snapshot['revision']}, verified by a test restore"
     yield f"saved {os.path.basename(path)}: {summary}"
-    yield from (f"removed {name}" for name in snapshot_job.prune(job))
+    yield from (f"removed {name}" for name in snapshot_job.prune(job, path))
     if options.repository:
         client = Restic(runner, Repository.from_json(Disk().read(options.repository)))
         yield from _upload(client, job, path, Disk().read(options.etcd_ca) if options.etcd_ca else "")

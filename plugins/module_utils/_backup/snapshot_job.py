@@ -86,6 +86,6 @@ def save(job: Job, gateway: etcd_client.HttpGateway, runner: Runner) -> tuple[st
     return path, snapshot
 
 
-def prune(job: Job) -> list[str]:
-    """Delete the oldest snapshots of the cluster. Return their names."""
-    return backups.prune(job.directory, job.cluster, job.keep, backups.SNAPSHOT_NAME)
+def prune(job: Job, written: str) -> list[str]:
+    """Delete the oldest snapshots of the cluster, but not the one just `written`. Return their names."""
+    return backups.prune(job.directory, job.cluster, job.keep, backups.SNAPSHOT_NAME, written)

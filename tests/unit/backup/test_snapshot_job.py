@@ -75,7 +75,7 @@ def test_old_snapshots_are_pruned_but_backups_are_not(job: Job, etcd: SavedEtcd)
     for name in (*older, "k8s-20200101T000000Z.tar", "other-20200101T000000Z-b.snapshot.tar"):
         Path(job.directory, name).write_text("")
     newest = os.path.basename(save(job, etcd))
-    assert snapshot_job.prune(job) == list(older[:2])
+    assert snapshot_job.prune(job, newest) == list(older[:2])
     kept = {older[2], newest, "k8s-20200101T000000Z.tar", "other-20200101T000000Z-b.snapshot.tar"}
     assert set(os.listdir(job.directory)) == kept
 
@@ -141,3 +141,11 @@ def test_errors_are_one_line(tmp_path: Path, folder: str, said: str) -> None:
     assert (done.returncode, done.stdout) == (1, "")
     assert done.stderr.startswith(said)
     assert done.stderr.count("\n") == 1
+
+
+def test_the_new_snapshot_stays_if_the_clock_is_behind(job: Job, etcd: SavedEtcd) -> None:
+    os.makedirs(job.directory)
+    later = [backups.snapshot_name("k8s", f"2999010{day}T000000Z", "b") for day in (1, 2)]
+    for name in later:
+        Path(job.directory, name).touch()
+    assert snapshot_job.prune(job, save(job, etcd)) == later[:1]

@@ -59,6 +59,7 @@ def params(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, etcd: SavedEtcd) -> 
         "keep": 2,
         "passphrase": PASSPHRASE,
         "more_secrets": {"etcd1": "sealed elsewhere"},
+        "require_etcd_ca": False,
         "etcdutl": "etcdutl",
         "api_server_manifest": str(manifest),
         "request_timeout": 5,
@@ -306,3 +307,29 @@ def test_a_backup_has_the_emulated_version(params: dict[str, Any], emulated: str
     served = json.dumps({"gitVersion": "v1.37.3", "emulationMinor": emulated})
     runner = programs(configuration=stored).on("--raw /version", Result(0, served))
     assert cluster_backup.run(FakeModule(params), runner)["manifest"]["versions"]["kubernetes"] == expected
+
+
+def test_the_new_backup_stays_if_the_clock_is_behind(params: dict[str, Any]) -> None:
+    os.makedirs(params["directory"])
+    later = [f"kubernetes-2999010{day}T000000Z.tar" for day in (1, 2)]
+    for name in later:
+        Path(params["directory"], name).touch()
+    assert cluster_backup.run(FakeModule(params), programs())["removed"] == later[:1]
+
+
+def test_managed_external_etcd_needs_its_ca(
+    params: dict[str, Any], etcd: SavedEtcd, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def warnings(**options: object) -> list[str]:
+        module = FakeModule({**params, "more_secrets": {}, "require_etcd_ca": True, **options})
+        return cluster_backup.run(module, programs())["warnings"]
+
+    monkeypatch.setattr(paths, "EXTERNAL_ETCD_PKI", str(tmp_path))
+    etcd.credentials = etcd_client.Credentials(f"{tmp_path}/ca.crt", f"{tmp_path}/apiserver.crt")
+    with pytest.raises(QuorumError, match="E2359"):
+        warnings()
+    assert not os.path.exists(params["directory"])
+    assert len(warnings(require_etcd_ca=False)) == 1
+    assert warnings(more_secrets={"etcd1": "archive"}) == []
+    etcd.credentials = etcd_client.Credentials("/etc/ssl/etcd/ssl/ca.pem")
+    assert warnings() == []
