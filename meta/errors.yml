@@ -1345,6 +1345,14 @@ Lost quorum and corrupt etcd data:
   E1347:
     title: etcd has a CORRUPT alarm and no healthy majority
     explanation: etcd rejects all writes. If it cannot tell which member is corrupt, the alarm applies to all of them.
+  E1348:
+    title: A control plane that is cut off from etcd's quorum cannot be reconfigured
+    explanation: Its API server cannot become ready, so no change can be verified. The other members have quorum and all data.
+  W1349:
+    title: An etcd member is cut off from the quorum
+    explanation: >-
+      It is running, but has no leader or is unreachable from all control planes. Fault tolerance is reduced, and steps that need
+      every member will fail. It catches up by itself once it is reconnected.
 
 Before and after a restore:
   E1350:
@@ -1756,7 +1764,7 @@ Snapshots, backups and restores:
     title: kube_restore_keep_etcd does not apply
     explanation: >-
       It keeps the data of external etcd, and is only for the loss of all control plane nodes. Omit it to restore from a backup or
-      snapshot.
+      snapshot. If such a restore was interrupted after all control planes had joined, run `cluster.yml` to finish it.
   E2366:
     title: The encryption configuration cannot be backed up
     explanation: >-

@@ -10,5 +10,6 @@ scenario:
     - create
     - converge
     - verify ../../tests/clusters/bad_changes/wrong_settings
+    - verify ../../tests/clusters/bad_changes/partition
     - verify ../../tests/clusters/bad_changes/partial_runs
     - destroy

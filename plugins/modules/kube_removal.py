@@ -155,6 +155,8 @@ def plan(
     names = {entry["node_name"]: host for host, entry in planned.items()}
     hosts = {host: host_to_remove(host, planned[host]) for host in removed}
     unreachable = {host.name for host in hosts.values() if not host.reachable}
+    # A control plane that is cut off from etcd has no working API server, so its kubelet may be unable to report.
+    unreachable |= {host.name for host in hosts.values()} & {one.name for one in etcd if not one.responds}
     # The node of a host that has just failed is still Ready, but its pods would never terminate in a drain.
     expired = heartbeats.expired(kubectl, {node["name"] for node in summaries if node["ready"]} & unreachable)
     for node in summaries:

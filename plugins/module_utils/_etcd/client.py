@@ -220,11 +220,18 @@ def read_status(gateway: Gateway, endpoint: str) -> EndpointStatus:
 def query_cluster(gateway: Gateway, endpoints: Sequence[str]) -> ClusterView:
     """Read the member list from the first endpoint that responds, then query every member for its status.
 
-    Unreachable members are in the result, with the error.
+    Unreachable members are in the result, with the error. A member that is cut off may have an outdated list, so that
+    of a member with quorum replaces it.
     """
     members = _first_response(read_members, gateway, endpoints)
     if isinstance(members, str) or not members:
         return ClusterView((), str(members or "etcd returned an empty member list"))
+    view = _query_members(gateway, members)
+    current = [one.view.members for one in view.members if one.responds and one.view and one.view.members]
+    return _query_members(gateway, current[0]) if current and members not in current else view
+
+
+def _query_members(gateway: Gateway, members: Sequence[Member]) -> ClusterView:
     started = [member for member in members if member.client_urls]
     with ThreadPoolExecutor(max_workers=max(1, len(started))) as pool:
         responses = list(pool.map(lambda member: _first_response(read_status, gateway, member.client_urls), started))

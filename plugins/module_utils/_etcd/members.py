@@ -13,7 +13,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import TypedDict
 
-from .quorum import NOSPACE, MemberView, find_member
+from .quorum import NOSPACE, MemberView, find_member, minority_view
 
 # Members respond a few milliseconds apart, so their applied indexes differ by the writes in between (a few hundred
 # entries a second in a busy cluster). A member that is further behind has not caught up.
@@ -188,6 +188,10 @@ class Member(MemberView):
         return bool(self.name)
 
     @property
+    def leaderless(self) -> bool:
+        return self.view is not None and not (self.view.leader or self.responds)
+
+    @property
     def leads(self) -> bool:
         """Whether it reports itself as the leader."""
         return self.view is not None and self.view.leader == self.member_id
@@ -233,8 +237,8 @@ class ClusterView:
 
     @property
     def leader(self) -> Member | None:
-        """The leader according to the members with the latest term."""
-        latest = max(self.views, key=lambda view: view.raft_term, default=None)
+        """The leader according to the members with the latest term. Those with quorum count first."""
+        latest = max(self.views, key=lambda view: (not view.read_error, view.raft_term), default=None)
         return next((m for m in self.members if latest and latest.leader == m.member_id), None)
 
     @property
@@ -292,7 +296,10 @@ def disagreements(cluster: ClusterView) -> list[str]:
     """The problems of the cluster, one short sentence each. Empty if all members are healthy and agree."""
     if not cluster.members:
         return [cluster.error or "no etcd member is reachable"]
-    reasons = [reason for member in cluster.members for reason in _member_problems(member)]
+    if reason := minority_view(cluster.members):
+        return [reason]
+    has_quorum = any(member.responds and not member.learner for member in cluster.members)
+    reasons = [reason for member in cluster.members for reason in _member_problems(member, has_quorum)]
     views = cluster.views
     if not views:
         return reasons
@@ -317,10 +324,12 @@ def disagreements(cluster: ClusterView) -> list[str]:
     return reasons
 
 
-def _member_problems(member: Member) -> list[str]:
+def _member_problems(member: Member, has_quorum: bool) -> list[str]:
     problems = [f"etcd member {member.label} has an active {alarm} alarm" for alarm in member.alarms]
     if not member.started:
         problems.append(f"etcd member {member.label} was added but has never started")
+    elif member.leaderless and has_quorum:
+        problems.append(f"etcd member {member.label} is cut off: it has no leader, while the others have quorum")
     elif not member.responds:
         problems.append(f"etcd member {member.label} is unhealthy: {member.error}")
     if member.learner:

@@ -63,6 +63,11 @@ class MemberView:
         return self.responds and not self.alarms
 
     @property
+    def leaderless(self) -> bool:
+        """Whether it is reachable, but knows no leader and serves no reads."""
+        return False
+
+    @property
     def label(self) -> str:
         """Its name in messages. An unstarted member has no name, so its peer URL is shown."""
         return self.name or "(unstarted, {})".format(", ".join(self.peer_urls) or self.member_id)
@@ -105,6 +110,18 @@ def majority(voters: int) -> int:
     return voters // 2 + 1
 
 
+def minority_view(members: Sequence[MemberView]) -> str:
+    """A sentence if this host reaches only a minority, which cannot tell whether the others have quorum. Else ""."""
+    voters = [member for member in members if not member.learner]
+    reached, others = ([one.label for one in voters if one.leaderless == side] for side in (True, False))
+    if not reached or len(others) < majority(len(voters)) or any(one.responds for one in voters):
+        return ""
+    return (
+        f"etcd has no quorum as seen from this host: {', '.join(reached)} may be cut off from {', '.join(others)}, "
+        "whose state is unknown"
+    )
+
+
 def repair_routes(unhealthy: Sequence[str], role: str = "etcd member") -> list[Route]:
     """How to get another healthy host while etcd has quorum. This works for stacked and external etcd."""
     if not unhealthy:
@@ -131,6 +148,8 @@ def decide(members: Sequence[MemberView], step: Step, control_planes: Sequence[C
     voters = [member for member in members if not member.learner]
     if voters == [subject]:
         return _decide_for_only_voter(voters[0], step)
+    if reason := minority_view(voters):
+        return Decision(False, f"{reason}.", _repair_advice(voters))
     refusal = _check_current_quorum(voters, step) or _check_control_planes(subject, step, control_planes)
     return refusal or _check_future_quorum(voters, subject, step)
 
@@ -221,13 +240,12 @@ def _check_future_quorum(voters: Sequence[MemberView], subject: MemberView | Non
 
 
 def _repair_advice(voters: Sequence[MemberView]) -> Advice:
-    """How to regain fault tolerance. Without quorum no member serves reads, so the failed ones are not known here."""
+    """How to regain fault tolerance. One host cannot tell lost quorum from a partition, so it advises no restore."""
     down = [voter.label for voter in voters if not voter.responds]
     if len(voters) - len(down) < majority(len(voters)):
         return advise(
-            HostAction.START.of(*down),
-            Route(Run("check"), when="to find a member from which etcd can be recovered"),
-            Route(restore_backup(), when="to return to a backup"),
+            Route(HostAction.START.of(*down), when="if they are down or partitioned"),
+            Route(Run("check"), when="to see whether etcd has quorum elsewhere, and how to recover it"),
         )
     if any(NOSPACE in voter.alarms for voter in voters):
         return NOSPACE_FIX

@@ -1,18 +1,21 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Checks of etcd without a healthy majority: a backup from a member's data, and corruption that cannot be repaired."""
+"""Checks of etcd's majority: a backup from a member's data, unrepairable corruption, and members that are cut off."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
 
+from ...module_utils._core.addresses import ETCD_CLIENT_PORT, etcd_peer_url
 from ...module_utils._core.advice import Advice, HostAction, Route, Run, advise
 from ...module_utils._etcd import corruption
+from ...module_utils._etcd.members import MemberStatus
+from ...module_utils._etcd.quorum import majority
 from .._inventory.model import split_list
 from .._inventory.values import show
-from .._plan import endpoint, quorum_loss
+from .._plan import cluster, endpoint, quorum_loss, state
 from .._plan.quorum_loss import FROM_MEMBER
-from .context import BUILD, Context, HostRule
+from .context import ALL, BUILD, Context, HostRule
 from .findings import Finding
 
 
@@ -25,8 +28,15 @@ def has_quorum(context: Context) -> bool:
 
 
 def advice(context: Context) -> Advice:
-    """What to do about lost quorum."""
+    """What to do about lost quorum. Nothing if a majority is running: it may have quorum, or regain it."""
+    hosts = context.inventory.etcd_hosts or context.inventory.control_planes
+    if sum(_runs_etcd(context, host) for host in hosts) >= majority(len(hosts)):
+        return advise()
     return quorum_loss.advice(context.inventory.text("kube_cluster_name"), _survivors(context), _unreachable(context))
+
+
+def _runs_etcd(context: Context, host: str) -> bool:
+    return any(str(ETCD_CLIENT_PORT) in (one.ports or ()) and not one.data_loss for _host, one in context.found([host]))
 
 
 def _survivors(context: Context) -> list[str]:
@@ -68,7 +78,7 @@ def check_backup_from_member(context: Context) -> Iterator[Finding]:
         problem = "is not a reachable etcd member with usable data"
         if not context.existing():
             problem = "needs the keys of a fully set up control plane, but none is reachable"
-        yield Finding("E1345", FROM_MEMBER, show(host), problem, advice(context))
+        yield Finding("E1345", FROM_MEMBER, show(host), problem, advice(context) or advise(Run("check")))
     elif witnesses := _running_elsewhere(context):
         problem = "is refused, because " + "; ".join(f"{by} still reaches {name}" for name, by in witnesses.items())
         listed = [one for one in unreachable if witnesses.keys() & {context.inventory.node_name(one), one}]
@@ -95,5 +105,43 @@ def check_corruption_is_repairable(context: Context) -> Iterator[Finding]:
         yield Finding("E1347", "etcd", "", problem, fix)
 
 
+def check_cut_off_members(context: Context) -> Iterator[Finding]:
+    """Name the members that run outside the quorum, and stop a change that could only wait for them."""
+    inventory = context.inventory
+
+    def host_of(member: MemberStatus) -> str:
+        for host in inventory.etcd_hosts or inventory.control_planes:
+            urls = set(map(etcd_peer_url, context.addresses(host)))
+            if member["name"] in (host, inventory.node_name(host)) or urls.intersection(member["peer_urls"]):
+                return host
+        return member["name"]
+
+    reports = [facts.etcd_members for facts in context.facts.values()]
+    others = sorted({one["name"] for report in reports for one in report if not (one["error"] or one["is_learner"])})
+    for host in map(host_of, quorum_loss.cut_off(reports, lambda one: _runs_etcd(context, host_of(one)))):
+        problem, fix = f"is running, but cut off from the quorum of {', '.join(others)}", quorum_loss.RECONNECT
+        if inventory.is_control_plane(host) and context.playbook != "remove_node":
+            fix += f"; or {Run('remove_node', {'kube_remove_hosts': host})}"
+        yield Finding("E1348" if _blocks_change(context, host) else "W1349", "etcd member", "", problem, fix, host)
+
+
+def _blocks_change(context: Context, host: str) -> bool:
+    """Whether cluster.yml has to reconfigure this control plane, and does nothing that could repair a host."""
+    inventory = context.inventory
+    if context.purpose != BUILD or inventory.is_for_restore or host not in context.facts.keys() - context.delegates:
+        return False
+    hosts = context.plan["hosts"]
+    return hosts[host]["action"] == cluster.CHANGE_CONTROL_PLANE and not (
+        "etcd" in context.plan["changes"][host]
+        or any(facts.running_config.unverified for facts in context.facts.values())
+        or any("quorum_firewall" in one["groups"] for one in hosts.values())
+        or state.hosts_to_repair(inventory, context.facts)
+    )
+
+
 FROM_MEMBER_RULE = HostRule("E1345", check_backup_from_member, runs_for={"backup"})
-HOST_RULES = (FROM_MEMBER_RULE, HostRule("E1347", check_corruption_is_repairable, runs_for={BUILD}))
+HOST_RULES = (
+    FROM_MEMBER_RULE,
+    HostRule("E1347", check_corruption_is_repairable, runs_for={BUILD}),
+    HostRule("W1349", check_cut_off_members, runs_for=ALL),
+)

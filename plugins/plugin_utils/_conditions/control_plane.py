@@ -58,6 +58,17 @@ def is_leaderless(voters: Sequence[MemberStatus]) -> bool:
     return not any(is_healthy(one) or one["leader"] for one in voters)
 
 
+def _sees_only_minority(cluster: Cluster) -> bool:
+    """Whether the members that respond have no leader, while a majority that no control plane reaches may have one."""
+    voters = voting_members(cluster)
+    unreached = [one for one in voters if not responds(one)]
+    if errors := _endpoint_errors(cluster):  # a node that reaches a ready API server proves a quorum
+        unreached = [] if all(errors) else unreached
+    else:
+        unreached = [one for one in unreached if not cluster.knows_state_of(cluster.host_of_member(one))]
+    return any(map(responds, voters)) and is_leaderless(voters) and len(unreached) >= majority(len(voters))
+
+
 def lost_quorum(cluster: Cluster) -> Iterator[Fault]:
     """Report lost quorum if etcd or the API servers confirm it. Hosts that are unreachable by SSH do not prove it."""
     voters, hosts = voting_members(cluster), cluster.etcd_hosts or cluster.control_planes
@@ -68,7 +79,7 @@ def lost_quorum(cluster: Cluster) -> Iterator[Fault]:
         down_hosts = [host for host in hosts if cluster.is_down(host) or _lacks_data(cluster, host)]
         total, up = len(hosts), len(hosts) - len(down_hosts)
         is_lost = up < majority(total) and any(cluster.facts_of(cluster.control_planes)) and is_api_down(cluster)
-    if is_lost:
+    if is_lost and not _sees_only_minority(cluster):
         message = f"etcd has no quorum: {up} of {total} members respond, {majority(total)} are needed"
         if up >= majority(total):
             message = f"etcd has no leader, although {up} of {total} members respond"
@@ -116,7 +127,7 @@ def unhealthy_members(cluster: Cluster) -> Iterator[Fault]:
         if member["is_learner"] and not member["name"]:
             fix = "run cluster.yml to remove the learner; no other member can join until then"
             yield Fault(f"etcd learner {', '.join(member['peer_urls'])} has never started", state=WARNING, fix=fix)
-    for member in voters:
+    for member in filter(responds, voters) if _sees_only_minority(cluster) else voters:
         hosts = cluster.host_of_member(member)
         subject = "the etcd member" if hosts else f"etcd member {member['name'] or ', '.join(member['peer_urls'])}"
         size, quota = member["db_size"] or 0, member["db_size_quota"]
@@ -137,7 +148,7 @@ def unhealthy_members(cluster: Cluster) -> Iterator[Fault]:
 
 
 def partitioned_members(cluster: Cluster) -> Iterator[Fault]:
-    """etcd members that only some control planes reach. A single failed request is ignored."""
+    """etcd members that are cut off, or that only some control planes reach. A single failed request is ignored."""
     reachable = {
         host: {peer: responds(one) for one in view.etcd["members"] for peer in cluster.host_of_member(one)}
         for host, view in cluster.views.items()
@@ -145,8 +156,17 @@ def partitioned_members(cluster: Cluster) -> Iterator[Fault]:
     }
     running = {peer for peers in reachable.values() for peer, is_reached in peers.items() if is_reached}
     broken_links = [{host, peer} for host, peers in reachable.items() for peer in running if not peers.get(peer, True)]
-    if len(broken_links) > 1:
-        yield Fault("etcd is running but unreachable from other control planes", common_hosts(cluster, broken_links))
+    voters, message = voting_members(cluster), "etcd is running but unreachable from other control planes"
+    if cluster.cut_off:
+        prefix = f"{message}, and" if broken_links else "etcd is running but"
+        others = ", ".join(one["name"] for one in voters if is_healthy(one))
+        yield Fault(f"{prefix} cut off from the quorum of {others}", cluster.cut_off)
+    elif _sees_only_minority(cluster):
+        hosts = tuple(host for one in filter(responds, voters) for host in cluster.host_of_member(one))
+        others = ", ".join(one["name"] for one in voters if not responds(one))
+        yield Fault(f"etcd is running but cut off from {others}, which may have quorum", hosts)
+    elif len(broken_links) > 1:
+        yield Fault(message, common_hosts(cluster, broken_links))
 
 
 def failing_snapshots(cluster: Cluster) -> Iterator[Fault]:
@@ -222,9 +242,10 @@ def api_down(cluster: Cluster) -> Iterator[Fault]:
 
 
 def unready_api_servers(cluster: Cluster) -> Iterator[Fault]:
+    external = cluster.cut_off if cluster.etcd_hosts else ()  # every API server uses these members
     for host, view in cluster.views.items():
         if view.api_error:
-            yield Fault("the API server is not ready", (host,), detail=view.api_error)
+            yield Fault("the API server is not ready", (host,), detail=view.api_error, suspects=external)
 
 
 def unreachable_endpoint(cluster: Cluster) -> Iterator[Fault]:
@@ -286,7 +307,7 @@ CONDITIONS = (
     Condition(
         "EtcdHasQuorum",
         "Without quorum etcd rejects all writes. Pods keep running, but none are created, moved or replaced.",
-        "start the failed members; if their data is lost, restore a backup with restore.yml",
+        "start the failed members, and check that they reach each other on TCP port 2380",
         lost_quorum,
         (*_HOST_CAUSES, "EtcdMembersWork", "EtcdMembersConnect", "EtcdRuns"),
     ),
@@ -329,7 +350,7 @@ CONDITIONS = (
     Condition(
         "EtcdMembersConnect",
         "A partitioned member receives no updates and does not count toward quorum.",
-        "check what blocks TCP ports 2379 and 2380 between the control planes",
+        quorum_loss.RECONNECT,
         partitioned_members,
         _HOST_CAUSES,
     ),

@@ -49,7 +49,8 @@ def unreachable_hosts(cluster: Cluster) -> Iterator[Fault]:
             )
     for host, facts in cluster.facts_of(cluster.hosts):
         if facts.timed_out:
-            yield Fault("some health checks timed out", (host,), WARNING, ", ".join(facts.timed_out), fix=_CHECK_LOAD)
+            fix = f"reconnect {', '.join(cluster.cut_off)}, then check again" if cluster.cut_off else _CHECK_LOAD
+            yield Fault("some health checks timed out", (host,), WARNING, ", ".join(facts.timed_out), fix=fix)
 
 
 def full_disks(cluster: Cluster) -> Iterator[Fault]:

@@ -19,7 +19,7 @@ from ...module_utils._facts.health_model import ApiObjects, ClusterHealth, Healt
 from ...module_utils._kubeadm.drift import Configuration
 from ...module_utils._rotation.stages import Journal
 from .._inventory.model import Inventory
-from .._plan import repair
+from .._plan import quorum_loss, repair
 
 ERROR = "error"
 WARNING = "warning"
@@ -67,6 +67,17 @@ class Cluster:
     def objects(self) -> ApiObjects:
         """The objects from the first API server that returned them; empty if none did."""
         return next((view.objects for view in self.views.values() if view.objects), ApiObjects())
+
+    @cached_property
+    def cut_off(self) -> tuple[str, ...]:
+        """The hosts whose etcd member is running, but is not part of the existing quorum."""
+
+        def is_running(member: MemberStatus) -> bool:
+            units = ((facts.services or {}).get("etcd") for _host, facts in self.facts_of(self.host_of_member(member)))
+            return any(unit and unit.ready for unit in units)
+
+        members = quorum_loss.cut_off((view.etcd["members"] for view in self.views.values() if view.etcd), is_running)
+        return tuple(host for member in members for host in self.host_of_member(member))
 
     @cached_property
     def rotation(self) -> list[Journal]:

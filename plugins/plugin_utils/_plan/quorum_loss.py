@@ -1,14 +1,37 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The ways out of lost etcd quorum. check.yml and the preflight checks give the same advice."""
+"""Lost etcd quorum and partitions. check.yml and the preflight checks give the same diagnosis and advice."""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Iterable, Sequence
 
 from ...module_utils._core.advice import Advice, HostAction, Route, Run, advise, restore_backup
+from ...module_utils._etcd.members import MemberStatus
 
 FROM_MEMBER = "kube_backup_from_member"
+RECONNECT = "check what blocks TCP ports 2379 and 2380 between that host and the other etcd members and control planes"
+
+
+def cut_off(
+    reports: Iterable[Sequence[MemberStatus]], is_running: Callable[[MemberStatus], bool]
+) -> list[MemberStatus]:
+    """The voting members that run outside an existing quorum. `reports` are the member lists of the control planes.
+
+    Such a member reports that it has no leader. If none of them reaches it, only its host knows that it `is_running`.
+    """
+    voters = [[one for one in report if not one["is_learner"]] for report in reports]
+    with_quorum = next((report for report in voters if any(one["version"] and not one["error"] for one in report)), ())
+
+    def is_cut_off(member: MemberStatus) -> bool:
+        same = [
+            one for report in voters for one in report if (one["id"], one["name"]) == (member["id"], member["name"])
+        ]
+        if any(one["leader"] or not one["error"] for one in same):
+            return False
+        return any(one["version"] for one in same) or is_running(member)
+
+    return list(filter(is_cut_off, with_quorum))
 
 
 def advice(cluster_name: str, survivors: Sequence[str], unreachable: Sequence[str]) -> Advice:

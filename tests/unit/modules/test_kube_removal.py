@@ -71,3 +71,14 @@ def test_next_steps_advise_wiping_an_unreachable_host() -> None:
     found = {"w1": {"state": "complete"}, "cp3": {"state": "unknown"}}
     assert next_steps(["w1"], found) == ["remove w1 from the inventory, then run cluster.yml"]
     assert next_steps(["w1", "cp3"], found)[1].startswith("wipe cp3 ")
+
+
+def test_a_control_plane_that_was_just_cut_off_is_not_drained(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(cluster_facts, "readyz", lambda host, port: "")
+    monkeypatch.setattr(heartbeats, "expired", lambda _kubectl, names: set(names))
+    members = [MemberView(name, name, responds=name != "cp1") for name in ("cp1", "cp2", "cp3")]
+    nodes = [node(one.name, labels=ROLE) for one in members]
+    runner = FakeRunner().on("kubectl get nodes", Result(0, json.dumps({"items": nodes})))
+    found = {"cp1": {"node_name": "cp1", "node_ip": "", "state": "complete", "roles": ["control_plane"]}}
+    removal = plan(["cp1"], found, Kubectl(runner), members, "6443")["removals"]["cp1"]
+    assert [removal[step] for step in ("drain", "member", "reset", "node")] == [False, True, True, True]

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from ansible_collections.quorum.kubernetes.tests.unit.checks.cases.etcd_data import healthy, stopped
+from ansible_collections.quorum.kubernetes.tests.unit.checks.cases.etcd_data import ALL, healthy, stopped
 from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import (
     Case,
     both,
@@ -51,6 +51,28 @@ def reinstalled() -> World:
     return changed(backing_up, stopped("cp1"), reset("cp2", "cp3"), value(FROM, "cp1"), sees("w1", "cp1"))
 
 
+def partition(host: str) -> Change:
+    """This control plane and the others do not reach each other."""
+
+    def status(witness: str, name: str) -> dict[str, object]:
+        if host not in (witness, name):
+            return {"healthy": True, "error": "", "version": "3.7.0", "leader": "a1"}
+        return {"healthy": False, "error": "timed out", "version": "3.7.0" if witness == name else None, "leader": None}
+
+    def change(made: World) -> None:
+        for witness in ALL:
+            members = [
+                {**one, **status(witness, one["name"])} for one in made.facts[witness]["cluster"]["etcd"]["members"]
+            ]
+            made.facts[witness]["cluster"] = {
+                **({"api_ready": False, "nodes": []} if witness == host else made.facts[witness]["cluster"]),
+                "etcd": {"members": members, "agreement": False},
+            }
+
+    return change
+
+
+new_flag = value("kube_scheduler_extra_args", {"v": "3"})
 confirm = value("kube_confirm_lost", "cp2,cp3")
 
 WRONG = [
@@ -67,6 +89,8 @@ WRONG = [
         fix=repaired,
     ),
     Case("E1347", raise_alarms, "etcd", "restore.yml", healthy, fix=repaired),
+    Case("E1348", both(partition("cp3"), new_flag), "cp3", "quorum of cp1, cp2", healthy, fix=repaired),
+    Case("W1349", partition("cp1"), "cp1", "quorum of cp2, cp3", healthy, fix=repaired),
 ]
 
 RIGHT: dict[str, Callable[[], World]] = {"a backup from the member whose peers were reinstalled": reinstalled}
