@@ -296,10 +296,10 @@ def disagreements(cluster: ClusterView) -> list[str]:
     """The problems of the cluster, one short sentence each. Empty if all members are healthy and agree."""
     if not cluster.members:
         return [cluster.error or "no etcd member is reachable"]
-    if reason := minority_view(cluster.members):
-        return [reason]
     has_quorum = any(member.responds and not member.learner for member in cluster.members)
     reasons = [reason for member in cluster.members for reason in _member_problems(member, has_quorum)]
+    if minority := minority_view(cluster.members):
+        reasons = [minority]
     views = cluster.views
     if not views:
         return reasons

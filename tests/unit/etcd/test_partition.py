@@ -32,7 +32,7 @@ def test_the_minority_blames_nobody_and_offers_no_restore() -> None:
         assert not decision.allowed
         assert "restore" not in decision.fix
         assert "a may be cut off from b, c" in decision.reason
-    (reason,) = disagreements(view)
+    reason, _no_leader = disagreements(view)
     assert "a may be cut off from b, c" in reason
 
 

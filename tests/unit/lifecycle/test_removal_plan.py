@@ -138,7 +138,7 @@ def test_maintenance_does_not_block_a_harmless_removal(cluster, host):
 
 
 @pytest.mark.parametrize(
-    ("dead", "playbooks"), [(("cp3",), {"cluster", "remove_node"}), (("cp2", "cp3"), {"check", "restore"})]
+    ("dead", "playbooks"), [(("cp3",), {"cluster", "remove_node"}), (("cp2", "cp3"), {"check"})]
 )
 def test_a_membership_change_is_advised_only_with_quorum(dead, playbooks):
     cluster = Cluster(dead=dead)

@@ -35,7 +35,7 @@ def test_a_partition_names_the_member_that_is_cut_off(
         rc, log = run("check.yml")
         assert (rc, "gathering facts timed out" in log) == (2, False)
         if not external:  # there, cluster.yml first tries to repair the member
-            rc, log = run("cluster.yml", kube_scheduler_extra_args={"v": "5"})
+            rc, log = run("cluster.yml", kube_scheduler_extra_args=[{"name": "v", "value": "5"}])
             assert (rc, "E1348" in parse_codes(log)) == (2, True)
     finally:
         remote.output(member, rules.format("delete"))

@@ -72,7 +72,7 @@ def partition(host: str) -> Change:
     return change
 
 
-new_flag = value("kube_scheduler_extra_args", {"v": "3"})
+new_flag = value("kube_scheduler_extra_args", [{"name": "v", "value": "3"}])
 confirm = value("kube_confirm_lost", "cp2,cp3")
 
 WRONG = [
