@@ -184,10 +184,12 @@ class CallbackModule(CallbackBase):
 
     def _report_failure(self, result: CallbackTaskResult, state: str, item: str = "") -> None:
         """Show a failure immediately, and record it for the final summary."""
-        lines = text.failure_lines(result.result)
+        # The plan gives the advice for a host that the run may do without.
+        is_skipped = state == UNREACHABLE and bool(result.task.ignore_unreachable or result.result.get("code"))
+        lines = [line for line in text.failure_lines(result.result) if not (is_skipped and line == text.UNREACHABLE)]
         title = f"{text.task_title(result.task_name)}{item}"
         host = self.host_label(result)
-        if not (state == UNREACHABLE and result.task.ignore_unreachable):  # a later task judges it
+        if not is_skipped:
             self._timeline.fail(host, title, lines)
         self._print([text.labelled(f"  {state.upper()} {host}: {title}: ", lines)], COLORS[state])
         if self._display.verbosity >= 1:

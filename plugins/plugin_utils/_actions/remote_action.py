@@ -113,7 +113,7 @@ class RemoteAction(normal.ActionModule):  # type: ignore[misc]  # its base is un
             fix = "repair or replace it, then run the playbook again"
             if task_vars.get("__is_restored"):
                 fix = "repair or replace it, then run cluster.yml, which says whether the restore must be repeated"
-            raise _failure(QuorumError("E2981", f"{host} is unreachable: {str(error).strip()}", fix)) from None
+            raise _failure(QuorumError("E2981", f"{host} is unreachable: {str(error).strip().rstrip(':')}", fix)) from None
         if result.get("changed") and not self._task.check_mode:
             run_record.add(run_record.CHANGED)
         return result
@@ -130,7 +130,8 @@ class RemoteAction(normal.ActionModule):  # type: ignore[misc]  # its base is un
             result = {"failed": True, "msg": str(error)}
         if is_own_play and result.get("failed") and "module_stdout" in result:  # it returned no JSON
             reason = log_lines.exit_reason(result.get("module_stderr", "").splitlines())
-            raise AnsibleConnectionFailure(f"it cannot run {self.module}: {reason or result.get('msg')}")
+            problem = f"it cannot run {self.module} (exit status {result.get('rc')})"
+            raise AnsibleConnectionFailure(f"{problem}: {reason}" if reason else problem)
         if gathers_facts and result.get("failed"):
             raise AnsibleConnectionFailure(f"it cannot report its facts: {result.get('msg')}")
         return result

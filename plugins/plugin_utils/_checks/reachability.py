@@ -7,6 +7,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from ...module_utils._core.advice import HostAction, Route, Run, advise
+from .._inventory.model import split_list
 from .._plan import cluster
 from .context import ALL, BUILD, Context, HostRule
 from .findings import Finding
@@ -26,6 +27,8 @@ def check_missing_hosts(context: Context) -> Iterator[Finding]:
             continue  # see restore.py
         if context.operation == "backup" and host in inventory.confirmed_lost:
             continue  # see lost_quorum.py
+        if context.operation == "remove_node" and host in split_list(inventory.text("kube_remove_hosts")):
+            continue  # the removal's report says what to do with it
         if inventory.is_control_plane(host) and not exists:
             if not context.maintains:
                 lost = Route(

@@ -99,7 +99,7 @@ def failure_lines(result: Mapping[str, object]) -> list[str]:
     ]
     if SUDO_TIMEOUT.search(lines[0]):
         lines.append(SUDO_FIX)
-    elif result.get("unreachable") and not result.get("code"):
+    elif result.get("unreachable"):
         lines.append(UNREACHABLE)
     stderr = str(result.get("stderr") or result.get("module_stderr") or "").rstrip().splitlines()
     lines += [f"  {line}" for line in stderr[-STDERR_LINES:] if line.strip() and line.strip() not in "\n".join(lines)]
