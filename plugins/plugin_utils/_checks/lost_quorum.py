@@ -29,10 +29,28 @@ def has_quorum(context: Context) -> bool:
 
 def advice(context: Context) -> Advice:
     """What to do about lost quorum. Nothing if a majority is running: it may have quorum, or regain it."""
-    hosts = context.inventory.etcd_hosts or context.inventory.control_planes
-    if sum(_runs_etcd(context, host) for host in hosts) >= majority(len(hosts)):
+    if _majority_runs(context):
         return advise()
     return quorum_loss.advice(context.inventory.text("kube_cluster_name"), _survivors(context), _unreachable(context))
+
+
+def _majority_runs(context: Context) -> bool:
+    """Whether most voters of every member list run. The inventory stands in only for unreachable external etcd."""
+    reports = (facts.etcd_members for facts in context.facts.values() if facts.etcd_members)
+    lists = [[_host_of(context, one) for one in report if not one["is_learner"]] for report in reports]
+    return all(
+        sum(_runs_etcd(context, host) for host in hosts) >= majority(len(hosts))
+        for hosts in lists or [list(context.inventory.etcd_hosts)]
+    )
+
+
+def _host_of(context: Context, member: MemberStatus) -> str:
+    inventory = context.inventory
+    for host in inventory.etcd_hosts or inventory.control_planes:
+        urls = set(map(etcd_peer_url, context.addresses(host)))
+        if member["name"] in (host, inventory.node_name(host)) or urls.intersection(member["peer_urls"]):
+            return host
+    return member["name"]
 
 
 def _runs_etcd(context: Context, host: str) -> bool:
@@ -108,17 +126,10 @@ def check_corruption_is_repairable(context: Context) -> Iterator[Finding]:
 def check_cut_off_members(context: Context) -> Iterator[Finding]:
     """Name the members that run outside the quorum, and stop a change that could only wait for them."""
     inventory = context.inventory
-
-    def host_of(member: MemberStatus) -> str:
-        for host in inventory.etcd_hosts or inventory.control_planes:
-            urls = set(map(etcd_peer_url, context.addresses(host)))
-            if member["name"] in (host, inventory.node_name(host)) or urls.intersection(member["peer_urls"]):
-                return host
-        return member["name"]
-
     reports = [facts.etcd_members for facts in context.facts.values()]
     others = sorted({one["name"] for report in reports for one in report if not (one["error"] or one["is_learner"])})
-    for host in map(host_of, quorum_loss.cut_off(reports, lambda one: _runs_etcd(context, host_of(one)))):
+    for member in quorum_loss.cut_off(reports, lambda one: _runs_etcd(context, _host_of(context, one))):
+        host = _host_of(context, member)
         problem, fix = f"is running, but cut off from the quorum of {', '.join(others)}", quorum_loss.RECONNECT
         if inventory.is_control_plane(host) and context.playbook != "remove_node":
             fix += f"; or {Run('remove_node', {'kube_remove_hosts': host})}"

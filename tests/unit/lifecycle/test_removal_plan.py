@@ -137,9 +137,7 @@ def test_maintenance_does_not_block_a_harmless_removal(cluster, host):
     assert cluster.plan(host, in_maintenance=["cp2"]) == cluster.plan(host)
 
 
-@pytest.mark.parametrize(
-    ("dead", "playbooks"), [(("cp3",), {"cluster", "remove_node"}), (("cp2", "cp3"), {"check"})]
-)
+@pytest.mark.parametrize(("dead", "playbooks"), [(("cp3",), {"cluster", "remove_node"}), (("cp2", "cp3"), {"check"})])
 def test_a_membership_change_is_advised_only_with_quorum(dead, playbooks):
     cluster = Cluster(dead=dead)
     with pytest.raises(QuorumError, match="E1003") as refusal:
