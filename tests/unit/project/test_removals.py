@@ -249,7 +249,7 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
         "module_utils/_network/ufw.py Ufw.delete: delete",
     ),
     "The keys of a cluster that is lost, to where the backup found them.": (
-        "module_utils/_backup/sealed.py _write: open, os.chmod, os.chown",
+        "module_utils/_backup/sealed.py _write: os.chmod, os.chown",
     ),
     "The cluster's own PKI. A CA is installed only where there is none, and a restore saves the keys it replaces.": (
         "module_utils/_pki/authority.py install: os.chmod",
