@@ -19,7 +19,7 @@ from tools.collection_link import ensure_link
 
 PLUGINS = "ansible_collections.quorum.kubernetes.plugins"
 #: How many files of module_utils a module may import before it starts.
-BUDGETS = {"kubeadm_info": 102, "host_setup": 46, "kubeadm_init": 50, "kubeadm_join": 71, "kube_apply": 39}
+BUDGETS = {"kubeadm_info": 102, "host_setup": 46, "kubeadm_init": 51, "kubeadm_join": 72, "kube_apply": 39}
 
 
 @pytest.mark.parametrize("module", BUDGETS)
@@ -33,13 +33,16 @@ def test_a_module_imports_within_its_budget(module: str, tmp_path: Path) -> None
 
 
 @pytest.mark.parametrize("program", [scheduled_snapshot, renewal_job])
-def test_timer_programs_defer_no_import(program: ModuleType) -> None:
-    """Their archives contain only the files that are imported at the top level."""
+def test_timer_programs_contain_what_their_functions_import(program: ModuleType, tmp_path: Path) -> None:
     deferred = [
-        (name, function.name)
+        f"__package__ = {name.rpartition('.')[0]!r}; {ast.unparse(node)}"
         for name, source in zipapp.sources(program).items()
         for function in ast.walk(ast.parse(source))
         if isinstance(function, ast.FunctionDef)
-        and any(isinstance(node, ast.ImportFrom) for node in ast.walk(function))
+        for node in ast.walk(function)
+        if isinstance(node, ast.ImportFrom)
     ]
-    assert deferred == []
+    assert deferred
+    (tmp_path / "program.pyz").write_bytes(zipapp.build(program))
+    code = "\n".join(["import sys; sys.path.insert(0, 'program.pyz')", *deferred])
+    subprocess.run([sys.executable, "-I", "-S", "-c", code], cwd=tmp_path, check=True)

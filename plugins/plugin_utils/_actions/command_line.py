@@ -1,0 +1,49 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Checks --tags, --skip-tags and --start-at-task while the playbook is parsed, because they can skip any task."""
+
+from __future__ import annotations
+
+import sys
+from pathlib import Path
+
+from ansible import constants, context
+from ansible.parsing.dataloader import DataLoader
+from ansible.utils.display import Display
+
+from ...module_utils._core.errors import QuorumError
+from .._checks import options
+from .run_record import PLAYBOOKS
+
+_COLLECTION = "quorum.kubernetes."
+_DRY_OPTIONS = ("syntax", "listhosts", "listtasks", "listtags")
+
+
+def require_supported(loader: DataLoader) -> None:
+    """Exit with one line. If the run has other plays too, the options may be meant for those."""
+    given = context.CLIARGS
+    if len(given.get("args") or ()) != 1 or any(given.get(name) for name in _DRY_OPTIONS):
+        return
+    try:
+        if name := _own_name(given["args"][0]) or _own_name(_only_import(given["args"][0], loader)):
+            options.check_selection(name, given["tags"], given["skip_tags"], given["start_at_task"])
+    except QuorumError as error:
+        Display().display(str(error), color=constants.COLOR_ERROR, stderr=True)
+        sys.exit(2)
+
+
+def _own_name(playbook: str) -> str:
+    """The name of one of the collection's playbooks, "" for any other."""
+    if playbook.startswith(_COLLECTION):
+        return playbook.removeprefix(_COLLECTION).removesuffix(".yml")
+    path = Path(playbook).resolve()
+    return path.stem if path.parent == PLAYBOOKS else ""
+
+
+def _only_import(playbook: str, loader: DataLoader) -> str:
+    """What a playbook imports if it does nothing else and adds no tags, as in AWX. Otherwise ""."""
+    path = Path(playbook).absolute()
+    match loader.load_from_file(str(path), cache="none") if path.is_file() else None:
+        case [{"import_playbook": name} | {"ansible.builtin.import_playbook": name} as entry] if "tags" not in entry:
+            return str(name)
+    return ""
