@@ -16,7 +16,7 @@ export PATH := $(CURDIR)/.venv/bin:$(PATH)
 GATES := .venv/bin/python -m tools.gates
 LAB := .venv/bin/python -m lab
 
-.PHONY: help venv lab lab-down test test-clusters test-chaos test-conformance test-long test-newest test-unit test-resume-all test-vm upstream native lint sanity bench bench-upgrade bench-validator bench-scale bench-backup bench-large docs site lock release clean
+.PHONY: help venv lab lab-down test test-clusters test-chaos test-conformance test-faults test-long test-newest test-unit test-resume-all test-vm upstream native lint sanity bench bench-upgrade bench-validator bench-scale bench-backup bench-large docs site lock release clean
 
 help:  ## List these commands
 	@sed -n 's/^\([a-z-]*\):.*##  *\(.*\)/\1|\2/p' $(MAKEFILE_LIST) | while IFS='|' read -r name text; do \
@@ -46,6 +46,9 @@ test-long: venv  ## Run the long scenarios: recovery, upgrades, interrupted runs
 
 test-conformance: venv  ## Run Kubernetes' conformance tests and kubeadm's e2e tests on a hardened HA cluster
 	@$(GATES) conformance
+
+test-faults: venv  ## Inject a fault at every module call of every playbook, on simulated hosts
+	@$(GATES) faults
 
 test-unit: venv  ## Run the unit tests
 	@$(GATES) unit

@@ -18,13 +18,16 @@ from importlib.machinery import SourceFileLoader
 from types import SimpleNamespace
 
 from ansible import cli
+from ansible._internal._datatag._tags import Origin
 from ansible._internal._task import TaskContext
 from ansible._internal._templating._engine import TemplateEngine
 from ansible.cli.playbook import PlaybookCLI
 from ansible.executor import task_queue_manager
 from ansible.executor.task_executor import TaskExecutor
 from ansible.executor.task_result import _RawTaskResult
+from ansible.module_utils._internal._datatag import _AnsibleTaggedStr
 from ansible.parsing.vault import VaultSecretsContext
+from ansible.playbook.role import Role
 from ansible.plugins import strategy
 from ansible.utils.collection_loader._collection_finder import _AnsibleCollectionLoader
 from ansible.utils.context_objects import GlobalCLIArgs
@@ -78,16 +81,22 @@ def _detached(parent):
     return made
 
 
-def _cached(compile_source: Callable) -> Callable:
-    compiled = {}
+def _cache(owner: type, method: str, key_of: Callable) -> None:
+    """Calls with the same key share their result, unless the key is false."""
+    compute, results = getattr(owner, method), {}
 
-    def lookup(engine, source, options):
-        key = source, options.escape_backslashes, options.overrides
-        if key not in compiled:
-            compiled[key] = compile_source(engine, source, options)
-        return compiled[key]
+    def lookup(*arguments, **more):
+        key = key_of(*arguments, **more)
+        if not key or key not in results:
+            results[key] = compute(*arguments, **more)
+        return results[key]
 
-    return lookup
+    setattr(owner, method, lookup)
+
+
+def _role_file(role: Role, subdir: str, main: str | None = None, **_) -> object:
+    is_read_only = subdir in ("defaults", "vars") or main == "argument_specs"
+    return is_read_only and (role._role_path, subdir, main)
 
 
 def _bytecode(loader, name: str):
@@ -101,8 +110,13 @@ def install() -> None:
     task_queue_manager.FinalQueue = _Queue
     strategy.WorkerProcess = _Worker
     strategy.threading = SimpleNamespace(**{**vars(threading), "Thread": _ResultsThread})
-    TemplateEngine._compile_template = _cached(TemplateEngine._compile_template)
-    TemplateEngine._compile_expression = _cached(TemplateEngine._compile_expression)
+    # These only save time.
+    for method in ("_compile_template", "_compile_expression"):
+        _cache(
+            TemplateEngine, method, lambda _, source, options: (source, options.escape_backslashes, options.overrides)
+        )
+    _cache(Role, "_load_role_yaml", _role_file)
+    _AnsibleTaggedStr.__deepcopy__ = Origin.__deepcopy__ = lambda immutable, _: immutable
     _AnsibleCollectionLoader.get_code = _bytecode
     cli.init_plugin_loader()
     cli.init_plugin_loader = lambda *_: None

@@ -14,9 +14,11 @@ from tests.support.faults.operations import Operation
 #: host cannot run any module, or it hangs.
 DIES, DROPS, FAILS, CRASHES, HANGS = "dies", "drops", "fails", "crashes", "hangs"
 
+_ON_NAMED_HOSTS = ("maintenance", "remove_node")  # other hosts are no part of what was asked for
+
 # A call that matches neither pattern counts as a change, so a new module is covered without an entry.
 _READS = re.compile(
-    r"\w+_(info|plan)|kube_(health|removal|lock.*)|sealed_files|slurp|stat|find|restore_keys"
+    r"\w+_(info|plan)|kube_(health|removal|lock.*)|sealed_files|setup|slurp|stat|find|restore_keys"
     r"|kube_rotation\.(inspect|export)|kubeadm_certs\.reported|kube_drain\.recovered"
 )
 _UNDOES = re.compile(
@@ -164,7 +166,7 @@ def _finished_or_refused(operation: Operation, reference: Run, run: Run) -> Iter
             yield f"change in a preview: {run.changes[0]}"
     elif run.status in (0, 4) and not is_done:
         yield f"status {run.status} although not done: no {operation.goal}"
-    elif run.status == 0 and skipped:
+    elif run.status == 0 and skipped and operation.playbook not in _ON_NAMED_HOSTS:
         yield f"status 0 without a host: {', '.join(sorted(skipped))}"
     elif run.status == 4 and not faulty:
         yield "status 4 although all hosts are reachable"

@@ -12,9 +12,9 @@ import json
 import multiprocessing
 import os
 import signal
-import sys
 import traceback
 from collections.abc import Callable, Iterator
+from dataclasses import replace
 from pathlib import Path
 from types import SimpleNamespace
 
@@ -38,6 +38,7 @@ _SETTINGS = {
     "kube_backup_passphrase": "correct-horse-battery",
 }
 _TRUNK = "trunk"  # the run that the others are forked from
+_LONG_REMAINDER = 20  # module calls
 _SAME_KIND = {"cp3": "cp2", "etcd3": "etcd2"}  # the first host is the delegate, and w2 is the last batch
 
 
@@ -62,18 +63,16 @@ class Search:
 
     def explore(self) -> None:
         self._reset()
-        gc.freeze()
+        gc.disable()  # it would copy all memory in each fork
         for case, flags, excluded in self._flags():
             if self._fork(case):
                 self.run.has_flags, self.run.excluded = True, excluded
                 if case == "strategy=free":  # Ansible has read its settings on import
                     os.environ["ANSIBLE_STRATEGY"] = constants.DEFAULT_STRATEGY = "free"
                     Play.fattributes["strategy"].default = "free"
-                self._play(*flags)
-                self._finish()
+                self._finish(lambda flags=flags: self._play(*flags))
         if self._fork(_TRUNK, is_needed=True):
-            self._play()
-            self._finish()
+            self._finish(self._play)
 
     def _reset(self) -> None:
         self.hosts = (KubesprayHosts if self.operation.state == "kubespray" else Hosts)(self.operation, self.layout)
@@ -100,9 +99,10 @@ class Search:
             self.run.status = inline.ansible_playbook("-i", "hosts.yml", "-e", extra, playbook, *flags)
         self.run.output = output.getvalue()
 
-    def _finish(self) -> None:
+    def _finish(self, play: Callable[[], None] = lambda: None) -> None:
         """Every forked process ends here."""
         try:
+            play()
             with contextlib.redirect_stderr(io.StringIO()):
                 atexit._run_exitfuncs()
             if self.run.case != _TRUNK:
@@ -126,9 +126,9 @@ class Search:
 
     def _before_first_play(self) -> None:
         """Fork the cases that can share the loaded playbook."""
-        first_tasks = dict(reversed(self.reference.tasks)).values()
-        names = {*first_tasks, *(call.task for call in self.reference.changes)}
-        for name in sorted(names if self.operation.goal else self.task_names):
+        names = {*dict(reversed(self.reference.tasks)).values()}  # the first task of each play
+        names |= {call.task for call in self.reference.calls if call.action == self.operation.goal}
+        for name in sorted(names & self.task_names if self.operation.goal else self.task_names):
             if self._fork(f"start-at-task={name}"):
                 context.CLIARGS, self.run.has_flags = CLIArgs({**context.CLIARGS, "start_at_task": name}), True
                 return
@@ -146,7 +146,7 @@ class Search:
         if not (self.reference and self.operation.goal) or self.is_in_keeper:
             return ""
         if run.case == _TRUNK and call.point:
-            for fault in (DIES, DROPS, FAILS, HANGS, *([CRASHES] if call.gathers else [])):
+            for fault in self._faults_of(call):
                 if self._fork(f"{fault}={call.point}"):
                     if fault not in (DROPS, FAILS):
                         run.broken[call.host] = fault
@@ -156,6 +156,14 @@ class Search:
             if goals and goals[0] is call and self._fork(f"{run.case}+{FAILS}"):
                 return FAILS
         return ""
+
+    def _faults_of(self, call: Call) -> list[str]:
+        """A tolerated fault costs the whole remainder. Where that is long, the calls take turns with those faults."""
+        faults = [DIES, DROPS, FAILS, HANGS, *([CRASHES] if call.gathers else [])]
+        tolerated = [fault for fault in faults if replace(call, fault=fault).is_tolerated]
+        if len(self.reference.calls) - len(self.run.calls) < _LONG_REMAINDER or self.operation.expendable:
+            return faults
+        return [one for one in faults if one not in tolerated or one == tolerated[len(self.points) % len(tolerated)]]
 
     def _record(self, task, module: str, arguments: dict, owner: str) -> Call:
         verbs = [arguments[key] for key in ("step", "state") if isinstance(arguments.get(key), str)]
@@ -189,7 +197,8 @@ class Search:
         task = action._task
         if task.delegate_to == "localhost":
             return {"changed": False}
-        module, arguments = (module_name or task.action).rpartition(".")[2], dict(module_args or task.args)
+        module = (module_name or task.action).rpartition(".")[2].removeprefix("builtin_")
+        arguments = dict(module_args or task.args)
         call = self._record(task, module, arguments, task_vars["inventory_hostname"])
         call.fault = self._fault(call)
         if call.has_run:
@@ -204,7 +213,8 @@ class Search:
             failure = {"rc": 1, "stdout": "", "stderr": "OSError: Read-only file system"}
             return action._parse_returned_data(failure, "legacy")
         if call.fault == HANGS and not self.is_in_keeper:  # a keeper kills its calls
-            _expire()
+            if callable(expire := signal.getsignal(signal.SIGALRM)):  # a deadline, or the keyword `timeout`
+                expire(signal.SIGALRM, None)
             call.has_deadline = False
         raise AnsibleConnectionFailure("Failed to connect to the host via ssh: Connection closed")
 
@@ -246,15 +256,7 @@ class Search:
         lock_keepers.Keepers.stop = lambda _: self._stop_keepers()
         forks.mute = slow_tasks._printing = lambda *_: contextlib.nullcontext()
         multiprocessing.parent_process = lambda: main_process
-
-
-def _expire() -> None:
-    """Raise what the call's deadline would raise. Return if it has none."""
-    deadline = sys.modules.get(f"{forks.__package__}.deadline")  # older checkouts lack it
-    if deadline and deadline.is_armed():
-        raise deadline.Expired
-    if signal.getitimer(signal.ITIMER_REAL)[0]:  # such as the keyword `timeout`
-        signal.raise_signal(signal.SIGALRM)
+        signal.alarm = signal.setitimer = lambda *_: 0  # no deadline passes while a call waits for its forks
 
 
 def _with_parents(task) -> Iterator:
