@@ -81,7 +81,7 @@ def _search(options: argparse.Namespace, scratch: Path) -> int:
     name, layout = options.scenario.split("/")
     search = Search(OPERATIONS[name], layout, is_wanted, report)
     search.record()
-    if options.cases != ["none"] and "F" not in (scratch / "verdicts").read_text():
+    if options.cases != ["none"] and (search.reference.status == 0 or not search.operation.goal):
         search.explore()
     verdicts = (scratch / "verdicts").read_text()
     seconds = sum(os.times()[:4])

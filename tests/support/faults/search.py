@@ -234,7 +234,7 @@ class Search:
             if self.run.case == _TRUNK:
                 self._before_first_play()
         elif event == "v2_playbook_on_play_start":
-            self.batch, self.play = self.batch + 1, subject.name
+            self.batch, self.play = self.batch + 1, subject._uuid
         elif event == "v2_playbook_on_task_start" and not subject.action.endswith("validate_argument_spec"):
             self.run.tasks.append((self.batch, subject.name))
 
