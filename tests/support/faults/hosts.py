@@ -88,6 +88,8 @@ class Hosts:
 
     def _check_info(self, host, _arguments):
         found = health.facts(host) | {"started": time.time(), "epoch": time.time(), "certificates": []}
+        if host.startswith("etcd"):
+            found["services"] = {"etcd": health.service()}
         if "cluster" in found:
             found["cluster"]["objects"]["nodes"] = [health.node(name) for name in sorted(self.cluster.data.nodes)]
             found["cluster"]["etcd"]["members"] = [health.member(name) for name in sorted(self.cluster.members)]

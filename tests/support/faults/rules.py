@@ -158,7 +158,7 @@ def _finished_or_refused(operation: Operation, reference: Run, run: Run) -> Iter
         return {call.owner for call in one.calls if call.action == operation.goal and not (call.fault or call.is_check)}
 
     faulty = {call.host for call in run.faults}
-    skipped = {call.host for call in run.faults if call.gathers} - {*operation.expendable}
+    skipped = {call.host for call in run.faults if call.gathers} - {*operation.expendable} - reached(run)
     remaining = reached(reference) - reached(run) - skipped - run.excluded
     is_done = bool(reached(reference)) and not remaining if operation.is_per_host else bool(reached(run))
     if run.case in ("tags=plan", "tags=inventory", "tags=list"):  # these ask for a report instead
