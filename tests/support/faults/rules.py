@@ -145,7 +145,12 @@ def _stopped(run: Run, fatal: Call) -> Iterator[str]:
         are_workers = call.owner != fatal.owner and call.owner[0] == fatal.owner[0] == "w"
         return fatal.fault == FAILS and are_workers and call.batch == fatal.batch
 
-    if later := [call for call in run.changes if call.step > fatal.step and not (call.undoes or finishes_batch(call))]:
+    def ends_rollback(call: Call) -> bool:
+        restored = {one.host for one in run.changes if one.action == "kubelet_checkpoint.restored"}
+        return call.action == "kubelet_checkpoint.absent" and call.host in restored
+
+    after = (call for call in run.changes if call.step > fatal.step)
+    if later := [call for call in after if not (call.undoes or ends_rollback(call) or finishes_batch(call))]:
         yield f"change after a fault: {later[0]} and {len(later) - 1} more, after {fatal}"
     if run.status != 2:
         yield f"status {run.status} after a fault: {fatal}"
