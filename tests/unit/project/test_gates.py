@@ -151,6 +151,7 @@ def test_long_and_optional_gates_run_only_when_named() -> None:
         "control-plane",
         "controller",
         "dnf",
+        "faults",
         "lab-disk",
         "newest",
         "python39",
