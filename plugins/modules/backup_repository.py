@@ -35,6 +35,12 @@ options:
     description: The backup to select, either V(latest) or a unique prefix of its ID.
     type: str
     default: ""
+  related_ca_hashes:
+    description: Hashes of the cluster's current and retired CAs. V(latest) needs them if clusters share a name.
+    type: list
+    elements: str
+    default: []
+    version_added: 1.1.0
   dest:
     description: File to which the selected backup is downloaded. Its directory must exist.
     type: path
@@ -78,7 +84,7 @@ import time
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils._backup import backup_file, remote_backups, restic
+from ..module_utils._backup import backup_file, backups, remote_backups, restic
 from ..module_utils._core.errors import QuorumError
 from ..module_utils._core.module import Result, finish, require
 from ..module_utils._core.runner import Runner, SubprocessRunner
@@ -104,7 +110,7 @@ def upload(client: restic.Restic, path: str, cluster: str, passphrase: str) -> l
             error.code, f"{path} was saved locally, but was not uploaded: {error.problem}", error.fix
         ) from error
     try:
-        remote_backups.apply_retention(client, cluster)
+        remote_backups.apply_retention(client, cluster, backups.related_hashes(backup.secrets))
     except QuorumError as error:
         return [str(error)]
     return []
@@ -121,7 +127,7 @@ def run(module: AnsibleModule, runner: Runner) -> Result:
     available = remote_backups.entries(client, cluster)
     if not params["id"]:
         return {"changed": False, "backups": [entry.describe(time.time()) for entry in available]}
-    selected = remote_backups.select(available, params["id"])
+    selected = remote_backups.select(available, params["id"], params.get("related_ca_hashes", ()))
     if params["dest"] and not module.check_mode:
         if not os.path.isdir(os.path.dirname(os.path.abspath(params["dest"]))):
             raise QuorumError(
@@ -139,6 +145,7 @@ def main() -> None:
             "upload": {"type": "path", "default": ""},
             "passphrase": {"type": "str", "default": "", "no_log": True},
             "id": {"type": "str", "default": ""},
+            "related_ca_hashes": {"type": "list", "elements": "str", "default": []},
             "dest": {"type": "path", "default": ""},
         },
         supports_check_mode=True,

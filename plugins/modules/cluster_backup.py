@@ -100,6 +100,7 @@ from ..module_utils._distro import kubespray
 from ..module_utils._etcd import options as etcd_options
 from ..module_utils._etcd import snapshots
 from ..module_utils._kubeadm import cluster_facts
+from ..module_utils._pki import authorities
 
 REQUEST_SECONDS = 30
 LEGACY_SCRATCH_PREFIX = ".backup-"
@@ -143,7 +144,10 @@ def run(module: AnsibleModule, runner: Runner) -> Result:
         secrets, warnings = backup_secrets.pack(encryption_path, params["more_secrets"])
         backup = backup_file.Backup(manifest, database, secrets, cluster_facts.stored_configuration(kubectl))
         manifest = backup_file.write(runner, backup, path, params["passphrase"])
-    removed = backups.prune(directory, cluster, params["keep"])
+    own = backups.own_files(
+        directory, authorities.state(Disk()), lambda text: sealed.unseal(runner, text, params["passphrase"])
+    )
+    removed = backups.prune(directory, cluster, params["keep"], among=own)
     return {"changed": True, "path": path, "manifest": manifest, "removed": removed, "warnings": warnings}
 
 

@@ -48,6 +48,7 @@ def write(runner: Runner, backup: Backup, path: str, passphrase: str, file_forma
             snapshots.save(iter([backup.configuration.encode()]), parts[CONFIGURATION])
         digests = {name: sha256_of(parts[name]) for name in (ENCRYPTED_SNAPSHOT, CONFIGURATION) if name in parts}
         manifest: backups.Manifest = {**backup.manifest, "format": file_format, "files": digests}
+        manifest["cas"] = backups.related_hashes(backup.secrets)
         text = json.dumps(manifest, indent=2, sort_keys=True) + "\n"
         secrets = sealed.with_texts(backup.secrets, {MANIFEST: text, CONFIGURATION: backup.configuration})
         for name, content in ((MANIFEST, text), (SEALED, sealed.seal(runner, secrets, passphrase))):

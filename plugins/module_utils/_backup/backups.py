@@ -16,14 +16,14 @@ import shutil
 import tarfile
 import tempfile
 import time
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from typing import TypedDict
 
 from .._core import paths
-from .._core.disk import private_opener
+from .._core.disk import Disk, private_opener
 from .._core.errors import QuorumError
 from .._etcd.snapshots import SnapshotInfo
-from .._pki import x509
+from .._pki import authorities, x509
 from . import sealed
 
 FORMAT_1 = "quorum.kubernetes backup 1"
@@ -60,7 +60,7 @@ SNAPSHOT_NAME = re.compile(r"^(?P<cluster>.+)-\d{8}T\d{6}Z-.+\.snapshot\.tar$")
 class Manifest(TypedDict, total=False):
     """The content of manifest.json. ``etcd_ca`` is set only in snapshot files.
 
-    ``versions``, ``files`` and ``encryption_config`` are set only in backups.
+    ``cas`` (see `related_hashes`), ``versions``, ``files`` and ``encryption_config`` are set only in backups.
     """
 
     format: str
@@ -68,6 +68,7 @@ class Manifest(TypedDict, total=False):
     created: str
     snapshot: SnapshotInfo
     etcd_ca: str
+    cas: list[str]
     versions: dict[str, str]
     files: dict[str, str]
     encryption_config: str
@@ -93,12 +94,44 @@ def oldest_first(names: Sequence[str], cluster: str, pattern: re.Pattern[str]) -
     return sorted(name for name in names for match in [pattern.match(name)] if match and match["cluster"] == cluster)
 
 
-def prune(directory: str, cluster: str, keep: int, pattern: re.Pattern[str] = BACKUP_NAME) -> list[str]:
-    """Delete the files that `outdated` selects, and return their names."""
-    names = outdated(os.listdir(directory), cluster, keep, pattern)
+def prune(
+    directory: str, cluster: str, keep: int, pattern: re.Pattern[str] = BACKUP_NAME, *, among: Sequence[str]
+) -> list[str]:
+    """Delete the files that `outdated` selects among the `own_files`, and return their names."""
+    names = outdated(among, cluster, keep, pattern)
     for name in names:
         os.unlink(os.path.join(directory, name))
     return names
+
+
+def own_files(directory: str, own: authorities.State, unseal: Callable[[str], bytes] | None = None) -> list[str]:
+    """The archives in a directory, except those of a cluster with other CAs. Cluster names are often not unique.
+
+    An older backup has its CA only in the encrypted part, for which `unseal` is needed.
+    """
+    names = (name for name in Disk().names(directory) if name.endswith(".tar"))
+    return [name for name in names if not _is_foreign(os.path.join(directory, name), own, unseal)]
+
+
+def _is_foreign(path: str, own: authorities.State, unseal: Callable[[str], bytes] | None) -> bool:
+    try:
+        manifest: Manifest = json.loads(_archived_text(path, MANIFEST))
+        if "etcd_ca" in manifest:
+            return bool(own.etcd) and manifest["etcd_ca"] not in (*own.etcd, *own.related)
+        if "ca" not in own.hashes:
+            return False
+        cas = manifest.get("cas") or (related_hashes(unseal(_archived_text(path, SEALED))) if unseal else own.related)
+    except (QuorumError, OSError):  # another passphrase or owner, so it may well be another cluster's
+        return True
+    except (tarfile.TarError, EOFError, AttributeError, KeyError, TypeError, ValueError):  # no cluster can restore it
+        return False
+    return set(cas).isdisjoint(own.related)
+
+
+def _archived_text(path: str, name: str) -> str:
+    with tarfile.open(path, mode="r:") as archive:
+        file = archive.extractfile(name)
+        return file.read().decode() if file else ""
 
 
 def is_in_pki(path: str) -> bool:

@@ -16,6 +16,7 @@ from .._core.disk import Disk
 from .._core.errors import QuorumError
 from .._etcd import data_directory, data_guard, survivor
 from .._kubeadm import pod_manifest
+from .._pki import authorities
 from . import backups, snapshot_content
 
 _KUBEADM_CONFIG = b"/registry/configmaps/kube-system/kubeadm-config"
@@ -53,7 +54,9 @@ def revisions(disk: Disk, name: str, cluster: str, directory: str) -> dict[str, 
     found = {}
     with contextlib.suppress(QuorumError, *snapshot_content.READ_ERRORS):
         found[f"the etcd member {name}"] = snapshot_content.revision(locate(disk, name).database)
-    for path in (os.path.join(directory, file) for file in disk.names(directory) if file.endswith(".tar")):
+    for path in (
+        os.path.join(directory, file) for file in backups.own_files(disk.path(directory), authorities.state(disk))
+    ):
         with contextlib.suppress(QuorumError, OSError, ValueError, KeyError, tarfile.TarError):
             found[f"{path} on {name}"] = _archived_revision(disk.path(path), cluster)
     return found

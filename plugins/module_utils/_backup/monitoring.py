@@ -15,6 +15,7 @@ from .._core.disk import Disk
 from .._core.errors import QuorumError
 from .._core.runner import Runner
 from .._host import services, web
+from .._pki import authorities
 from . import backups, remote_backups, restic
 
 UNIT = "quorum-etcd-snapshot"
@@ -59,7 +60,8 @@ def newest_backup(disk: Disk, directory: str) -> BackupStatus:
 
     It was verified when it was created, so this only checks that it is still complete.
     """
-    backup_paths = [f"{directory}/{name}" for name in disk.names(directory) if backups.BACKUP_NAME.match(name)]
+    own = backups.own_files(disk.path(directory), authorities.state(disk))
+    backup_paths = [f"{directory}/{name}" for name in own if backups.BACKUP_NAME.match(name)]
     path = max(backup_paths, key=disk.modified, default="")
     if not path:
         return {}
@@ -83,6 +85,8 @@ def newest_upload(runner: Runner, disk: Disk, repository: str, cluster: str, tim
         entries = remote_backups.entries(client, cluster, timeout)
     except QuorumError as error:
         return {"last": 0.0, "error": error.problem}
+    if cas := authorities.state(disk).related:
+        entries = sorted([*remote_backups.with_ca(entries, cas), *(one for one in entries if not one.ca)])
     return {"last": entries[-1].created if entries else 0.0, "error": ""}
 
 

@@ -42,10 +42,12 @@ class Entry(NamedTuple):
     kind: str
     host: str
     path: str
+    ca: str = ""  # see `_ca_tag`
 
     def describe(self, now: float) -> str:
         created = time.strftime("%Y-%m-%d %H:%M:%S UTC", time.gmtime(self.created))
-        return f"{self.id[:8]}  {created}  {(now - self.created) / 3600:.1f} h old  {self.kind} from {self.host}"
+        age = f"{(now - self.created) / 3600:.1f} h old"
+        return f"{self.id[:8]}  {created}  {age}  {self.kind} from {self.host}  {self.ca}".rstrip()
 
 
 def upload(client: Restic, backup: backup_file.Backup, kind: str) -> None:
@@ -56,15 +58,17 @@ def upload(client: Restic, backup: backup_file.Backup, kind: str) -> None:
     client.write(["backup", "--force", f"--tag={_tags(cluster)},{kind},{_ca_tag(client, backup)}", path], "E2368")
 
 
-def apply_retention(client: Restic, cluster: str) -> bool:
+def apply_retention(client: Restic, cluster: str, cas: Sequence[str]) -> bool:
     """Delete this cluster's backups that the retention policy does not keep. False if the repository is in use.
 
+    `cas` are the hashes of its CAs: another cluster of the same name may have another policy.
     Pruning needs an exclusive lock. A host that is still uploading applies the same policy when it has finished.
     """
     policy = client.repository.retention_flags()
-    arguments = ["forget", "--prune", f"--tag={_tags(cluster)}", "--group-by=tags", *policy]
+    own = [f"--tag={_tags(cluster)},{_tag_of(one)}" for one in cas]
+    arguments = ["forget", "--prune", *own, "--group-by=tags", *policy]
     fix = "the upload succeeded; if the server is append-only, set kube_backup_repository_keep to {}"
-    return not policy or client.write_unless_locked(arguments, "E2369", fix)
+    return not (policy and own) or client.write_unless_locked(arguments, "E2369", fix)
 
 
 def entries(client: Restic, cluster: str, timeout: float = restic.QUERY_SECONDS) -> list[Entry]:
@@ -74,12 +78,26 @@ def entries(client: Restic, cluster: str, timeout: float = restic.QUERY_SECONDS)
         if match := _CREATED.search(one["paths"][0]):
             created = calendar.timegm(time.strptime(match[1], "%Y%m%dT%H%M%SZ"))
             kind = SCHEDULED if SCHEDULED in one["tags"] else MANUAL
-            found.append(Entry(created, one["id"], kind, one.get("hostname", ""), one["paths"][0]))
+            ca = next((tag for tag in one["tags"] if tag.startswith("ca=")), "")
+            found.append(Entry(created, one["id"], kind, one.get("hostname", ""), one["paths"][0], ca))
     return sorted(found)
 
 
-def select(available: Sequence[Entry], wanted: str) -> Entry:
-    """The newest backup, or the only one whose ID starts with `wanted`."""
+def with_ca(available: Sequence[Entry], cas: Sequence[str]) -> list[Entry]:
+    """The backups of the cluster that has used these CAs."""
+    return [one for one in available if one.ca in map(_tag_of, cas)]
+
+
+def select(available: Sequence[Entry], wanted: str, cas: Sequence[str] = ()) -> Entry:
+    """The newest backup of the cluster with these CAs, or the only one whose ID starts with `wanted`.
+
+    The hosts may be new, or not know the CA in the tag. cluster_restore then compares all CAs in the backup.
+    """
+    if wanted == LATEST and (own := with_ca(available, cas)):
+        return own[-1]
+    if wanted == LATEST and len({one.ca for one in available}) > 1:
+        problem = "several clusters of this name have backups in the repository, and no host has one of their CAs"
+        raise QuorumError("E2370", problem, "run restore.yml --tags list, and choose an ID")
     matching = available[-1:] if wanted == LATEST else [one for one in available if one.id.startswith(wanted)]
     if not available:
         fix = "check kube_cluster_name and kube_backup_repository"
@@ -103,13 +121,17 @@ def _ca_tag(client: Restic, backup: backup_file.Backup) -> str:
     A cluster keeps its tag after a CA rotation. Otherwise the backups with its old keys would never expire.
     """
     current = x509.ca_cert_hash(sealed.read_text(backup.secrets, backups.CA_CERTIFICATE))
-    own = {f"ca={one[-12:]}" for one in backups.related_hashes(backup.secrets)}
+    own = {_tag_of(one) for one in backups.related_hashes(backup.secrets)}
     existing = _snapshots(client, backup.manifest["cluster"], restic.TRANSFER_SECONDS) if len(own) > 1 else []
-    return next((tag for one in existing for tag in one["tags"] if tag in own), f"ca={current[-12:]}")
+    return next((tag for one in existing for tag in one["tags"] if tag in own), _tag_of(current))
 
 
 def _snapshots(client: Restic, cluster: str, timeout: float) -> list[_Snapshot]:
     return json.loads(client.read(["snapshots", "--json", f"--tag={_tags(cluster)}"], timeout)) or []
+
+
+def _tag_of(ca_hash: str) -> str:
+    return f"ca={ca_hash[-12:]}"
 
 
 def _tags(cluster: str) -> str:

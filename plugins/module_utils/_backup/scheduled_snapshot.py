@@ -45,9 +45,10 @@ def run(arguments: Sequence[str], runner: Runner) -> Iterator[str]:
     yield from (f"removed {name}" for name in snapshot_job.prune(job))
     if options.repository:
         client = Restic(runner, Repository.from_json(Disk().read(options.repository)))
-        yield from _upload(client, job, path, Disk().read(options.etcd_ca) if options.etcd_ca else "")
+        cas, warnings = _upload(client, job, path, Disk().read(options.etcd_ca) if options.etcd_ca else "")
+        yield from warnings
         yield f"uploaded to {client.repository.url}"
-        if not remote_backups.apply_retention(client, job.cluster):
+        if not remote_backups.apply_retention(client, job.cluster, cas):
             yield "skipped retention, because another client has locked the repository"
 
 
@@ -64,8 +65,8 @@ def _with_external_member(job: Job) -> Job:
     return replace(job, endpoint=member.client_urls[0], credentials=credentials)
 
 
-def _upload(client: Restic, job: Job, path: str, etcd_ca: str) -> list[str]:
-    """Upload a snapshot file as a complete backup. Return warnings."""
+def _upload(client: Restic, job: Job, path: str, etcd_ca: str) -> tuple[list[str], list[str]]:
+    """Upload a snapshot file as a complete backup. Return the hashes of its CAs, and warnings."""
     client.require_reachable()
     encryption_config = backup_secrets.encryption_config_path(client.runner, paths.API_SERVER_MANIFEST)
     secrets, warnings = backup_secrets.pack(encryption_config, {"etcd": etcd_ca} if etcd_ca else {})
@@ -77,7 +78,7 @@ def _upload(client: Restic, job: Job, path: str, etcd_ca: str) -> list[str]:
         manifest["encryption_config"] = encryption_config
         backup = backup_file.Backup(manifest, os.path.join(scratch, backups.SNAPSHOT), secrets)
         remote_backups.upload(client, backup, remote_backups.SCHEDULED)
-    return warnings
+    return backups.related_hashes(secrets), warnings
 
 
 def main() -> None:

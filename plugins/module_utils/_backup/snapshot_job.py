@@ -10,7 +10,7 @@ from __future__ import annotations
 
 import json
 import os
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from .._core.disk import Disk
 from .._core.errors import QuorumError
@@ -18,7 +18,7 @@ from .._core.runner import Runner
 from .._etcd import client as etcd_client
 from .._etcd import snapshots
 from .._etcd.members import Member
-from .._pki import x509
+from .._pki import authorities, x509
 from . import backups, disk_space
 
 SCRATCH = ".quorum-snapshot-"
@@ -57,15 +57,20 @@ def _prepare(job: Job, gateway: etcd_client.Gateway) -> Member:
     return member
 
 
+def _own_files(job: Job) -> list[str]:
+    etcd = x509.ca_cert_hashes(authorities.in_use(Disk(), job.credentials.ca))
+    return backups.own_files(job.directory, replace(authorities.state(Disk()), etcd=etcd))
+
+
 def make_space(job: Job, gateway: etcd_client.Gateway, copies: int) -> list[str]:
     """Delete the oldest snapshots until this many copies of a healthy member's database fit. Return their names."""
     status = _prepare(job, gateway).view
     if status is None or job.keep <= 0:
         return []
-    names = backups.oldest_first(os.listdir(job.directory), job.cluster, backups.SNAPSHOT_NAME)
+    names = backups.oldest_first(_own_files(job), job.cluster, backups.SNAPSHOT_NAME)
     sizes = [os.lstat(os.path.join(job.directory, name)).st_size for name in names]
     surplus = disk_space.measure(Disk(), job.directory).surplus(sizes, status.db_size, copies)
-    return backups.prune(job.directory, job.cluster, len(names) - surplus, backups.SNAPSHOT_NAME)
+    return backups.prune(job.directory, job.cluster, len(names) - surplus, backups.SNAPSHOT_NAME, among=names)
 
 
 def save(job: Job, gateway: etcd_client.HttpGateway, runner: Runner) -> tuple[str, snapshots.SnapshotInfo]:
@@ -88,4 +93,4 @@ def save(job: Job, gateway: etcd_client.HttpGateway, runner: Runner) -> tuple[st
 
 def prune(job: Job) -> list[str]:
     """Delete the oldest snapshots of the cluster. Return their names."""
-    return backups.prune(job.directory, job.cluster, job.keep, backups.SNAPSHOT_NAME)
+    return backups.prune(job.directory, job.cluster, job.keep, backups.SNAPSHOT_NAME, among=_own_files(job))

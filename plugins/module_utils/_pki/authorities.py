@@ -4,12 +4,14 @@
 
 from __future__ import annotations
 
+import contextlib
 import os
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
 from .._core import paths
 from .._core.disk import Disk
+from .._core.errors import QuorumError
 from .._host import files
 from . import x509
 
@@ -29,14 +31,25 @@ class State:
     hashes: Mapping[str, str] = field(default_factory=dict)  # of each signing certificate, by the CA's name
     without_key: Sequence[str] = ()  # names in BASES; on a worker this is normal
     related: Sequence[str] = ()  # hashes of the cluster CA, its counterpart in a rotation, and all retired CAs
+    etcd: Sequence[str] = ()  # hashes of etcd's CA, and its counterpart in a rotation
+    since: float = 0.0  # when the oldest of the related CAs was issued
 
 
 def state(disk: Disk) -> State:
     found = (("etcd-ca", EXTERNAL_ETCD_BASE), *BASES.items())
     hashes = {name: one for name, base in found for one in x509.ca_cert_hashes(disk.read(f"{base}.crt"))[:1]}
+    related = in_use(disk, paths.CA_CERTIFICATE) + disk.read(paths.RETIRED_AUTHORITIES)
+    etcd = "".join(in_use(disk, f"{base}.crt") for base in (EXTERNAL_ETCD_BASE, BASES["etcd-ca"]))
+    since = 0.0
+    with contextlib.suppress(QuorumError):
+        since = min(map(x509.not_before, x509.certificates(related)), default=0.0)
+    return State(hashes, without_key(disk), x509.ca_cert_hashes(related), x509.ca_cert_hashes(etcd), since)
+
+
+def in_use(disk: Disk, path: str) -> str:
+    """The cluster's own certificates in a CA file."""
     # Outside a rotation, further certificates in ca.crt are the administrator's, and other clusters may share them.
-    current = x509.ca_cert_hashes(disk.read(paths.CA_CERTIFICATE))[: None if disk.exists(paths.ROTATION) else 1]
-    return State(hashes, without_key(disk), [*current, *x509.ca_cert_hashes(disk.read(paths.RETIRED_AUTHORITIES))])
+    return "".join(x509.certificates(disk.read(path))[: None if disk.exists(paths.ROTATION) else 1])
 
 
 def without_key(disk: Disk) -> list[str]:

@@ -16,6 +16,7 @@
     repository: "{{ quorum_backup_repository }}"
     cluster: "{{ restore_cluster }}"
     id: "{{ restore_from_repository }}"
+    related_ca_hashes: "{{ restore_related_ca_hashes }}"
   register: __restore_listed
   run_once: true
 

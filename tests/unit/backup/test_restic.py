@@ -31,7 +31,7 @@ def test_retention_is_skipped_while_another_host_uploads(monkeypatch: pytest.Mon
     monkeypatch.setattr(restic, "RETRY_SECONDS", 0)
     runner = FakeRunner().on("forget", Result(1, "", "repository is already locked")).on("unlock", Result(0))
     repository = restic.Repository(REPOSITORY.url, REPOSITORY.password, keep={"last": 1})
-    assert remote_backups.apply_retention(restic.Restic(runner, repository), "k8s") is False
+    assert remote_backups.apply_retention(restic.Restic(runner, repository), "k8s", ["ca"]) is False
 
 
 def test_unreadable_repository_is_not_created_again() -> None:
