@@ -882,7 +882,9 @@ The existing cluster:
     explanation: The message gives the reason. The other etcd members must be healthy before one is removed.
   E1007:
     title: The host belongs to another cluster
-    explanation: Its CA certificate differs from this cluster's. Reset the host only if the other cluster no longer needs it.
+    explanation: >-
+      Its CA differs from this cluster's, or it works for running API servers that are not in the inventory. Check its
+      address first. To reuse the host, name it in the confirmation of reset.yml.
   E1008:
     title: The host is already in the cluster with another role
     explanation: A node cannot switch between worker and control plane in place. remove_node.yml removes it, and cluster.yml adds it again.
@@ -920,7 +922,9 @@ The existing cluster:
     explanation: Restore the previous value, or build a new cluster and migrate the workloads.
   E1023:
     title: The name of an existing cluster cannot be changed
-    explanation: Restore the previous value, or build a new cluster and migrate the workloads.
+    explanation: >-
+      Either the inventory lists the hosts of another cluster, or `kube_cluster_name` was edited. Check the hosts first:
+      with their name, the playbook would act on them.
   E1024:
     title: A node cannot be renamed
     explanation: Its Node object and its kubelet certificate contain the name. remove_node.yml removes it, and cluster.yml adds it again.
@@ -1776,7 +1780,7 @@ Snapshots, backups and restores:
       The upload succeeded. For an append-only server, set `kube_backup_repository_keep: {}` and delete old backups on the server.
   E2370:
     title: The repository has no such backup
-    explanation: List this cluster's backups with `restore.yml --tags list`. They are found by `kube_cluster_name`.
+    explanation: List this cluster's backups with `restore.yml --tags list`. They are found by `kube_cluster_name` and the CA.
   E2371:
     title: The settings of the backup repository are invalid
     explanation: Correct the variable that the message names. `cluster.yml --tags inventory` reports all invalid settings.

@@ -17,5 +17,7 @@
   roles:
     - role: quorum.kubernetes.kubeconfig
       kubeconfig_control_planes: "{{ groups['kube_control_plane'] }}"
+      vars:
+        __kubeconfig_expected_cluster: "{{ kube_cluster_name }}"
       # With run_once or any_errors_fatal, an unreachable delegate would end the play despite ignore_unreachable.
       when: inventory_hostname == ansible_play_hosts_all[0]

@@ -9,11 +9,12 @@
     __operation: reset
     __confirmations: [kube_confirm_reset, reset_confirm]
 
-- name: Reset the cluster
+- name: Plan and confirm the reset
   hosts: ~^(kube_control_plane|kube_node|load_balancer|etcd)$
   gather_facts: false
   become: true
-  vars:
+  any_errors_fatal: true
+  vars: &host_roles
     __control_planes: "{{ groups['kube_control_plane'] | default([]) }}"
     __etcd_hosts: "{{ groups['etcd'] | default([]) }}"
     __balancers: "{{ groups['load_balancer'] | default([]) }}"
@@ -22,13 +23,19 @@
     __has_local_haproxy: >-
       {{ not __balancers and not kube_api_endpoint | default('')
          and (__control_planes | length > 1 or __api_on_localhost | bool) }}
-  pre_tasks:
+  tasks:
+    - name: Identify the cluster
+      ansible.builtin.import_role:
+        name: quorum.kubernetes.reset
+        tasks_from: plan
+      vars:
+        __reset_control_planes: "{{ __control_planes }}"
     - name: Acquire the cluster lock
       ansible.builtin.import_role:
         name: quorum.kubernetes.preflight
         tasks_from: lock
       vars:
-        preflight_control_planes: "{{ __control_planes }}"
+        preflight_control_planes: "{{ __control_planes | reject('in', ansible_play_hosts_all | difference(__reset_plan.hosts)) }}"
     - name: Ask etcd for its members
       ansible.builtin.import_role:
         name: quorum.kubernetes.reset
@@ -39,8 +46,24 @@
         __reset_node_names: "{{ __nodes + __nodes | map('extract', hostvars) | map(attribute='__reset_node_name', default='') | list }}"
         __nodes: "{{ __control_planes + groups['kube_node'] | default([]) }}"
         __reset_is_external: "{{ __etcd_hosts | length > 0 }}"
+    - name: Approve the reset of all hosts
+      ansible.builtin.import_role:
+        name: quorum.kubernetes.reset
+        tasks_from: approve
+      vars:
+        reset_node: "{{ __is_node }}"
+        reset_leave_cluster: "{{ ansible_limit is defined }}"
+        reset_etcd_member: "{{ inventory_hostname in __etcd_hosts }}"
+
+- name: Reset the cluster
+  hosts: "{{ groups['quorum_reset'] | default([]) }}"
+  gather_facts: false
+  become: true
+  vars: *host_roles
   roles:
     - role: quorum.kubernetes.reset
+      vars:
+        __reset_is_confirmed: true
       reset_node: "{{ __is_node }}"
       reset_leave_cluster: "{{ ansible_limit is defined }}"
       reset_etcd: "{{ inventory_hostname in __etcd_hosts or (__etcd_hosts | length > 0 and inventory_hostname in __control_planes) }}"

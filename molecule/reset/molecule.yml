@@ -15,6 +15,7 @@ scenario:
     - syntax
     - create
     - converge
+    - verify ../../tests/clusters/wrong_cluster
     - side_effect ../../playbooks/reset.yml
     - verify ../../tests/clusters/clean
     - prepare

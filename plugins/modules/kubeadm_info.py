@@ -245,10 +245,20 @@ host:
         C(cri_socket) of the kubelet's container runtime, the name of the host's C(runtime), C(manifests)
         and C(unknown_manifests).
       type: dict
+    cluster_names:
+      description: The cluster's name in the files of a control plane.
+      type: list
+      elements: str
+    api_servers:
+      description: >-
+        The API servers behind this host's HAProxy, and those that use its external etcd member. Otherwise, with
+        O(peers), the kubelet's endpoint. Each has a C(name), an C(address), and whether it C(responds).
+      type: list
+      elements: dict
     authorities:
       description: >-
         The C(hashes) of the CAs by name, the names of those C(without_key), and the C(related) hashes of the cluster CA
-        and of retired CAs.
+        and of retired CAs. The oldest of those is valid C(since) that time. C(etcd) has the hashes of etcd's CA.
       type: dict
     kubelet_extra_args:
       description: The arguments in C(KUBELET_EXTRA_ARGS) in the kubelet's environment file, without credentials.

@@ -45,6 +45,11 @@ options:
     description: The cluster's name in the kubeconfig.
     type: str
     default: kubernetes
+  expected_cluster:
+    description: If set, the module fails on a control plane of a cluster with another name.
+    type: str
+    default: ''
+    version_added: 1.1.0
   server:
     description: The C(host:port) in the kubeconfig. If empty, it is the cluster's API endpoint.
     type: str
@@ -120,7 +125,8 @@ from ..module_utils._core.errors import QuorumError
 from ..module_utils._core.module import Result, changed, finish, require
 from ..module_utils._core.run_lock import format_time
 from ..module_utils._core.runner import Runner, SubprocessRunner
-from ..module_utils._kubeadm import pod_manifest
+from ..module_utils._distro import kubespray
+from ..module_utils._kubeadm import derived_config, pod_manifest
 from ..module_utils._pki import authorities, kubeconfigs, x509
 
 RETRY_SECONDS = 5  # short, because the playbook tries the next control plane
@@ -137,6 +143,7 @@ class Params(TypedDict):
     request: str
     username: str
     current_username: str
+    expected_cluster: str
 
 
 def servers(admin_conf: str, manifest: str) -> tuple[str, str]:
@@ -204,6 +211,10 @@ def run(params: Params, check_mode: bool, runner: Runner, disk: Disk) -> Result:
             f"{params['kubeconfig']} is missing",
             "run this on a control plane; if there is no cluster yet, run cluster.yml first",
         )
+    expected, names = params.get("expected_cluster"), derived_config.cluster_names(disk)
+    if expected and names and expected not in names and not kubespray.state(disk):
+        problem = f"this control plane belongs to the cluster {names[0]}, not to {expected}"
+        raise QuorumError("E1023", problem, "correct its address in the inventory, or use that cluster's inventory")
     local, public = servers(admin_conf, disk.read(paths.API_SERVER_MANIFEST))
     kubectl = Kubectl(runner, params["kubeconfig"], local, retry_seconds=RETRY_SECONDS)
     try:
@@ -227,6 +238,7 @@ def main() -> None:
             "lifetime": {"type": "str", "default": "24h"},
             "path": {"type": "str", "default": ""},
             "cluster": {"type": "str", "default": "kubernetes"},
+            "expected_cluster": {"type": "str", "default": ""},
             "server": {"type": "str", "default": ""},
             "kubeconfig": {"type": "path", "default": "/etc/kubernetes/admin.conf"},
             "timeout": {"type": "int", "default": 60},

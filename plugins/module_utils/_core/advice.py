@@ -57,6 +57,7 @@ class HostAction(Enum):
     REPLACE = "reinstall or replace {}"
     ADD_TO_INVENTORY = "add {} to the inventory"
     REMOVE_FROM_INVENTORY = "remove {} from the inventory"
+    CORRECT_ADDRESS = "correct the address of {} in the inventory"
     PROMOTE = "move {} to kube_control_plane"
     DEMOTE = "move {} from kube_control_plane to kube_node"
 

@@ -265,7 +265,15 @@ def describe(endpoints: Sequence[str], credentials: Credentials, timeout: float 
 
 def kubernetes_nodes(gateway: Gateway, endpoint: str) -> list[str]:
     """The names of the Node objects in etcd. Reads only their keys."""
-    key_prefix = "/registry/minions/"
+    return _names(gateway, endpoint, "/registry/minions/")
+
+
+def api_servers(gateway: Gateway, endpoint: str) -> list[str]:
+    """The addresses of the API servers that use this etcd now. Their leases expire after 15 seconds."""
+    return _names(gateway, endpoint, "/registry/masterleases/")
+
+
+def _names(gateway: Gateway, endpoint: str, key_prefix: str) -> list[str]:
     body = {"key": _base64(key_prefix), "range_end": _base64(key_prefix[:-1] + "0"), "keys_only": True}
     keys = [base64.b64decode(entry["key"]).decode() for entry in _range(gateway, endpoint, body)]
     return sorted(key[len(key_prefix) :] for key in keys)

@@ -5,18 +5,21 @@
 
 from __future__ import annotations
 
+import contextlib
 import socket
 import time
 from collections.abc import Callable, Sequence
 from dataclasses import asdict, replace
 from functools import partial
 from typing import TypedDict, TypeVar, cast
+from urllib.parse import urlsplit
 
 from .._addons import runtime_classes, user_manifests
 from .._api import nodes
 from .._api.direct import DirectKubectl
 from .._api.kubectl import Kubectl
 from .._core import long_command, paths
+from .._core.addresses import etcd_client_url
 from .._core.disk import Disk
 from .._core.errors import QuorumError
 from .._core.runner import Runner
@@ -24,6 +27,7 @@ from .._core.threads import parallel
 from .._distro import kubespray, os_family, system
 from .._dns import coredns
 from .._encryption import secret_encryption
+from .._etcd import client as etcd_client
 from .._etcd import corruption, data_directory, data_guard
 from .._host import baseline, network, timers
 from .._host.kernel import KernelView
@@ -60,6 +64,7 @@ COMMAND_SECONDS = 60.0
 QUERY_SECONDS = 50.0
 # This allows for a busy host, where the queries compete with all other probes.
 REQUEST_SECONDS = 15
+PEER_SECONDS = 3.0
 
 T = TypeVar("T")
 
@@ -116,6 +121,7 @@ def host(runner: Runner, disk: Disk, options: Options) -> HostFacts:
             restoring=disk.exists(paths.RESTORE_UNFINISHED),
             trial=trial.read(disk),
             kubespray=kubespray.state(disk),
+            cluster_names=derived_config.cluster_names(disk),
             epoch=time.time(),
             failed=probe.failed,
             machine=probe("machine", lambda: system.machine(disk)),
@@ -162,6 +168,7 @@ def host(runner: Runner, disk: Disk, options: Options) -> HostFacts:
             authorities=probe("authorities", lambda: authorities.state(disk)),
             load_balancer=probe("load_balancer", lambda: _load_balancer(runner, disk)),
             peers=probe("peers", lambda: _peers(disk)) if options.get("peers") else (),
+            api_servers=probe("api_servers", lambda: api_servers(disk, bool(options.get("peers")))),
             vip_neighbor=probe("vip_neighbor", lambda: _vip_neighbor(runner, disk, options.get("vip", ""))),
             # A probe is named after its key in the result of kubeadm_info.
             existing_setup=probe("theirs", lambda: existing_setup.read(disk)),
@@ -194,6 +201,31 @@ def _peers(disk: Disk) -> list[Peer]:
     from . import peers  # only a restore needs to compile it
 
     return peers.probe(disk)
+
+
+def api_servers(disk: Disk, probes_endpoint: bool) -> list[Peer]:
+    """The API servers that this host works for: haproxy's backends, etcd's clients, or else the kubelet's endpoint."""
+    found = []
+    if backends := balancer_files.api_servers(disk):
+        with contextlib.suppress(QuorumError):
+            up = haproxy.running(haproxy.connect_local(disk))
+            found += [
+                Peer(name, one.rpartition(":")[0].strip("[]"), False, name in up) for name, one in backends.items()
+            ]
+    if disk.exists(data_directory.ENVIRONMENT):
+        files = (disk.path(f"{paths.EXTERNAL_ETCD_PKI}/{name}") for name in ("ca.crt", "client.crt", "client.key"))
+        with contextlib.suppress(QuorumError):
+            gateway = etcd_client.HttpGateway(etcd_client.Credentials(*files), PEER_SECONDS)
+            found += [
+                Peer("", one, False, True) for one in etcd_client.api_servers(gateway, etcd_client_url("127.0.0.1"))
+            ]
+    url = urlsplit(kubeconfigs.server(disk.read(paths.KUBELET_CONF)) if probes_endpoint and not found else "")
+    if url.hostname:
+        problem = cluster_facts.readyz(
+            url.hostname, str(url.port or 443), disk.path(paths.CA_CERTIFICATE), PEER_SECONDS
+        )
+        found.append(Peer("", url.hostname, False, not problem))
+    return found
 
 
 def _vip_neighbor(runner: Runner, disk: Disk, vip: str) -> str:

@@ -254,6 +254,8 @@ class HostFacts(KubeadmState):
     vip_neighbor: str | Unknown = NOT_REPORTED  # see `neighbors.owner`; empty unless requested
     existing_setup: ExistingSetup | Unknown = field(default=NOT_REPORTED, metadata=json_format("theirs"))
     peers: Sequence[Peer] | Unknown = NOT_REPORTED  # empty unless requested
+    cluster_names: Sequence[str] = ()  # see `derived_config.cluster_names`
+    api_servers: Sequence[Peer] | Unknown = NOT_REPORTED  # see `gather.api_servers`
     cluster: ClusterFacts | None = None  # None except on control planes
 
     @classmethod

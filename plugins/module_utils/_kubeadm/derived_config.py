@@ -18,6 +18,7 @@ from .._pki import kubeconfigs
 from . import kubelet_config, pod_manifest, trial
 
 _IMAGE = re.compile(r"(\S+)/kube-apiserver:(v[^@]+)")
+_CONTEXT = re.compile(r"^current-context: kubernetes-admin@(\S+)", re.MULTILINE)
 _MASK = "node-cidr-mask-size"
 
 
@@ -45,6 +46,12 @@ def read(disk: Disk) -> Json:
             "etcd": None if disk.has_content(paths.manifest("etcd")) else _external_etcd(manifest),
         }
     )
+
+
+def cluster_names(disk: Disk) -> list[str]:
+    """The cluster's name in this control plane's files. There are two if an extra argument overrides the flag."""
+    flag = pod_manifest.flags(disk.read(paths.manifest("kube-controller-manager"))).get("cluster-name")
+    return list(dict.fromkeys(filter(None, [*_CONTEXT.findall(disk.read(paths.ADMIN_CONF)), flag])))
 
 
 def _emulated_version(disk: Disk, flags: dict[str, str]) -> str:

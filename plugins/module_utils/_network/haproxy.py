@@ -119,6 +119,11 @@ def drained(send: Socket) -> list[str]:
         return []
 
 
+def running(send: Socket) -> set[str]:
+    """The names of the API servers that pass their health checks."""
+    return {state.name for state in parse(send(f"show servers state {BACKEND}")) if state.running}
+
+
 def names(send: Socket, backend: str) -> list[str]:
     """The servers of a backend."""
     return [state.name for state in parse(send(f"show servers state {backend}"))]
@@ -134,7 +139,7 @@ def keeping_health(send: Socket, sleep: Callable[[float], None] = time.sleep) ->
     old_pid, healthy = "", set()
     with suppress(QuorumError):
         old_pid = _worker_pid(send)
-        healthy = {state.name for state in parse(send(f"show servers state {BACKEND}")) if state.running}
+        healthy = running(send)
     yield
     for _poll in range(RELOAD_POLLS if healthy else 0):  # systemctl may return before the new worker runs
         with suppress(QuorumError):

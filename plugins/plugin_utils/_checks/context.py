@@ -16,6 +16,7 @@ from ...module_utils._kubeadm.trial import Trial
 from .._inventory.model import Inventory
 from .._plan import cluster, node_addresses, upgrade
 from .._plan import state as cluster_state
+from .._plan.membership import Membership
 from .._plan.model import Plan
 from .common import Rule
 
@@ -68,6 +69,10 @@ class Context:
     def plan(self) -> Plan:
         """What cluster.yml would do. Several rules read it, and computing it is expensive."""
         return cluster.make(self.inventory, self.facts, delegates=self.delegates, repair_only=self.repair_only)
+
+    @cached_property
+    def membership(self) -> Membership:
+        return Membership(self.inventory, self.facts)
 
     @cached_property
     def state(self) -> cluster_state.State:

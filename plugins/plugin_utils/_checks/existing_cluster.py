@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator, Mapping
 
 from ...module_utils._core.addresses import ETCD_CLIENT_PORT
@@ -97,7 +98,7 @@ def check_etcd_data_present(context: Context) -> Iterator[Finding]:
 
 
 def check_cluster_ca(context: Context) -> Iterator[Finding]:
-    """Check that every host with a CA has the CA of this cluster.
+    """Check that every host with a CA has the current CA. membership.py reports the hosts of other clusters.
 
     If all control planes are lost, there is nothing to compare with. restore.yml then compares the CA of the backup.
     """
@@ -111,7 +112,7 @@ def check_cluster_ca(context: Context) -> Iterator[Finding]:
     for host, facts in context.found(context.inventory.nodes):
         if facts.state == NONE or not facts.ca_sha256 or facts.ca_sha256 == (reference.ca_sha256 if reference else ""):
             continue
-        if facts.ca_sha256 in related:
+        if facts.ca_sha256 in related or host in context.membership.foreign:
             continue
         if reference is None:
             problem = (
@@ -120,15 +121,20 @@ def check_cluster_ca(context: Context) -> Iterator[Finding]:
             fix = advise(rebuild(context), RESET_CLUSTER)
         else:
             expected = _short_digest(reference.ca_sha256 or "")
-            problem = f"belongs to another cluster (its CA is {_short_digest(facts.ca_sha256)}, expected {expected})"
-            fix = advise(Route(Run("reset", limit=host), Run("cluster"), when="if that cluster no longer needs it"))
+            problem = (
+                f"missed a key rotation or a restore (its CA is {_short_digest(facts.ca_sha256)}, expected {expected})"
+            )
+            fix = advise(Route(Run("reset", limit=host), Run("cluster"), when="if nothing on it is needed"))
         yield Finding("E1007", "", "", problem, fix, host)
 
 
 def _reference_control_plane(context: Context) -> HostFacts | None:
-    """The control plane with the reference CA: the first complete one, or else any that has a CA."""
-    with_ca = [facts for _host, facts in context.found(context.inventory.control_planes) if facts.ca_sha256]
-    return context.first_control_plane() or (with_ca[0] if with_ca else None)
+    """The control plane with the reference CA: among the healthiest, the one with the CA of most hosts."""
+    with_ca = [host for host, facts in context.found(context.inventory.control_planes) if facts.ca_sha256]
+    hosts = [host for host in (*context.existing(), *with_ca) if host not in context.membership.foreign]
+    votes = Counter(facts.ca_sha256 for facts in context.facts.values())
+    candidates = (context.facts[host] for host in hosts)
+    return max(candidates, key=lambda one: (one.state == COMPLETE, one.api_ready, votes[one.ca_sha256]), default=None)
 
 
 def _short_digest(digest: str) -> str:
@@ -161,7 +167,6 @@ def check_immutable_settings(context: Context) -> Iterator[Finding]:
         ("E1020", "kube_pod_subnet", ("networking", "podSubnet")),
         ("E1021", "kube_service_subnet", ("networking", "serviceSubnet")),
         ("E1022", "kube_dns_domain", ("networking", "dnsDomain")),
-        ("E1023", "kube_cluster_name", ("clusterName",)),
     ):
         current, desired = str(nested(configuration, *path) or ""), inventory.text(name)
         same = parse_networks(current) == parse_networks(desired) if name.endswith("subnet") else current == desired

@@ -8,7 +8,7 @@ from collections.abc import Iterable, Iterator
 
 from ...module_utils._distro.kubespray import ADOPTING
 from .._inventory.model import Inventory
-from . import existing_cluster, lost_quorum, machines, reachability, scope, takeover
+from . import existing_cluster, lost_quorum, machines, membership, reachability, scope, takeover
 from .context import ALL, BUILD, MAINTAIN, Context, HostRule
 from .findings import Finding
 
@@ -72,6 +72,7 @@ def _check_all_reachable(context: Context) -> Iterator[Finding]:
 
 
 _SAME_CLUSTER = (
+    *membership.HOST_RULES,
     HostRule("E1007", existing_cluster.check_cluster_ca, runs_for=ALL),
     HostRule("E1031", existing_cluster.check_single_cluster, runs_for=ALL),
 )

@@ -49,6 +49,7 @@ from . import (
     lists,
     lost_quorum,
     machines,
+    membership,
     name_servers,
     names,
     network_settings,
@@ -84,7 +85,7 @@ from . import (
 )
 from . import variables as checks_variables
 from .common import Rule
-from .context import BUILD, MAINTAIN, Context, HostRule
+from .context import BUILD, MAINTAIN, RESTORE, Context, HostRule
 from .findings import Finding, in_order
 
 SOURCE_RULES: tuple[Rule[RawInventory], ...] = sources.SOURCE_RULES
@@ -146,6 +147,7 @@ HOST_RULES: tuple[HostRule, ...] = (
     *reachability.HOST_RULES,
     *restore.HOST_RULES,
     *patching.HOST_RULES,
+    *membership.HOST_RULES,
     *identity.HOST_RULES,
     *existing_cluster.HOST_RULES,
     *unfinished.HOST_RULES,
@@ -294,6 +296,8 @@ def postponed(inventory: Inventory) -> Report:
 def check_hosts(context: Context) -> Report:
     """Check the hosts, and what the inventory would change in a running cluster."""
     inventory, operation, held = context.inventory, context.operation, postponed(context.inventory)
+    if not held.errors and (foreign := _check_membership(context)).errors:
+        return foreign
     if operation == scope.ADOPT:
         found = run_rules(kubespray.ADOPTION_RULES, replace(context, purpose=BUILD))
         return report(inventory, found, scope.SCOPES[operation], operation)
@@ -306,6 +310,17 @@ def check_hosts(context: Context) -> Report:
         return _check_all(context)
     # The refusal stands alone, because no other finding's advice can help.
     return Report(tuple(in_order(kubespray.refusal(context))), (), operation)
+
+
+def _check_membership(context: Context) -> Report:
+    """These errors stand alone: other checks assume one cluster, and their advice could harm either."""
+    found = run_rules([rule for rule in HOST_RULES if rule in membership.HOST_RULES], context)
+    if context.action == upgrade_plan.Action.ROLLBACK:  # it changes only the control planes
+        found = [one for one in found if not one.host or context.inventory.is_control_plane(one.host)]
+    # A restore tolerates other errors on workers and load balancers, but it does change them.
+    changes_all = context.purpose == RESTORE or context.operation == scope.ADOPT
+    run_scope = scope.Scope() if changes_all else scope.on_hosts(context.operation, context)
+    return report(context.inventory, found, run_scope, context.operation)
 
 
 def _check_all(context: Context) -> Report:

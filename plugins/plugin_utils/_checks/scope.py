@@ -84,7 +84,7 @@ _GROUP_ERRORS = "E0101 E0116 E0118 E0119 E0120 E0124 E0916 E0915"
 # A host name points to the wrong machine, or a host has two mutually exclusive roles.
 _HOST_ERRORS = "E0113 E0117 E0603"
 # A host belongs to another cluster, has a different role or node name in the cluster, or is a clone.
-_MEMBERSHIP_ERRORS = "E0204 E1007 E1008 E1024 E1031 E1098"
+_MEMBERSHIP_ERRORS = "E0204 E1007 E1008 E1023 E1024 E1031 E1098"
 _ADDRESS_ERRORS = "E0207 E0208 E0209 E0210 E0211 E0215"
 _FACT_VARIABLES = "node_name api_endpoint api_port load_balancer_port local_load_balancer_port"
 _ARCHIVE_VARIABLES = "etcd_archive_url etcd_archive_checksum"
@@ -129,7 +129,7 @@ SCOPES: dict[str, Scope] = {
     ),
     "defrag": Scope(
         MAINTAIN,
-        _codes(_GROUP_ERRORS, "E0603 E0604 E1007 E1031"),
+        _codes(_GROUP_ERRORS, "E0603 E0604 E1007 E1023 E1031"),
         templated_variables=_variables(_FACT_VARIABLES),
         used_prefixes=("kube_etcd_quota",),
         only_servers=True,

@@ -834,7 +834,7 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "kube_confirm_reset",
             "str",
             "",
-            "Name of the cluster that reset.yml may destroy. Pass it with `-e`.",
+            "Name of the cluster that reset.yml may destroy; `NAME,HOST` adds a foreign host. Pass it with `-e`.",
             needed_by=None,
         ),
         Variable(

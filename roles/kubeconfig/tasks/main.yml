@@ -9,6 +9,7 @@
     lifetime: "{{ kubeconfig_user_lifetime }}"
     path: "{{ __kubeconfig_file }}"
     cluster: "{{ kubeconfig_cluster_name }}"
+    expected_cluster: "{{ __kubeconfig_expected_cluster | default('') }}"
     server: "{{ kubeconfig_user_endpoint if __kubeconfig_state == 'present' else '' }}"
     kubeconfig: "{{ kubeconfig_admin_conf }}"
   delegate_to: "{{ item }}"

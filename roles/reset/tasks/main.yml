@@ -1,6 +1,7 @@
 ---
 - name: Confirm the reset
   ansible.builtin.include_tasks: confirm.yml
+  when: not __reset_is_confirmed | default(false)
 
 - name: Check that no other package depends on those to remove
   ansible.builtin.include_role:

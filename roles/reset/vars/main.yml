@@ -1,6 +1,6 @@
 ---
 __reset_prompt: "This removes cluster '{{ reset_cluster_name }}' and its data from all hosts in this run. Type the cluster name to confirm"
-__reset_answer: "{{ reset_confirm or (__reset_prompt_result.user_input | default('')) }}"
+__reset_answer: "{{ (reset_confirm | string).split(',')[0] or (__reset_prompt_result.user_input | default('')) }}"
 # Patterns that match unmanaged configuration. The load_balancer role uses the same ones.
 __reset_haproxy_unmanaged_patterns:
   - path: /etc/haproxy/haproxy.cfg
@@ -25,14 +25,15 @@ __reset_keepalived_packages:
     service: keepalived
 __reset_load_balancer_packages: "{{ (__reset_keepalived_packages if reset_vip else []) + __reset_haproxy_packages }}"
 
-# Hosts that were unreachable are no longer in ansible_play_hosts. A reset of workers does not concern etcd.
+__reset_hosts: "{{ __reset_plan.hosts | default(ansible_play_hosts) }}"  # the reachable ones
+# A reset of workers does not concern etcd.
 __reset_members_to_query: >-
-  {{ __reset_members | reject('in', ansible_play_hosts_all | reject('in', ansible_play_hosts) | list) | list
-     if __reset_members | intersect(ansible_play_hosts) | length > 0 else [] }}
+  {{ __reset_members | reject('in', ansible_play_hosts_all | reject('in', __reset_hosts) | list) | list
+     if __reset_members | intersect(__reset_hosts) | length > 0 else [] }}
 __reset_member_status: "{{ __reset_etcd.results | default([]) | map(attribute='members', default=[]) | flatten }}"
 __reset_has_quorum: "{{ __reset_member_status | rejectattr('is_learner') | selectattr('leader') | rejectattr('error') | length > 0 }}"
 # With --limit, a member that responds is not reset.
-__reset_etcd_remains: "{{ __reset_members | difference(ansible_play_hosts) | length > 0 or __reset_member_status | length > 1 }}"
+__reset_etcd_remains: "{{ __reset_members | difference(__reset_hosts) | length > 0 or __reset_member_status | length > 1 }}"
 __reset_unlisted: >-
   {{ (__reset_etcd.results | default([]) | map(attribute='nodes', default=[]) | flatten
       + __reset_member_status | map(attribute='name') | select | list) | difference(__reset_node_names + __reset_members) | sort }}

@@ -25,7 +25,7 @@ REFUSED = {
     "other manifest": "E2353",
     "other line of etcd": "E2343",
     "wrong passphrase": "E2351",
-    "another cluster's": "E2354",
+    "another cluster's": "E1023",
 }
 
 

@@ -80,7 +80,7 @@ def _advice(messages: Iterable[Message]) -> list[Step]:
 def _is_possible(step: Step) -> bool:
     """Dead hosts stay dead, nobody interprets a diagnosis, and deleting the cluster is no way out."""
     if isinstance(step, HostStep):
-        return step.action != HostAction.START
+        return step.action not in (HostAction.START, HostAction.CORRECT_ADDRESS)
     if isinstance(step, SetVariable):
         return step.name in ("kube_version", "kube_node_name")
     return step.playbook != "check" and (step.playbook == "reset") == bool(step.limit)

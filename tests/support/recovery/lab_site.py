@@ -94,7 +94,8 @@ class LabSite:
         if step.playbook == "restore":
             backup = list(self._backups)[0 if variables["kube_restore_backup"] == FIRST_BACKUP else -1]
             variables |= {"kube_restore_backup": str(backup), "kube_confirm_restore": "kubernetes"}
-        variables |= {"kube_confirm_reset": "kubernetes"} if step.playbook == "reset" else {}  # instead of the prompt
+        if step.playbook == "reset":
+            variables.setdefault("kube_confirm_reset", "kubernetes")  # instead of the prompt
         options = [f"--extra-vars={name}={value}" for name, value in variables.items()]
         self._write_inventory()
         with self._site.start(

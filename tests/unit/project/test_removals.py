@@ -367,6 +367,8 @@ IN_TASKS: dict[str, tuple[str, ...]] = {
         "etcd/reset.yml: Reset | Remove etcd from the host",
         "kube_packages/absent.yml: Remove | Purge the packages, their leftovers and their repositories",
         "kube_packages/removable.yml: Dependencies | Check that no other package depends on the packages to remove",
+        "reset/approve.yml: Approve | Check the stacked etcd member",
+        "reset/approve.yml: Approve | Check the external etcd member",
         "reset/main.yml: Remove the etcd snapshot timer",
         "reset/main.yml: Remove the cluster's firewall rules, bundle files and private CAs",
         "reset/main.yml: Remove Kubernetes",

@@ -65,9 +65,9 @@ def test_a_run_limited_to_a_worker_releases_the_lock(state: str, released: bool,
 
 
 def test_a_locked_cluster_is_not_reset() -> None:
-    _check, play = load(ROOT / "playbooks/reset.yml")
-    around = [task["ansible.builtin.import_role"]["tasks_from"] for task in play["pre_tasks"] + play["post_tasks"]]
-    assert around == ["lock", "members", "unlock"]
+    _check, plan, play = load(ROOT / "playbooks/reset.yml")
+    around = [task["ansible.builtin.import_role"]["tasks_from"] for task in plan["tasks"] + play["post_tasks"]]
+    assert around == ["plan", "lock", "members", "approve", "unlock"]
 
 
 def test_a_control_plane_that_the_inventory_has_demoted_can_plan_a_removal(tmp_path: Path) -> None:

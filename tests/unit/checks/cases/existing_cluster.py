@@ -74,19 +74,11 @@ WRONG = [
     ),
     Case(
         "E1007",
-        joins("w3", state="complete", role="worker", ca_sha256=OTHER_CA),
-        "w3",
-        "belongs to another cluster",
+        both(fact("cp1", "kubeadm", "ca_sha256", OTHER_CA), fact("cp1", "authorities", {"related": [CA]})),
+        "cp1",
+        "reset.yml --limit cp1",
         deployed,
-        fix=reset("w3"),
-    ),
-    Case(
-        "E1007",
-        joins("w3", state="partial", role="worker", ca_sha256=OTHER_CA),
-        "w3",
-        "reset.yml --limit w3",
-        deployed,
-        fix=reset("w3"),
+        fix=repaired,
     ),
     Case(
         "E1007",
@@ -168,7 +160,6 @@ WRONG = [
         deployed,
     ),
     Case("E1022", value("kube_dns_domain", "other.local"), "kube_dns_domain", "(cluster.local)", deployed),
-    Case("E1023", value("kube_cluster_name", "other"), "kube_cluster_name", "(kubernetes)", deployed),
     Case("E1029", value("kube_node_cidr_mask", 25), "kube_node_cidr_mask", "(24)", deployed),
     Case(
         "W1025",

@@ -1,0 +1,37 @@
+# Finds every refusal before any host is changed, then asks for the confirmation.
+---
+- name: Approve | Check that the remaining cluster does not need these hosts
+  when: reset_leave_cluster | bool and inventory_hostname in __reset_hosts
+  check_mode: true
+  block:
+    - name: Approve | Check the stacked etcd member
+      quorum.kubernetes.kubeadm_reset:
+        quorum_lost: "{{ __reset_quorum_lost }}"
+        timeout: "{{ reset_timeout }}"
+      changed_when: false  # it only checks
+      diff: false
+      when: reset_node | bool
+
+    - name: Approve | Check the external etcd member
+      quorum.kubernetes.etcd_reset:
+        leave_cluster: true
+        quorum_lost: "{{ __reset_quorum_lost }}"
+        data_directory: "{{ etcd_data_directory | default(kube_etcd_data_directory) }}"
+      changed_when: false  # it only checks
+      diff: false
+      when: reset_etcd_member | bool
+
+- name: Approve | Show what will be deleted
+  ansible.builtin.debug:
+    msg: "{{ __reset_plan.summary }}"
+  run_once: true
+
+- name: Approve | Confirm the reset
+  ansible.builtin.import_tasks: confirm.yml
+
+- name: Approve | Group the hosts
+  ansible.builtin.add_host:
+    name: "{{ item }}"
+    groups: "{{ 'quorum_reset' if item in __reset_hosts else 'quorum_unreachable' }}"
+  loop: "{{ ansible_play_hosts_all }}"
+  changed_when: false  # only changes the in-memory inventory

@@ -1,0 +1,76 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""The real reset.yml on simulated hosts decides for all of them before it changes one."""
+
+import json
+
+import pytest
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import OTHER_CA, deployed, world
+from ansible_collections.quorum.kubernetes.tests.unit.roles.playing import run_plays
+
+from bench.simulation import PLUGINS
+
+MODULES = "kube_lock etcd_info etcd_reset kubeadm_reset host_config etcd_snapshot_timer kubeadm_certs_timer host_reset"
+CONFIRMED = "--extra-vars=kube_confirm_reset=kubernetes"
+
+
+@pytest.fixture
+def made():
+    return deployed(world(control_planes=1, workers=1))
+
+
+@pytest.fixture
+def reset(tmp_path, made):
+    def run(*options, down=(), playbook="reset", **answers):
+        groups = {name: {"hosts": {host: {} for host in hosts}} for name, hosts in made.raw.groups.items()}
+        for host, facts in made.facts.items():
+            own = {name: {"changed": False} for name in MODULES.split()} | {"kubeadm_info": {"host": facts}}
+            (tmp_path / f"{host}.json").write_text(json.dumps(own | answers.get(host, {})))
+            groups["all"]["hosts"][host]["ansible_connection"] = "ssh" if host in down else "simulated"
+        ssh = tmp_path / "ssh"
+        ssh.write_text("#!/bin/sh\nexit 255\n")
+        ssh.chmod(0o700)
+        groups["all"]["vars"] = {
+            "kube_version": "1.37.1",
+            "simulated_answers": str(tmp_path),
+            "ansible_ssh_executable": str(ssh),
+        }
+        plays = [{"import_playbook": f"quorum.kubernetes.{playbook}"}]
+        done = run_plays(plays, groups, tmp_path, *options, ANSIBLE_CONNECTION_PLUGINS=str(PLUGINS))
+        print(done.stdout, done.stderr)
+        task = done.stdout.partition(": Remove Kubernetes]")[2].partition("TASK")[0]
+        return done.returncode, [host for host in made.facts if f"[{host}]" in task], done.stdout + done.stderr
+
+    return run
+
+
+@pytest.mark.parametrize(("name", "code"), [("staging", "E1023"), ("kubernetes", "E2430")])
+def test_the_confirmation_is_compared_with_the_cluster(reset, name, code):
+    status, wiped, output = reset("--limit=w1", f"--extra-vars=kube_cluster_name={name} kube_confirm_reset=staging")
+    assert (status, wiped, code in output) == (2, [], True)
+
+
+@pytest.mark.parametrize(("host", "module"), [("cp1", "kubeadm_reset"), ("etcd1", "etcd_reset")])
+def test_one_refusal_spares_all_hosts(reset, made, host, module):
+    made.group("etcd", "etcd1")
+    status, wiped, output = reset(CONFIRMED, "--limit=all", **{host: {module: {"failed": True, "msg": "still votes"}}})
+    assert (status, wiped, "still votes" in output) == (2, [], True)
+
+
+def test_a_foreign_host_is_wiped_only_if_the_confirmation_names_it(reset, made):
+    made.facts["w1"]["kubeadm"]["ca_sha256"] = OTHER_CA
+    assert reset(CONFIRMED)[:2] == (2, [])
+    status, wiped, output = reset(f"{CONFIRMED},w1")
+    assert (status, wiped) == (0, ["cp1", "w1"])
+    assert "API endpoint: 10.0.0.11:6443" in output
+
+
+def test_the_others_are_reset_if_the_first_host_is_unreachable(reset):
+    _status, wiped, output = reset(CONFIRMED, down=["cp1"])
+    assert (wiped, "not reset: cp1" in output) == (["w1"], True)
+
+
+def test_kubeconfig_yml_stops_at_a_cluster_of_another_name(reset):
+    refusal = {"failed": True, "code": "E1023", "msg": "E1023"}
+    status, _wiped, output = reset(playbook="kubeconfig", cp1={"user_kubeconfig": refusal})
+    assert (status, "E1023" in output) == (2, True)
