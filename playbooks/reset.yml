@@ -54,6 +54,7 @@
         reset_node: "{{ __is_node }}"
         reset_leave_cluster: "{{ ansible_limit is defined }}"
         reset_etcd_member: "{{ inventory_hostname in __etcd_hosts }}"
+        __reset_etcd_directory: "{{ etcd_data_directory | default(kube_etcd_data_directory) }}"
 
 - name: Reset the cluster
   hosts: "{{ groups['quorum_reset'] | default([]) }}"

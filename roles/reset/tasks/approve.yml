@@ -16,7 +16,7 @@
       quorum.kubernetes.etcd_reset:
         leave_cluster: true
         quorum_lost: "{{ __reset_quorum_lost }}"
-        data_directory: "{{ etcd_data_directory | default(kube_etcd_data_directory) }}"
+        data_directory: "{{ __reset_etcd_directory }}"
       changed_when: false  # it only checks
       diff: false
       when: reset_etcd_member | bool
