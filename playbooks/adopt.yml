@@ -125,6 +125,7 @@
 - name: Apply the inventory and move the API endpoint
   ansible.builtin.import_playbook: cluster.yml
   vars:
+    __keeps_lock: true
     __required_group: quorum_adopt_hosts
     __queried_hosts: "{{ '~^(kube_control_plane|kube_node|load_balancer|etcd)$' if 'quorum_adopt_hosts' in groups else [] }}"
   when: "'quorum_adopt_hosts' in groups"
@@ -161,3 +162,6 @@
       ansible.builtin.import_role:
         name: quorum.kubernetes.adopt
         tasks_from: clean
+
+- name: Release the cluster lock
+  ansible.builtin.import_playbook: steps/unlock.yml

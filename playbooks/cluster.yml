@@ -160,6 +160,7 @@
 
 - name: Release the cluster lock
   ansible.builtin.import_playbook: steps/unlock.yml
+  when: not __keeps_lock | default(false)
 
 - name: Report the skipped hosts
   ansible.builtin.import_playbook: steps/exit_status.yml

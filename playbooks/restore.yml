@@ -204,6 +204,7 @@
   hosts: "{{ groups['quorum_restore_servers'] | default([]) }}"
   gather_facts: false
   become: true
+  any_errors_fatal: true
   tasks:
     - name: Remove the extracted backup
       ansible.builtin.import_role:

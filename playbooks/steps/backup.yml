@@ -29,6 +29,7 @@
         name: quorum.kubernetes.backup
       vars:
         backup_more_secrets: "{{ dict(__etcd_hosts | zip(__encrypted_archives)) }}"
+        __backup_requires_etcd_ca: true
 
 - name: Back up the surviving etcd member
   hosts: "{{ __member | default([], true) }}"

@@ -113,7 +113,9 @@ class RemoteAction(normal.ActionModule):  # type: ignore[misc]  # its base is un
             fix = "repair or replace it, then run the playbook again"
             if task_vars.get("__is_restored"):
                 fix = "repair or replace it, then run cluster.yml, which says whether the restore must be repeated"
-            raise _failure(QuorumError("E2981", f"{host} is unreachable: {str(error).strip().rstrip(':')}", fix)) from None
+            raise _failure(
+                QuorumError("E2981", f"{host} is unreachable: {str(error).strip().rstrip(':')}", fix)
+            ) from None
         if result.get("changed") and not self._task.check_mode:
             run_record.add(run_record.CHANGED)
         return result
@@ -121,7 +123,7 @@ class RemoteAction(normal.ActionModule):  # type: ignore[misc]  # its base is un
     def _execute_module(self, *args: object, **options: object) -> Json:
         """A host that cannot run a module, or cannot report its facts, counts as unreachable."""
         is_own_play = run_record.applies_to(self._task)
-        gathers_facts = is_own_play and self.module == "kubeadm_info"
+        gathers_facts = is_own_play and self.module == "kubeadm_info" and not self._task.failed_when  # as in a reset
         try:
             result = cast("Json", super()._execute_module(*args, **options))
         except AnsibleError as error:  # for example from sudo

@@ -6,6 +6,7 @@
       register: __adopt_survey
       no_log: true
       ignore_unreachable: true  # the plan reports it
+      any_errors_fatal: false  # it would override ignore_unreachable
   rescue:
     - name: Report the failure that no_log hides
       ansible.builtin.fail:

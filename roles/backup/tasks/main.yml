@@ -26,6 +26,7 @@
     keep: "{{ backup_keep }}"
     passphrase: "{{ backup_passphrase }}"
     host_archives: "{{ backup_more_secrets }}"
+    require_etcd_ca: "{{ __backup_requires_etcd_ca | default(false) }}"
     etcdutl: "{{ __backup_etcdutl_directory }}/etcdutl"
   register: __backup_result
 

@@ -62,8 +62,8 @@
   vars:
     reset_cluster_name: "{{ remove_node_cluster_name }}"
     reset_confirm: "{{ remove_node_cluster_name }}"
-    # In check mode the member still exists, and the reset would be refused.
-    reset_leave_cluster: "{{ not ansible_check_mode }}"
+    # In check mode the member still exists, and the reset would be refused. One that is cut off never learns of its removal.
+    reset_leave_cluster: "{{ not ansible_check_mode and __remove_node_steps.kind != 'dead_control_plane' }}"
     reset_kubeconfig: false
     reset_packages: false
     reset_load_balancer: "{{ inventory_hostname in remove_node_load_balancers }}"

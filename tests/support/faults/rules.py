@@ -114,7 +114,7 @@ def violations(operation: Operation, reference: Run, run: Run) -> Iterator[str]:
         if run.changes or run.status != 2:
             yield f"not refused without confirmation: status {run.status}, {len(run.changes)} changes"
     elif fatal := next((call for call in run.faults if not call.is_tolerated), None):
-        yield from _stopped(run, fatal)
+        yield from _stopped(operation, run, fatal)
     else:
         yield from _finished_or_refused(operation, reference, run)
     lost = {call.host for call in run.faults if call.gathers}
@@ -140,7 +140,7 @@ def _lock(operation: Operation, run: Run) -> Iterator[str]:
         yield f"change without the lock: {call}"
 
 
-def _stopped(run: Run, fatal: Call) -> Iterator[str]:
+def _stopped(operation: Operation, run: Run, fatal: Call) -> Iterator[str]:
     def finishes_batch(call: Call) -> bool:
         are_workers = call.owner != fatal.owner and call.owner[0] == fatal.owner[0] == "w"
         return fatal.fault == FAILS and are_workers and call.batch == fatal.batch
@@ -149,7 +149,10 @@ def _stopped(run: Run, fatal: Call) -> Iterator[str]:
         restored = {one.host for one in run.changes if one.action == "kubelet_checkpoint.restored"}
         return call.action == "kubelet_checkpoint.absent" and call.host in restored
 
-    after = (call for call in run.changes if call.step > fatal.step)
+    # A broken worker must not block the recovery of the control plane, nor a damaged host the reset of the others.
+    recovers_worker = fatal.owner[0] == "w" and fatal.action.startswith(("restore_kubelet", "kubelet_certificate"))
+    is_isolated = fatal.fault == FAILS and (recovers_worker or (operation.playbook == "reset" and fatal.writes))
+    after = (call for call in run.changes if call.step > fatal.step and (call.owner == fatal.owner or not is_isolated))
     if later := [call for call in after if not (call.undoes or ends_rollback(call) or finishes_batch(call))]:
         yield f"change after a fault: {later[0]} and {len(later) - 1} more, after {fatal}"
     if run.status != 2:
