@@ -43,7 +43,7 @@ def _own_name(playbook: str) -> str:
 def _only_import(playbook: str, loader: DataLoader) -> str:
     """What a playbook imports if it does nothing else and adds no tags, as in AWX. Otherwise ""."""
     path = Path(playbook).absolute()
-    match loader.load_from_file(str(path), cache="none") if path.is_file() else None:
-        case [{"import_playbook": name} | {"ansible.builtin.import_playbook": name} as entry] if "tags" not in entry:
-            return str(name)
-    return ""
+    plays = loader.load_from_file(str(path), cache="none") if path.is_file() else None
+    if not (isinstance(plays, list) and len(plays) == 1 and isinstance(plays[0], dict)) or "tags" in plays[0]:
+        return ""
+    return next((str(value) for key, value in plays[0].items() if key.endswith("import_playbook")), "")
