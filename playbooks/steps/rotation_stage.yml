@@ -35,7 +35,8 @@
         rolespec_validate: false
 
 - name: Check that all hosts have finished the stage {{ __stage | default('') }}
-  hosts: "{{ '~^(kube_control_plane|kube_node|etcd)$' if __is_due and __stage not in ['pause', 'cleanup'] else [] }}"
+  hosts: >-
+    {{ '~^(kube_control_plane|kube_node|etcd)$,&quorum_planned' if __is_due and __stage not in ['pause', 'cleanup'] else [] }}
   gather_facts: false
   become: true
   any_errors_fatal: true

@@ -38,6 +38,8 @@ class ActionModule(ControllerAction):
         results = {host: _registered_info(task_vars["hostvars"], host) for host in inventory.hosts}
         # A host that has become unreachable since an earlier plan still has the facts of that plan.
         dropped = set(task_vars["ansible_play_hosts_all"]).difference(task_vars["ansible_play_hosts"])
+        if task_vars.get("__required_group"):  # a host that has returned since then has missed the steps in between
+            dropped.update(cast("Json", task_vars.get("quorum_plan") or {}).get("unreachable", ()))
         gathered = {
             host: HostFacts.from_json(dict(info["host"]))
             for host, info in results.items()

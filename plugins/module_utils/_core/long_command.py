@@ -20,6 +20,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from typing import Callable
 
+from . import progress
 from .disk import Disk
 from .errors import QuorumError, one_line
 from .module import warn
@@ -130,6 +131,7 @@ class LongCommand:
                 waited = True
             if self._clock() > deadline:
                 raise _timeout_error(f"another playbook run is still using kubeadm on this host after {timeout:g} s")
+            progress.report("Waiting for a task of an earlier run")
             self._sleep(POLL_SECONDS)
 
     def run(

@@ -88,6 +88,7 @@ class RemoteAction(normal.ActionModule):  # type: ignore[misc]  # its base is un
             ):
                 yield
         except deadline.Expired:
+            run_record.add(run_record.HUNG)
             _terminate_children()
             self._connection._shell.tmpdir = None  # Ansible would connect again to remove it
             raise AnsibleConnectionFailure(f"{self.module} made no progress for {seconds} s") from None
@@ -96,17 +97,21 @@ class RemoteAction(normal.ActionModule):  # type: ignore[misc]  # its base is un
             raise
 
     def _guarded(self, task_vars: TaskVars) -> Result:
-        host = self.target(task_vars)
-        if not task_vars.get("__quorum_cleanup"):
+        host, is_cleanup = self.target(task_vars), task_vars.get("__quorum_cleanup")
+        skipped: Result = {"changed": False, "skipped": True, "msg": f"{host} is unavailable"}
+        if not is_cleanup:
             try:
                 run_record.check()
             except QuorumError as error:
                 raise _failure(error) from None
-        elif host in run_record.lost_hosts():
-            return {"changed": False, "skipped": True, "msg": f"{host} is unavailable"}
+        was_lost = is_cleanup and host in run_record.lost_hosts()
+        if was_lost and run_record.has(run_record.HUNG):  # each attempt would take another deadline
+            return skipped
         try:
             result = self.perform(task_vars)
         except AnsibleConnectionFailure as error:
+            if was_lost:
+                return skipped
             if self._task.ignore_unreachable:
                 raise
             run_record.add_lost(host)
@@ -141,10 +146,8 @@ class RemoteAction(normal.ActionModule):  # type: ignore[misc]  # its base is un
     def _silence_limit(self) -> int:
         """The module's own timeouts are added, because it may wait that long."""
         waits = (str(value) for name, value in self._task.args.items() if name.endswith("timeout"))
-        seconds = SILENCE_SECONDS
-        if self.module in _QUICK_MODULES:
-            seconds = QUICK_SECONDS
-        elif self.module in _TRANSFERS or self._connection.transport not in slow_tasks.TRANSPORTS:
+        seconds = QUICK_SECONDS if self.module in _QUICK_MODULES else SILENCE_SECONDS
+        if self.module in _TRANSFERS or self._connection.transport not in slow_tasks.TRANSPORTS:
             seconds = UNOBSERVED_SECONDS
         return seconds + sum(int(wait) for wait in waits if wait.isdecimal())
 

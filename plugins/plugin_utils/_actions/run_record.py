@@ -18,7 +18,7 @@ from ansible.playbook.task import Task
 from ...module_utils._core.errors import QuorumError
 
 PLAYBOOKS = Path(__file__).resolve().parents[3] / "playbooks"
-VALIDATED, CHANGED = "validated", "changed"
+VALIDATED, CHANGED, HUNG = "validated", "changed", "hung"
 _LOST = "lost-"
 
 

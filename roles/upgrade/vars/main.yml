@@ -20,7 +20,8 @@ __upgrade_kubelet_problem: >-
   Its log says: {{ __upgrade_kubelet_log.log | default('nothing', true) }}
 # A lost host has ended the run, and this node is the lost one or is half upgraded.
 __upgrade_is_interrupted: >-
-  {{ ansible_failed_result.code | default('') in (['E2981', 'E2124'] if __upgrade_kubeadm.changed | default(false) else ['E2981']) }}
+  {{ __upgrade_kubeadm is defined
+     and ansible_failed_result.code | default('') in (['E2981', 'E2124'] if __upgrade_kubeadm.changed | default(false) else ['E2981']) }}
 # The cordon makes the next run repeat a failed hook or rollback, and start with this node.
 __upgrade_may_uncordon: >-
   {{ __hooks_failure is not defined and __upgrade_rollback_failure is not defined and not __upgrade_is_interrupted }}

@@ -35,12 +35,13 @@ SSH = """#!/bin/sh
 for command; do :; done
 case "$*" in
   *" lost "*) echo Connection refused >&2; exit 255;;
+  *" flaky "*python*) mkdir dropped 2>/dev/null && exit 255;;
   *" sick "*) cat >/dev/null; echo Input/output error >&2; exit 1;;
   *" hanging "*python*) echo $$ >ssh.pid; exec sleep 600;;
 esac
 exec sh -c "$command"
 """
-HOSTS = ("a", "b", "lost", "sick", "hanging", "stalling", "reporting", "commanding")
+HOSTS = ("a", "b", "lost", "flaky", "sick", "hanging", "stalling", "reporting", "commanding")
 CALL = {"quorum.kubernetes.kube_drain": {"node": "{{ inventory_hostname }}"}}
 
 
@@ -91,6 +92,12 @@ def test_only_cleanup_follows_a_loss(run, host, reason):
     status, output, marks = run({"hosts": f"a,{host}", "tasks": [block]}, {"hosts": "b", "tasks": [mark("later")]})
     assert (status, marks - {"a first"}) == (2, {"a cleanup"}), output
     assert all(text in output for text in (f"E2981 {host} ", reason, f"E2124 {host} "))
+
+
+def test_cleanup_is_tried_on_the_lost_host_too(run):
+    block = {"block": [mark("first")], "always": [mark("cleanup", vars={"__quorum_cleanup": True}), mark("later")]}
+    status, output, marks = run({"hosts": "flaky", "tasks": [block]})
+    assert (status, marks) == (2, {"flaky cleanup"}), output
 
 
 def test_a_lost_delegate_is_named(run):
