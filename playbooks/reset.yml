@@ -35,7 +35,8 @@
         name: quorum.kubernetes.preflight
         tasks_from: lock
       vars:
-        preflight_control_planes: "{{ __control_planes | reject('in', ansible_play_hosts_all | difference(__reset_plan.hosts)) }}"
+        preflight_control_planes: >-
+          {{ __control_planes | reject('in', ansible_play_hosts_all | reject('in', __reset_plan.hosts) | list) }}
     - name: Ask etcd for its members
       ansible.builtin.import_role:
         name: quorum.kubernetes.reset

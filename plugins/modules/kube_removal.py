@@ -141,7 +141,7 @@ def next_steps(removed: list[str], planned: dict[str, PlannedHost]) -> list[str]
     if rejoining:
         steps.append(f"run cluster.yml to join {', '.join(rejoining)} with the new role or name")
     if unreachable := ", ".join(host for host in removed if planned[host]["state"] == UNREACHABLE_STATE):
-        steps.append(f"power off and wipe {unreachable} before it is powered on again: it has this cluster's keys")
+        steps.append(f"wipe {unreachable} before it is powered on again, or now if it runs: it has the cluster's keys")
     return steps
 
 

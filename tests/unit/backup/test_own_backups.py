@@ -60,7 +60,7 @@ def test_latest_is_never_a_guess_between_clusters():
 
 @pytest.mark.parametrize("cas", [OWN.related, []])
 def test_the_retention_policy_applies_only_to_own_tags(cas):
-    runner = FakeRunner().on("forget", Result(0))
+    runner = FakeRunner().on("forget", Result(0)).on("snapshots", Result(0, "[]"))
     repository = restic.Repository(REPOSITORY.url, REPOSITORY.password, keep={"last": 1})
     remote_backups.apply_retention(restic.Restic(runner, repository), "k", cas)
     tags = [[word for word in line.split() if word.startswith("--tag")] for line in runner.lines() if "forget" in line]

@@ -65,7 +65,7 @@ def test_a_run_limited_to_a_worker_releases_the_lock(state: str, released: bool,
 
 
 def test_a_locked_cluster_is_not_reset() -> None:
-    _check, plan, play = load(ROOT / "playbooks/reset.yml")
+    _check, plan, play, _status = load(ROOT / "playbooks/reset.yml")
     around = [task["ansible.builtin.import_role"]["tasks_from"] for task in plan["tasks"] + play["post_tasks"]]
     assert around == ["plan", "lock", "members", "approve", "unlock"]
 
