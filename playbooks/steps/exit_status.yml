@@ -11,7 +11,7 @@
     __skipped: "{{ groups['quorum_unreachable'] | default([]) | reject('in', __reached + __expected_down | default([])) }}"
   tasks:
     - name: Count the host as unreachable
-      ansible.builtin.import_role:
+      ansible.builtin.include_role:
         name: quorum.kubernetes.preflight
         tasks_from: skipped
       when: inventory_hostname in __skipped and ansible_play_hosts | length == ansible_play_hosts_all | length

@@ -22,6 +22,7 @@ CALLS = {
 #: Of Disk, HostConfig, pathlib and the like.
 METHODS = {"clear", "empty", "create_for", "remove", "remove_files", "remove_leftovers", "unlink", "write_text"}
 NO_FILES = {
+    "_command_timeouts.remove",
     "self._membership.remove",
     "required.remove",
     "obsolete.remove",
@@ -30,7 +31,8 @@ NO_FILES = {
 }
 COMMANDS = {"delete", "purge", "reset", "rmp", "swapoff", "umount", "useradd"}
 ACTIONS = re.compile(
-    r"ansible\.builtin\.(apt|blockinfile|command|copy|fetch|file|get_url|lineinfile|replace|template|unarchive)"
+    r"(ansible\.builtin\.|quorum\.kubernetes\.builtin_)"
+    r"(apt|blockinfile|command|copy|fetch|file|get_url|lineinfile|replace|template|unarchive)"
     r"|quorum\.kubernetes\.(cluster_restore|etcd_release|etcd_reset|etcd_restore|host_reset|kubeadm_reset)"
 )
 #: Module options that name a file to write or delete.
