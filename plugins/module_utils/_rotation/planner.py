@@ -164,7 +164,10 @@ def _start(cluster: Cluster, order: Order, asked: Sequence[str]) -> Plan:
     if stages.ETCD_CA in names and _has_two_members(cluster):
         raise QuorumError("E2919", f"{stages.ETCD_CA} cannot be rotated: {_TWO_MEMBERS}", _add_member(cluster))
     hosts = cluster.participants(names)
-    return Plan(PREPARE, names, hosts, scanner=cluster.first_control_plane(hosts))
+    if not (scanner := cluster.first_control_plane(hosts)):  # external etcd alone would lock its clients out
+        problem = "a rotation needs a healthy cluster, but no control plane of the inventory is set up"
+        raise QuorumError("E2918", problem, advise(_REPAIR))
+    return Plan(PREPARE, names, hosts, scanner=scanner)
 
 
 def _present(cluster: Cluster) -> set[str]:
