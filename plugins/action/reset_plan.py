@@ -24,7 +24,7 @@ class ActionModule(ControllerAction):
     ARGUMENT_SPEC: ClassVar = {"confirmation": {"type": "str", "default": ""}}
 
     def execute(self, task_vars: TaskVars) -> Result:
-        items = cast("Json", task_vars.get(DELEGATED_VARIABLE) or {}).get("results") or []
+        items: list[Json] = cast("Json", task_vars.get(DELEGATED_VARIABLE) or {}).get("results") or []
         gathered = {str(info["item"]): info["host"] for info in items if info.get("host")}
         gathered.update(registered(task_vars, INFO_VARIABLE, "host"))
         facts = {host: HostFacts.from_json(dict(one)) for host, one in gathered.items()}

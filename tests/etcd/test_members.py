@@ -172,5 +172,5 @@ def test_a_refused_step_would_have_broken_quorum(etcd: RealEtcd) -> None:
     assert not decide(etcd.look().for_quorum(), Step("restart", other)).allowed
     etcd.kill(other)
     assert not put(etcd, "two dead")
-    reasons = disagreements(etcd.look())
-    assert any(reason.startswith(f"etcd member {leader} is unhealthy") for reason in reasons)
+    view = wait_until(etcd.look, lambda seen: ["it still leads"] if seen.leader else [], 15, "E2305")
+    assert disagreements(view)[0].startswith(f"etcd has no quorum as seen from this host: {leader} may be cut off")

@@ -161,9 +161,12 @@ def test_retention_spares_other_kinds_and_clusters_and_survives_a_stale_lock(
             while killed.poll() is None and not list(tmp_path.glob(f"repository/locks/{'?' * 64}")):
                 time.sleep(0.1)
             killed.kill()
+        host.run_timer(servers.option(variables, keep={"last": 2}))
+        kept = servers.uploads(variables)
+        assert kept[:-1] == [manual, scheduled]
         make_pki(tmp_path / "pki")  # a new cluster with the same name
         host.run_timer(servers.option(variables, keep={"last": 1}))
-        assert servers.uploads(variables)[:-1] == [manual, scheduled]
+        assert servers.uploads(variables)[:-1] == kept
         assert any(" unlock " in line for line in host.runner.lines())
 
 
@@ -192,7 +195,7 @@ def test_the_new_upload_stays_if_the_clock_is_behind(tmp_path: Path) -> None:
         for year in (2019, 2099, 2020):
             path = tmp_path / f"k8s-{year}0101T000000Z.tar"
             path.write_text("backup")
-            options = ["--tag=quorum.kubernetes,cluster=k8s", f"--time={year}-01-01 00:00:00"]
+            options = ["--tag=quorum.kubernetes,cluster=k8s,ca=abc", f"--time={year}-01-01 00:00:00"]
             client.write(["backup", *options, str(path)], "E2368")
-        remote_backups.apply_retention(client, "k8s")
+        remote_backups.apply_retention(client, "k8s", ["abc"])
         assert [time.gmtime(one.created).tm_year for one in remote_backups.entries(client, "k8s")] == [2020, 2099]
