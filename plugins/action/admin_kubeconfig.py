@@ -17,6 +17,8 @@ from ..plugin_utils._sources.ansible_types import TaskVars
 
 
 class ActionModule(RemoteAction):
+    _supports_async = False
+
     def perform(self, task_vars: TaskVars) -> Result:
         """Update the local copy if necessary. The result never contains the kubeconfig."""
         _validation, arguments = self.validate_argument_spec(

@@ -16,7 +16,6 @@ import yaml
 from ..module_utils._adoption import layout
 from ..module_utils._adoption.survey import Survey
 from ..module_utils._core.addresses import etcd_client_url
-from ..module_utils._core.errors import QuorumError
 from ..module_utils._core.module import Result
 from ..module_utils._facts import records
 from ..plugin_utils._actions.controller_action import ControllerAction, read_inventory, registered
@@ -61,10 +60,7 @@ class ActionModule(ControllerAction):
         if not (self._task.check_mode and cluster.is_untouched):
             fix = "use the inventory that adopt.yml --check writes"
             return _failure([Finding("E1324", "inventory", "", "was not written by adopt.yml", fix)])
-        try:
-            return self._write(cluster, describe(cluster), task_vars)
-        except QuorumError as error:
-            return {"failed": True, "msg": str(error), "code": error.code}
+        return self._write(cluster, describe(cluster), task_vars)
 
     def _write(self, cluster: Cluster, description: Description, task_vars: TaskVars) -> Result:
         """The inventory is written even if it has errors, so that the user can correct them there."""

@@ -69,3 +69,8 @@ class ActionModule(ActionBase):
             output = "\n".join(str(result.get(name) or "") for name in ("module_stdout", "module_stderr", "msg"))
             return {"silent": log_lines.exit_reason(output.splitlines())}
         return {key: result[key]}
+
+    def _configure_module(self, *args: object, **options: object) -> object:
+        """A busy controller takes seconds to build the module's payload. That time is not the host's."""
+        with deadline.paused():
+            return super()._configure_module(*args, **options)

@@ -88,10 +88,7 @@ def _with_bundle(context: Context, result: Json) -> Result:
     # Other playbooks run although a manifest file is missing.
     manifests = [] if context.maintains or is_restored else manifest_files.contents(context.inventory)
     demand = needs.Demand(context.inventory, context.facts, plan, context.playbook, hosts, manifests, is_restored)
-    try:
-        found, warnings = demand.check()
-    except QuorumError as error:
-        return {"failed": True, "msg": str(error), "code": error.code}
+    found, warnings = demand.check()
     for host in found:
         plan["hosts"][host]["groups"].append(needs.GROUP)
     return {**result, "bundle": found, "warnings": warnings}

@@ -49,7 +49,7 @@ class ActionModule(LockedAction):
         except QuorumError as error:
             if not needs["required"] and error.code != run_lock.LOST:
                 return {"changed": False, "warnings": [str(QuorumError("W2461", error.problem, error.fix))]}
-            return {"failed": True, "msg": str(error), "code": error.code}
+            raise
         return result
 
     def _login_uid(self) -> int:

@@ -21,6 +21,8 @@ if TYPE_CHECKING:
 class ActionModule(RemoteAction):
     """Runs the module, and diagnoses the host if the conditions were not met."""
 
+    _supports_async = False
+
     def perform(self, task_vars: TaskVars) -> Result:
         with self.watched(task_vars):
             result: Result = self._execute_module(module_name="quorum.kubernetes.kube_health", task_vars=task_vars)

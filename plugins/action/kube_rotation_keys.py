@@ -9,7 +9,6 @@ from collections.abc import Mapping
 from datetime import UTC, datetime
 from typing import ClassVar
 
-from ..module_utils._core.errors import QuorumError
 from ..module_utils._core.module import Result
 from ..module_utils._facts import records
 from ..module_utils._pki import authority
@@ -34,15 +33,12 @@ class ActionModule(ControllerAction):
         inventory, step = planned_inventory(self, task_vars), self.arguments["step"]
         exports = {host: Generations.from_json(*keys) for host, keys in self.arguments["exports"].items()}
         shared = SharedKeys(exports, inventory.control_planes, inventory.etcd_hosts)
-        try:
-            if step == PREPARE:
-                keys = _generate(inventory, _applicants(inventory, task_vars), exports)
-            elif step == "admit":
-                keys = shared.distribute(task_vars["ansible_play_hosts"])
-            else:
-                keys = _sign(_applicants(inventory, task_vars), shared)
-        except QuorumError as error:
-            return {"failed": True, "msg": str(error), "code": error.code}
+        if step == PREPARE:
+            keys = _generate(inventory, _applicants(inventory, task_vars), exports)
+        elif step == "admit":
+            keys = shared.distribute(task_vars["ansible_play_hosts"])
+        else:
+            keys = _sign(_applicants(inventory, task_vars), shared)
         as_json = {host: generations.to_json() for host, generations in keys.items()}
         return {
             "changed": False,

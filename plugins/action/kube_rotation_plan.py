@@ -7,7 +7,6 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import ClassVar
 
-from ..module_utils._core.errors import QuorumError
 from ..module_utils._core.module import Result
 from ..module_utils._facts import records
 from ..module_utils._facts.model import HostFacts
@@ -46,20 +45,17 @@ class ActionModule(ControllerAction):
             elif result.get("host"):
                 facts[host] = HostFacts.from_json(result["host"])
         cluster = cluster_of(inventory, facts, hosts)
-        try:
-            entries = inventory.mapping(authority.VARIABLE).items()
-            supplied = {name: fingerprint(authority.normalize(entry).certificate) for name, entry in entries}
-            order = planner.Order(
-                split_list(arguments["names"]),
-                arguments["confirmed"],
-                arguments["abandon"],
-                supplied,
-                arguments["jwks_pause"],
-                inventory.text("kube_backup_repository"),
-            )
-            plan = planner.next_step(cluster, order)
-        except QuorumError as error:
-            return {"failed": True, "msg": str(error), "code": error.code}
+        entries = inventory.mapping(authority.VARIABLE).items()
+        supplied = {name: fingerprint(authority.normalize(entry).certificate) for name, entry in entries}
+        order = planner.Order(
+            split_list(arguments["names"]),
+            arguments["confirmed"],
+            arguments["abandon"],
+            supplied,
+            arguments["jwks_pause"],
+            inventory.text("kube_backup_repository"),
+        )
+        plan = planner.next_step(cluster, order)
         lines = planner.describe(cluster, order, plan)
         return {
             "changed": self._task.check_mode and plan.stage not in planner.PAUSES,

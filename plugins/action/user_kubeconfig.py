@@ -24,6 +24,8 @@ FILE_FIX = "make its directory writable, or choose another path"
 
 
 class ActionModule(RemoteAction):
+    _supports_async = False
+
     def perform(self, task_vars: TaskVars) -> Result:
         state, user, path = self._option("state"), self._option("user"), Path(self._option("path")).expanduser()
         if state not in ("present", "absent"):

@@ -26,6 +26,17 @@ def watch(seconds: float) -> Iterator[None]:
         signal.signal(signal.SIGALRM, previous)
 
 
+@contextmanager
+def paused() -> Iterator[None]:
+    """Do not count the time that the block takes."""
+    remaining, _interval = signal.getitimer(signal.ITIMER_REAL)
+    restart(0)
+    try:
+        yield
+    finally:
+        restart(remaining)
+
+
 def restart(seconds: float) -> None:
     """Move the deadline, if there is one, to `seconds` from now. Any thread may call it."""
     if is_armed():

@@ -43,6 +43,8 @@ class RemoteAction(normal.ActionModule):  # type: ignore[misc]  # its base is un
     """Runs the task's module. A subclass overrides `perform`, and calls the host inside `watched`."""
 
     def run(self, tmp: str | None = None, task_vars: TaskVars | None = None) -> Result:
+        if self._task.async_val and not self._supports_async:
+            raise AnsibleActionFail(f"{self.module} does not support async")
         variables = task_vars or {}
         try:
             return self._guarded(variables) if run_record.applies_to(self._task) else self.perform(variables)
@@ -88,7 +90,7 @@ class RemoteAction(normal.ActionModule):  # type: ignore[misc]  # its base is un
             ):
                 yield
         except deadline.Expired:
-            run_record.add(run_record.HUNG)
+            run_record.add(run_record.HUNG, self.target(task_vars))
             _terminate_children()
             self._connection._shell.tmpdir = None  # Ansible would connect again to remove it
             raise AnsibleConnectionFailure(f"{self.module} made no progress for {seconds} s") from None
@@ -104,8 +106,8 @@ class RemoteAction(normal.ActionModule):  # type: ignore[misc]  # its base is un
                 run_record.check()
             except QuorumError as error:
                 raise _failure(error) from None
-        was_lost = is_cleanup and host in run_record.lost_hosts()
-        if was_lost and run_record.has(run_record.HUNG):  # each attempt would take another deadline
+        was_lost = is_cleanup and host in run_record.hosts(run_record.LOST)
+        if was_lost and host in run_record.hosts(run_record.HUNG):  # each attempt would take another deadline
             return skipped
         try:
             result = self.perform(task_vars)
@@ -114,10 +116,10 @@ class RemoteAction(normal.ActionModule):  # type: ignore[misc]  # its base is un
                 return skipped
             if self._task.ignore_unreachable:
                 raise
-            run_record.add_lost(host)
-            fix = "repair or replace it, then run the playbook again"
+            run_record.add(run_record.LOST, host)
+            fix = "run the playbook again; if the host stays unreachable, repair or replace it first"
             if task_vars.get("__is_restored"):
-                fix = "repair or replace it, then run cluster.yml, which says whether the restore must be repeated"
+                fix = "reconnect or replace it, then run cluster.yml, which says whether the restore must be repeated"
             raise _failure(
                 QuorumError("E2981", f"{host} is unreachable: {str(error).strip().rstrip(':')}", fix)
             ) from None

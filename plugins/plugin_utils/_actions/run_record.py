@@ -18,8 +18,9 @@ from ansible.playbook.task import Task
 from ...module_utils._core.errors import QuorumError
 
 PLAYBOOKS = Path(__file__).resolve().parents[3] / "playbooks"
-VALIDATED, CHANGED, HUNG = "validated", "changed", "hung"
-_LOST = "lost-"
+#: Events of the run, and of a host.
+VALIDATED, CHANGED = "validated", "changed"
+LOST, HUNG = "lost-", "hung-"
 
 
 def applies_to(task: Task) -> bool:
@@ -33,26 +34,22 @@ def main_pid() -> int:
     return (parent and parent.pid) or os.getpid()
 
 
-def add(event: str) -> None:
+def add(event: str, host: str = "") -> None:
     _directory().mkdir(exist_ok=True)
-    (_directory() / event).touch()
+    (_directory() / (event + quote(host, safe=""))).touch()
 
 
 def has(event: str) -> bool:
     return (_directory() / event).exists()
 
 
-def add_lost(host: str) -> None:
-    add(_LOST + quote(host, safe=""))
-
-
-def lost_hosts() -> list[str]:
-    return sorted(unquote(path.name.removeprefix(_LOST)) for path in _directory().glob(f"{_LOST}*"))
+def hosts(event: str) -> list[str]:
+    return sorted(unquote(path.name.removeprefix(event)) for path in _directory().glob(f"{event}*"))
 
 
 def check() -> None:
     """Raise QuorumError if the run must not continue."""
-    if lost := lost_hosts():
+    if lost := hosts(LOST):
         problem = f"{', '.join(lost)} became unavailable, so the run has stopped"
         raise QuorumError("E2124", problem, "resolve the error above, then run the playbook again")
     if not has(VALIDATED) and any(context.CLIARGS.get(name) for name in ("start_at_task", "skip_tags")):

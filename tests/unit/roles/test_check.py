@@ -40,6 +40,12 @@ SSH_WITH_LOGS = """#!/bin/sh
 case "$*" in *192.0.2.11*) ;; *) echo 'ssh: connect to host port 22: No route to host' >&2; exit 255;; esac
 if grep -a modules.support_info >/dev/null; then cat "$0.json"; else echo '{"host": {}}'; fi
 """
+SLOW_PAYLOAD = """import time
+from ansible.plugins import action
+from ansible.plugins.callback import CallbackBase as CallbackModule
+build = action.modify_module
+action.modify_module = lambda *args, **options: time.sleep(5) or build(*args, **options)
+"""
 
 
 def prepare(folder: Path, script: str) -> list[str]:
@@ -146,3 +152,13 @@ def test_the_path_of_a_support_bundle_is_checked_before_any_connection(tmp_path:
     )
     assert (done.returncode, done.stdout.count("E2701")) == (2, 1), done.stdout + done.stderr
     assert not (tmp_path / "ssh.ran").exists()
+
+
+def test_the_time_of_a_busy_controller_is_not_the_hosts(tmp_path: Path) -> None:
+    (tmp_path / "callback_plugins").mkdir()
+    (tmp_path / "callback_plugins/slow.py").write_text(SLOW_PAYLOAD)
+    task = {"quorum.kubernetes.check_info": {"timeout": 4}, "register": "info", "failed_when": "'host' not in info"}
+    play = {"hosts": "cp1", "gather_facts": False, "vars": {"ansible_python_interpreter": "python3"}, "tasks": [task]}
+    (tmp_path / "play.yml").write_text(json.dumps([play]))
+    done = ansible_playbook(tmp_path, *prepare(tmp_path, SSH_WITH_LOGS)[:2], "play.yml", ANSIBLE_PIPELINING="true")
+    assert done.returncode == 0, done.stdout + done.stderr

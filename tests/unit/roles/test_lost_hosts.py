@@ -100,6 +100,13 @@ def test_cleanup_is_tried_on_the_lost_host_too(run):
     assert (status, marks) == (2, {"flaky cleanup"}), output
 
 
+def test_a_hung_host_does_not_prevent_the_cleanup_of_another(run):
+    block = {"block": [mark("first")], "always": [mark("cleanup", vars={"__quorum_cleanup": True})]}
+    hang = {"hosts": "hanging", "tasks": [{**CALL, "ignore_unreachable": True}]}
+    status, output, marks = run(hang, {"hosts": "flaky", "tasks": [block]})
+    assert (status, marks) == (2, {"flaky cleanup"}), output
+
+
 def test_a_lost_delegate_is_named(run):
     status, output, _marks = run({"hosts": "a", "tasks": [mark("first", delegate_to="lost")]})
     assert (status, "E2981 lost " in output) == (2, True), output

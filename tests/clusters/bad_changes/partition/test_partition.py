@@ -32,7 +32,7 @@ def test_a_partition_names_the_member_that_is_cut_off(
     try:
         backup = {"kube_backup_passphrase": "correct horse battery", "kube_backup_fetch_directory": str(tmp_path)}
         assert run("backup.yml", **backup)[0] == 0
-        rc, log = run("check.yml", kube_check_timeout=90)  # all hosts share the CPUs of one machine
+        rc, log = run("check.yml")
         assert (rc, "gathering facts timed out" in log) == (2, False)
         if not external:  # there, cluster.yml first tries to repair the member
             rc, log = run("cluster.yml", kube_scheduler_extra_args=[{"name": "v", "value": "5"}])
