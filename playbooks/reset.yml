@@ -36,7 +36,7 @@
         tasks_from: lock
       vars:
         preflight_control_planes: >-
-          {{ __control_planes | reject('in', ansible_play_hosts_all | reject('in', __reset_plan.hosts) | list) }}
+          {{ __control_planes | reject('in', ansible_play_hosts_all | reject('in', __reset_plan.hosts | default([])) | list) }}
     - name: Ask etcd for its members
       ansible.builtin.import_role:
         name: quorum.kubernetes.reset

@@ -23,7 +23,7 @@
 
 - name: Approve | Show what will be deleted
   ansible.builtin.debug:
-    msg: "{{ __reset_plan.summary }}"
+    msg: "{{ __reset_plan.summary | default([]) }}"  # after --start-at-task, which the next module refuses
   run_once: true
 
 - name: Approve | Confirm the reset

@@ -104,8 +104,8 @@ class Hosts:
         return {"needs": "restart" if self.operation.state == "outdated" else ""}
 
     def _etcd_info(self, _host, _arguments):
-        members = sorted(self.cluster.members)
-        return {"members": [{**health.member(name), "healthy": self.cluster[name].is_up} for name in members]}
+        members = [{**health.member(name), "leader": "1"} for name in sorted(self.cluster.members)]
+        return {"members": [{**one, "healthy": self.cluster[one["name"]].is_up} for one in members]}
 
     def _etcd_defrag(self, _host, _arguments):
         names = sorted(self.cluster.healthy_members)
