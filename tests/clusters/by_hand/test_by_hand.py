@@ -29,11 +29,13 @@ def site(inventory: Inventory, scenario_directory: Path) -> Site:
 
 @pytest.fixture(scope="module")
 def worker(site: Site) -> Host:
-    """A prepared host that is no longer a node."""
+    """A prepared host that is no longer a node. It gets back the mount guards that the removal deletes."""
     host = site.inventory.group("kube_node")[-1]
+    remote.output(host, "cd /etc/systemd/system && tar -cf /run/guards.tar */data-disks.conf")
     _outcome, errors = site.run("remove_node.yml", f"--extra-vars=kube_remove_hosts={host.name}")
     assert errors == ""
     assert node_name(host) not in {item["metadata"]["name"] for item in site.api.items("/api/v1/nodes")}
+    remote.output(host, "tar -C /etc/systemd/system -xf /run/guards.tar && systemctl daemon-reload")
     return host
 
 
