@@ -29,6 +29,8 @@ class ActionModule(ControllerAction):
 
     def execute(self, task_vars: TaskVars) -> Result:
         """Fail if the inventory has an error; otherwise return its warnings."""
+        if task_vars.get("__required_group"):  # cluster.yml as a later part of a playbook, whose start may be skipped
+            run_record.check()
         variables_of = play_variables.of_task(self._task, task_vars)
         source_problems = inventory_sources.unread(task_vars, self._loader, variables_of)
         raw = RawInventory()

@@ -18,7 +18,7 @@
   rescue:
     - name: Join secrets | Report the failure
       ansible.builtin.fail:
-        msg: "{{ ansible_failed_result.msg }}"
+        msg: "{{ ansible_failed_result.msg | default('another host has failed') }}"
 
 - name: Join secrets | Show the join command
   ansible.builtin.debug:

@@ -20,4 +20,4 @@
   rescue:
     - name: Secrets | Report the failure
       ansible.builtin.fail:
-        msg: "{{ ansible_failed_result.msg }}"
+        msg: "{{ ansible_failed_result.msg | default('another host has failed') }}"

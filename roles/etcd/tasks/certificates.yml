@@ -33,7 +33,7 @@
   rescue:
     - name: Certificates | Report the failure
       ansible.builtin.fail:
-        msg: "{{ ansible_failed_result.msg }} ({{ __etcd_signing.host }})"
+        msg: "{{ ansible_failed_result.msg | default('another host has failed') }} ({{ __etcd_signing.host }})"
 
 - name: Certificates | Copy the CA key
   quorum.kubernetes.etcd_certificates:

@@ -57,4 +57,4 @@
 
     - name: Unpack | Report why the backup was rejected
       ansible.builtin.fail:
-        msg: "{{ ansible_failed_result.msg }}"
+        msg: "{{ ansible_failed_result.msg | default('another host has failed') }}"

@@ -20,6 +20,8 @@
   rescue:
     - name: Keys | Report the failure
       ansible.builtin.fail:
-        msg: "{{ __rotate_failures[0].msg ~ ' (' ~ __rotate_failures[0].item ~ ')' if __rotate_failures else ansible_failed_result.msg }}"
+        msg: >-
+          {{ __rotate_failures[0].msg ~ ' (' ~ __rotate_failures[0].item ~ ')' if __rotate_failures
+             else ansible_failed_result.msg | default('another host has failed') }}
       vars:
         __rotate_failures: "{{ ansible_failed_result.results | default([]) | select('failed') }}"

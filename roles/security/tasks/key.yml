@@ -12,7 +12,7 @@
   rescue:
     - name: Key | Report the failure
       ansible.builtin.fail:
-        msg: "{{ ansible_failed_result.msg }}"
+        msg: "{{ ansible_failed_result.msg | default('another host has failed') }}"
 
 - name: Key | Copy the encryption key to the other control planes
   quorum.kubernetes.kube_encryption:
