@@ -1,11 +1,16 @@
 ---
-- name: Read the host's settings
-  quorum.kubernetes.adoption_info:
-  register: __adopt_survey
-  no_log: true
-  failed_when: false  # the plan reports it, which no_log would prevent here
-  ignore_unreachable: true
-  any_errors_fatal: false  # it would override ignore_unreachable
+- name: Inspect the host
+  block:
+    - name: Read the host's settings
+      quorum.kubernetes.adoption_info:
+      register: __adopt_survey
+      no_log: true
+      ignore_unreachable: true  # the plan reports it
+      any_errors_fatal: false  # it would override ignore_unreachable
+  rescue:
+    - name: Report the failure that no_log hides
+      ansible.builtin.fail:
+        msg: "{{ ansible_failed_result.msg | default('another host has failed') }}"
 
 - name: Check and describe the cluster
   quorum.kubernetes.adoption_plan:
