@@ -10,7 +10,7 @@ import os
 import re
 from pathlib import Path
 
-from lab import system, toolchain
+from lab import prebuilt, system, toolchain
 from lab.cache import BINARIES, fingerprint, locked, new_directory
 from lab.errors import LabError
 from lab.process import attempt, bound, run, tail
@@ -60,6 +60,8 @@ def recipe(component: Component) -> str:
 
 def programs(component: Component) -> Path:
     """Return the directory with the component's binaries, building them unless they are cached."""
+    if component.name == "kubernetes" and component.version in prebuilt.PACKAGES:
+        return prebuilt.programs(component.version)
     target = BINARIES / f"{component.name}-{component.version}-{recipe(component)}"
     if target.is_dir():
         return target

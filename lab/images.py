@@ -64,8 +64,9 @@ def etcd(release: Release, version: str) -> Recipe:
 
 def _kubernetes_images(release: Release) -> Iterable[Recipe]:
     folder = build.programs(sources.kubernetes(release))
+    base = None if sources.is_compiled(release.module) else rootfs.network_base  # prebuilt ones need glibc
     for program in ("kube-apiserver", "kube-controller-manager", "kube-scheduler"):
-        yield Recipe(program, f"v{release.kubernetes}", _in_usr_local_bin([folder / program]), {})
+        yield Recipe(program, f"v{release.kubernetes}", _in_usr_local_bin([folder / program]), {}, base=base)
     proxy = _in_usr_local_bin([folder / "kube-proxy"])
     yield Recipe("kube-proxy", f"v{release.kubernetes}", proxy, {}, base=rootfs.network_base)
 

@@ -18,7 +18,7 @@ from lab.mirror import Mirror
 from lab.nodeimage import PASSWORD, USER
 from lab.nodes import ssh_command, ssh_options
 from lab.repository import CONTAINERD_PATH, KEY_FILE, kubernetes_path
-from lab.sources import FLANNEL, Release
+from lab.sources import DEFAULT_KUBERNETES, FLANNEL, Release
 from lab.topology import GATEWAY_HOST, GROUPS, VIRTUAL_IP_HOST, Node, Topology, address, ipv6_network
 from lab.traits import BASTION, DOMAIN, MANAGEMENT_NETWORK, NAMES, Trait
 
@@ -117,7 +117,7 @@ def variables(cluster: Cluster, release: Release, mirror: Mirror | None) -> dict
         # Tests start the service themselves, so that no timer fires while they compare.
         **({"kube_etcd_snapshot_schedule": "yearly"} if cluster.topology.saves_etcd else {}),
         **(_DUAL_STACK if cluster.topology.dual_stack else {}),
-        **container_overrides(),
+        **container_overrides(release.kubernetes),
     }
 
 
@@ -172,7 +172,7 @@ def _etcd_archive(gateway: str, release: Release, mirror: Mirror) -> dict[str, o
     }
 
 
-def container_overrides() -> Mapping[str, object]:
+def container_overrides(kubernetes: str = DEFAULT_KUBERNETES) -> Mapping[str, object]:
     """Return the settings that only containers need: cgroup v1, no negative OOM scores, the host's conntrack.
 
     The nodes share the machine's disk, so thresholds in percent do not apply. They also share its swap and Ubuntu's
@@ -187,7 +187,7 @@ def container_overrides() -> Mapping[str, object]:
             "failCgroupV1": False,
             "featureGates": {"KubeletInUserNamespace": True},
             "evictionHard": {"memory.available": "100Mi", "nodefs.available": "1Gi", "imagefs.available": "1Gi"},
-            "mergeDefaultEvictionSettings": False,
+            **({"mergeDefaultEvictionSettings": False} if kubernetes >= "1.33" else {}),
             "imageGCHighThresholdPercent": 100,  # otherwise kubelets delete images that the next run pulls again
         },
         "kube_ignore_preflight_errors": ["SystemVerification"],

@@ -45,6 +45,14 @@ def add_etcd_image(release: Release, version: str) -> None:
         images.publish([recipe], Registry("127.0.0.1", REGISTRY.ensure()), architecture())
 
 
+def add_containerd(version: str) -> None:
+    """Add a containerd version to the repositories."""
+    programs(containerd(version))
+    with locked("mirror"):
+        for debian in DEBIANS:
+            repository.publish_containerd(debian, architecture(), version)
+
+
 def ensure(release: Release, containerd_version: str = CONTAINERD) -> Mirror:
     """Add a release and a containerd version to the mirror, and start its servers."""
     # Outside the lock, so that a long build for one cluster does not block another.

@@ -153,7 +153,8 @@ def kubernetes_packages(release: Release) -> tuple[Package, ...]:
             version,
             "Node agent for Kubernetes clusters",
             from_kubernetes("kubelet"),
-            depends="iptables (>= 1.4.21), kubernetes-cni (>= 1.2.0), mount, util-linux",
+            depends="iptables (>= 1.4.21), kubernetes-cni (>= 1.2.0), mount, util-linux"
+            + ", conntrack, ethtool" * (release.minor == "1.31"),
             files={
                 "usr/lib/systemd/system/kubelet.service": KUBELET_SERVICE,
                 "usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf": KUBELET_DROP_IN,

@@ -13,6 +13,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
+from lab import prebuilt
 from lab.errors import LabError
 from tools.collection_link import ensure_link
 
@@ -25,6 +26,7 @@ MODULES = Path(__file__).resolve().parent / "modules"
 
 CONTAINERD = "2.4.3"
 CONTAINERD_BEFORE = "2.3.7"  # the previous minor version, which earlier collection releases install; built on demand
+CONTAINERD_1 = "1.7.32"  # the LTS release that old clusters have; built on demand
 CNI_PLUGINS = "1.9.1"
 FLANNEL = "0.28.10"
 FLANNEL_CNI_PLUGIN = "0.9.1"
@@ -98,8 +100,14 @@ def release(module: str, etcd: str, coredns: str, pause: str) -> Release:
     return Release(module.partition("-")[0], module, etcd.partition("-")[0], etcd, coredns.lstrip("v"), pause)
 
 
+def is_compiled(version: str) -> bool:
+    """Return whether the lab compiles this minor version. The Go modules of the others only serve `make release`."""
+    return all(version.split(".")[:2] != other.split(".")[:2] for other in prebuilt.PACKAGES)
+
+
 def _releases() -> dict[str, Release]:
     modules = [folder.name.partition("-")[2] for folder in MODULES.glob("kubernetes-*")]
+    modules = [*prebuilt.PACKAGES, *(module for module in modules if is_compiled(module))]
     known = {versions.parse(module.partition("-")[0]): module for module in sorted(modules, reverse=True)}
     newest_first = sorted(((version, module) for version, module in known.items() if version), reverse=True)
     return {
@@ -149,7 +157,8 @@ def kubernetes(release: Release) -> Component:
 def agnhost(release: Release) -> Component:
     """Return Kubernetes' test binary, which is in the same Go module."""
     package = "k8s.io/kubernetes/test/images/agnhost"
-    return Component("agnhost", release.module, (package,), module_name="kubernetes")
+    module = release.module if is_compiled(release.module) else DEFAULT_KUBERNETES
+    return Component("agnhost", module, (package,), module_name="kubernetes")
 
 
 def e2e_suites(release: Release) -> Component:
@@ -200,7 +209,7 @@ def crictl() -> Component:
 
 def containerd(version: str = CONTAINERD) -> Component:
     """Return containerd, its shim and ctr."""
-    package = "github.com/containerd/containerd/v2"
+    package = "github.com/containerd/containerd" + ("" if version.startswith("1.") else "/v2")
     programs = ("containerd", "containerd-shim-runc-v2", "ctr")
     return Component(
         "containerd",

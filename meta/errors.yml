@@ -329,7 +329,7 @@ Versions:
     explanation: Give the major, minor and patch version, such as `1.37.3`.
   E0503:
     title: Untested Kubernetes version
-    explanation: This collection has no release data for this minor version.
+    explanation: This collection has no release data for this minor version, or cannot upgrade from or to it.
   E0504:
     title: The upgrade skips a minor version
     explanation: >-
@@ -360,7 +360,7 @@ Versions:
     explanation: >-
       `kube_version` is newer than the cluster. Use upgrade.yml, which drains and upgrades the nodes in order.
   E0512:
-    title: containerd is too old for this Kubernetes version
+    title: The container runtime is too old for this Kubernetes version
     explanation: Each Kubernetes version is supported only with certain containerd releases.
   E0513:
     title: Unsupported kubelet version skew
@@ -415,6 +415,9 @@ Versions:
   W0532:
     title: Calico is built against an older Kubernetes
     explanation: Its Kubernetes libraries are more than one minor version behind the cluster.
+  E0533:
+    title: A feature needs a newer Kubernetes version
+    explanation: Turn it on after the upgrade.
 
 etcd settings:
   E0601:
@@ -1008,10 +1011,10 @@ The existing cluster:
     explanation: >-
       The playbooks do not migrate between CNI plugins. Set `kube_network_plugin: none` to keep the existing one.
   E1054:
-    title: An installed package conflicts with containerd.io
+    title: A new node's container runtime cannot be used
     explanation: >-
-      containerd or runc comes from another package. Drain the node and remove that package. This also removes the
-      distribution's Docker (docker.io), so replace that with docker-ce if the host needs it.
+      The collection does not change [a runtime that it did not install](containerd.md#unmanaged-runtimes). Removing the
+      distribution's containerd or runc also removes its Docker (docker.io); replace that with docker-ce if the host needs it.
   E1055:
     title: The host runs a Kubernetes distribution that does not use kubeadm
     explanation: Such a cluster cannot be adopted. Build a new cluster on other hosts and migrate the workloads.
@@ -1021,6 +1024,9 @@ The existing cluster:
   W1057:
     title: A kubelet or kube-proxy does not have the cluster's version
     explanation: cluster.yml leaves it at that version. Run upgrade.yml.
+  W1058:
+    title: Settings do not reach an unmanaged container runtime
+    explanation: They apply to new nodes, and to this one once its [containerd is handed over](containerd.md#hand-containerd-over).
   W1060:
     title: NetworkPolicies are not enforced
     explanation: The CNI plugin ignores them, so pods accept traffic that the policies deny.
@@ -1318,8 +1324,8 @@ Before an adoption:
     title: The cluster to adopt is unhealthy
     explanation: The adoption restarts every component once. That is safe only while all others work and run the same version.
   E1322:
-    title: A kubespray option cannot be adopted
-    explanation: The collection has no equivalent for it. Most such options can be changed with kubespray before the adoption.
+    title: A version or an option cannot be adopted
+    explanation: The collection has no equivalent for it. Most such options can be changed before the adoption.
   E1323:
     title: Control planes or etcd members have different settings
     explanation: After the adoption they share one configuration. Decide which is right, so that no setting is lost unnoticed.

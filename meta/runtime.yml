@@ -14,6 +14,7 @@ plugin_routing:
     cluster_manifests: *needs_lock
     cluster_restore: *needs_lock
     container_images: *needs_lock
+    containerd_swap: *needs_lock
     etcd_certificates: *needs_lock
     etcd_defrag: *needs_lock
     etcd_member: *needs_lock

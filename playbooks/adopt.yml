@@ -1,18 +1,19 @@
 ---
-# Take over a running cluster that kubespray built:
-#   ansible-playbook -i KUBESPRAY_INVENTORY quorum.kubernetes.adopt --check     writes a new inventory
-#   ansible-playbook -i NEW_INVENTORY quorum.kubernetes.adopt
+# Take over a running cluster that kubeadm or kubespray built. hosts.ini lists the machines, and needs no groups:
+#   ansible-playbook -i hosts.ini quorum.kubernetes.adopt --check     reports, and writes a new inventory
+#   ansible-playbook -i DIRECTORY-quorum/hosts.yml quorum.kubernetes.adopt
+# A plain kubeadm cluster needs only the backup and cluster.yml. The other plays convert kubespray's layout.
 # If it is interrupted, run it again. It resumes where it stopped.
 
 - name: Validate the inventory
   ansible.builtin.import_playbook: steps/inventory.yml
   vars:
     __is_new_inventory: "{{ adopt_inventory | default(false) }}"
-    __operation: "{{ 'adopt' if __is_new_inventory | bool else 'check' }}"
+    __operation: "{{ 'adopt' if __is_new_inventory | bool else 'survey' }}"
     __warnings: false  # cluster.yml prints them
 
 - name: Inspect the cluster
-  hosts: ~^(kube_control_plane|kube_node|etcd)$
+  hosts: "{{ '~^(kube_control_plane|kube_node|etcd)$' if groups['kube_control_plane'] | default([]) else 'all' }}"
   gather_facts: false
   become: true
   any_errors_fatal: true
@@ -37,7 +38,9 @@
   vars:
     __purpose: maintain
     __required_group: quorum_adopt_hosts
-    __queried_hosts: "{{ '~^(kube_control_plane|kube_node|load_balancer|etcd)$' if 'quorum_adopt_unfinished' in groups else [] }}"
+    __queried_hosts: >-
+      {{ '~^(kube_control_plane|kube_node|load_balancer|etcd)$'
+         if 'quorum_adopt_unfinished' in groups or 'quorum_adopt_backup' in groups else [] }}
 
 - name: Transfer the bundle
   ansible.builtin.import_playbook: steps/bundle.yml
@@ -150,7 +153,7 @@
 - name: Back up the adopted cluster
   ansible.builtin.import_playbook: steps/backup.yml
   vars:
-    __skip_backup: "{{ 'quorum_adopt_hosts' not in groups }}"
+    __skip_backup: "{{ 'quorum_adopt_second_backup' not in groups }}"
 
 - name: Clean up
   hosts: "{{ groups['quorum_adopt_hosts'] | default([]) }}"

@@ -64,7 +64,7 @@ var choices = map[string][2]string{
 	"format":                 {"k8s.io/component-base/logs/api/v1", `LogFormat `},
 	"hairpinMode":            {"k8s.io/kubelet/config/v1beta1", `^(Hairpin\w+|PromiscuousBridge) `},
 	"memoryManagerPolicy":    {"k8s.io/kubelet/config/v1beta1", `MemoryManagerPolicy `},
-	"swapBehavior":           {"k8s.io/kubernetes/pkg/kubelet/types", ` SwapBehavior$`},
+	"swapBehavior":           {"k8s.io/kubernetes/pkg/kubelet/types", ` SwapBehavior$|^(Limited|No)Swap `},
 	"topologyManagerPolicy":  {"k8s.io/kubelet/config/v1beta1", `TopologyManagerPolicy `},
 	"topologyManagerScope":   {"k8s.io/kubelet/config/v1beta1", `TopologyManagerScope `},
 }

@@ -104,9 +104,9 @@ def main(arguments: Sequence[str]) -> int:
         try:
             taken[line], wants = read(name)
             release = sources.release(name, *wants[:3])
-            for program in (sources.etcd, sources.coredns, sources.pause):
+            for program in (sources.etcd, sources.coredns, sources.pause) if sources.is_compiled(name) else ():
                 pins.pin_companion(program(release))
-            if arguments:
+            if arguments and line >= sources.release_of(sources.DEFAULT_KUBERNETES).minor:
                 pins.pin_e2e(release)
             ends[line] = ends.get(line) or pins.end_of_life(name)
         except LabError as error:
@@ -139,6 +139,8 @@ def alpha_gates(module: Path) -> dict[str, str]:
     """Return the feature gates whose latest stage is alpha, in the release that this Go module pins."""
     argv = ["go", "list", "-m", "-f", "{{.Dir}}", "k8s.io/kubernetes"]
     source = Path(run(argv, cwd=module, env=go_environment(module)).strip())
+    if not (source / FEATURE_LIST).exists():  # before 1.33; only trials need the stages
+        return {}
     gates = yaml.safe_load((source / FEATURE_LIST).read_text(encoding="utf-8"))
     return {gate["name"]: "" for gate in gates if gate["versionedSpecs"][-1]["preRelease"] == "Alpha"}
 

@@ -13,7 +13,6 @@ from typing import ClassVar
 import tomllib
 import yaml
 
-from ..module_utils._adoption import layout
 from ..module_utils._adoption.survey import Survey
 from ..module_utils._core.addresses import etcd_client_url
 from ..module_utils._core.module import Result
@@ -46,12 +45,16 @@ class ActionModule(ControllerAction):
 
     def execute(self, task_vars: TaskVars) -> Result:
         surveys = dict(registered(task_vars, _REGISTERED, "survey"))
-        names = dict.fromkeys(str(host) for group in _GROUPS for host in task_vars["groups"].get(group, ()))
+        groups = _GROUPS if task_vars["groups"].get(_GROUPS[0]) else ("all",)
+        names = dict.fromkeys(str(host) for group in groups for host in task_vars["groups"].get(group, ()))
         if missing := [_not_surveyed(task_vars, name) for name in names if name not in surveys]:
             return _failure(missing)
         cluster = Cluster({name: parsed(records.from_json(Survey, surveys[name])) for name in names})
-        if not cluster.has_work:
-            return {"changed": False, "lines": ["No host is managed by kubespray. There is nothing to adopt."]}
+        if not (cluster.has_work or (self.arguments["described"] and not cluster.is_finalized)):
+            return {
+                "changed": False,
+                "lines": ["This collection already manages the cluster. There is nothing to adopt."],
+            }
         found = list(obstacles.of_hosts(cluster)) or (obstacles.of_cluster(cluster) if cluster.is_untouched else [])
         if found:
             return _failure(found)
@@ -69,17 +72,20 @@ class ActionModule(ControllerAction):
             host: {
                 name: hostvars[host][name] for name in filter(adopted_inventory.CONNECTION.fullmatch, hostvars[host])
             }
-            for host in cluster.hosts
+            for host in description.host_variables
         }
         adopted_inventory.write(directory, adopted_inventory.render(description, connections))
         checked = report.check_inventory(description.raw(), date.today(), BUILD)
         hosts_file = shlex.quote(f"{directory}/hosts.yml")
         lines = [
-            *adoption_report.changes(cluster),
-            *adoption_report.notes(cluster),
-            f"Review {directory}, then run: ansible-playbook -i {hosts_file} quorum.kubernetes.adopt",
+            *adoption_report.overview(cluster, date.today()),
+            f"Review {directory}, set KUBE_BACKUP_PASSPHRASE, then run:",
+            f"  ansible-playbook -i {hosts_file} quorum.kubernetes.adopt",
         ]
-        return {**output.report_findings(checked, f"the inventory that was written to {directory}"), "lines": lines}
+        return {
+            **output.report_findings(checked, f"the inventory that was written to {directory}", warnings=False),
+            "lines": lines,
+        }
 
     def _plan(self, cluster: Cluster, inventory: Inventory) -> Result:
         if cluster.version not in ("", inventory.text("kube_version").lstrip("v")):
@@ -99,7 +105,11 @@ class ActionModule(ControllerAction):
                 for name, host in cluster.nodes.items()
                 if not inventory.has(name, "kube_containerd_version")
             },
-            "etcd": {name: host.etcd_version for name, host in cluster.hosts.items()},
+            "etcd": {
+                name: cluster.etcd_version if cluster.has_etcd_pods and host.running else host.etcd_version
+                for name, host in cluster.hosts.items()
+            },
+            "from_kubespray": cluster.is_kubesprays,
             "localhost_port": inventory.number("kube_api_port") if inventory.flag("kube_api_on_localhost") else 0,
             "notes": adoption_report.notes(cluster),
         }
@@ -111,7 +121,7 @@ def parsed(survey: Survey) -> Survey:
     found = {}
     for path, text in survey.texts.items():
         with contextlib.suppress(ValueError, TypeError, yaml.YAMLError):
-            if path == layout.KUBELET_CONFIG:
+            if path == survey.kubelet_config_path:
                 found[path] = dict(yaml.safe_load(text))
             elif path.endswith(".toml"):
                 found[path] = tomllib.loads(text)

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: adoption_plan
-short_description: Describe a kubespray cluster, and plan its adoption
+short_description: Describe a kubeadm or kubespray cluster, and plan its adoption
 version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:

@@ -55,6 +55,11 @@ options:
     description: Tag of the etcd image. If empty, kubeadm's default.
     type: str
     default: ''
+  keep_runtime:
+    description: Whether V(node) leaves the container runtime as it is.
+    type: bool
+    default: false
+    version_added: 1.1.0
   signs:
     description: Whether V(etcd_ca) copies the private key too. Only one host may have it.
     type: bool
@@ -120,6 +125,7 @@ class Params(TypedDict):
     kubelet_patch: dict[str, object]
     services: list[str]
     etcd_image_tag: str
+    keep_runtime: bool
     signs: bool
     port: int
 
@@ -156,8 +162,8 @@ class Steps:
             return []
         if self._disk.exists(f"{layout.UNITS}/{layout.RENEWAL_TIMER}"):
             self._machine.run("systemctl", "disable", "--now", layout.RENEWAL_TIMER)
-        node.switch(self._machine, self._desired, self._params["services"])
-        return ["switch containerd and the kubelet to the packages"]
+        node.switch(self._machine, self._desired, self._params["services"], self._params["keep_runtime"])
+        return ["switch the node to the packages"]
 
     def etcd_ca(self) -> list[str]:
         member.copy_authority(self._disk, paths.EXTERNAL_ETCD_PKI, self._params["signs"])
@@ -173,11 +179,15 @@ class Steps:
         return ["restart etcd"]
 
     def control_plane(self) -> list[str]:
-        return [f"restart {name}" for name in control_plane.regenerate(self._machine, self._desired)]
+        etcd = [drift.ETCD] if layout.PKI in self._disk.read(paths.manifest(drift.ETCD)) else []
+        if etcd:
+            member.regenerate(self._machine, self._desired, self._params["etcd_image_tag"])
+        return [f"restart {name}" for name in (*etcd, *control_plane.regenerate(self._machine, self._desired))]
 
     def store(self) -> list[str]:
         cluster = {**self._desired.cluster, kubeconfigs.ENDPOINT: self._params["endpoint"]}
-        control_plane.store(self._machine, replace(self._desired, cluster=cluster))
+        desired, tag = replace(self._desired, cluster=cluster), self._params["etcd_image_tag"]
+        control_plane.store(self._machine, member.pinned(desired, tag) if tag else desired)
         return ["store kubeadm's configuration"]
 
     def release(self) -> list[str]:
@@ -216,6 +226,7 @@ def main() -> None:
             "kubelet_patch": {"type": "dict", "default": {}},
             "services": {"type": "list", "elements": "str", "default": []},
             "etcd_image_tag": {"type": "str", "default": ""},
+            "keep_runtime": {"type": "bool", "default": False},
             "signs": {"type": "bool", "default": False},
             "port": {"type": "int", "default": 0},
             "timeout": {"type": "int", "default": 300},

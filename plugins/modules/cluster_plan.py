@@ -306,6 +306,11 @@ plan:
         baseline: {type: list, elements: str, description: "The steps of host_baseline that the host needs."}
         firewall: {type: dict, description: "Options of host_firewall, empty unless the host has a firewall to open."}
         runtimes: {type: dict, description: "containerd's tables of additional runtimes, by name."}
+        unmanaged_runtime: {type: bool, description: "Whether the package and configuration of the container runtime are
+          left as they are."}
+        adopts_runtime: {type: bool, description: "Whether that runtime is replaced when the node is drained."}
+        containerd_snapshotter: {type: str, description: "containerd's current snapshotter, unless it is the default or
+          in the inventory."}
         containerd_directories: {type: dict, description: "containerd's current C(root) and C(state), unless they are
           the defaults."}
         mount_guards: {type: list, elements: dict, description: "Drop-ins that require the data disks, as files for

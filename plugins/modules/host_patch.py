@@ -31,6 +31,11 @@ options:
     description: Version pattern of containerd, whose newest match is installed. Empty on a host that is not a node.
     type: str
     default: ''
+  keep_runtime:
+    description: Whether to leave the packages of the container runtime as they are.
+    type: bool
+    default: false
+    version_added: 1.1.0
   pins:
     description: Version patterns by package name. V(plan) and V(update) fail if an update does not match.
     type: dict
@@ -231,6 +236,7 @@ def main() -> None:
         argument_spec={
             "step": {"type": "str", "choices": ["plan", "update", "verify", "complete", "end"], "required": True},
             "containerd_version": {"type": "str", "default": ""},
+            "keep_runtime": {"type": "bool", "default": False},
             "pins": {"type": "dict", "default": {}},
             "repositories": options.DICT_LIST,
             "reboot": {"type": "str", "choices": list(REBOOT_POLICIES), "default": "needed"},
@@ -253,7 +259,14 @@ def main() -> None:
         module.fail_json(msg=validation.errors.msg)
     params["repositories"] = [Repository(**entry) for entry in validation.validated_parameters["repositories"]]
     manager = package_backends.of_host(runner, KernelView(), module.check_mode, params["timeout"])
-    patch = Patch(manager, Disk(), params["containerd_version"], params["reboot"], params["controller_boot_id"])
+    patch = Patch(
+        manager,
+        Disk(),
+        params["containerd_version"],
+        params["reboot"],
+        params["controller_boot_id"],
+        params["keep_runtime"],
+    )
     finish(module, lambda: run(params, patch, runner, module.check_mode))
 
 

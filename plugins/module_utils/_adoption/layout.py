@@ -17,6 +17,11 @@ PKI = f"{paths.KUBERNETES}/ssl"  # paths.PKI is a link to it
 KUBELET_UNIT, KUBELET_ENVIRONMENT = kubespray.KUBELET_UNIT, kubespray.KUBELET_ENVIRONMENT
 KUBELET_CONFIG = kubespray.KUBELET_CONFIG
 CONTAINERD_UNIT = f"{UNITS}/containerd.service"
+#: Where any containerd may have its unit, in systemd's order. The last is that of packages.
+CONTAINERD_UNITS = (
+    CONTAINERD_UNIT,
+    *(f"{root}/lib/systemd/system/containerd.service" for root in ("/usr/local", "/usr")),
+)
 RUNC, ETCD_BINARY = f"{BINARIES}/runc", f"{BINARIES}/etcd"
 ETCD_UNIT, ETCD_ENVIRONMENT, ETCD_PKI = kubespray.ETCD_UNIT, kubespray.ETCD_ENVIRONMENT, kubespray.ETCD_PKI
 ETCD_CA, ETCD_CA_KEY = f"{ETCD_PKI}/ca.pem", f"{ETCD_PKI}/ca-key.pem"
@@ -26,7 +31,7 @@ RENEWAL_TIMER = "k8s-certs-renew.timer"
 #: Exists on each host from its first change until its cleanup.
 STATE = posixpath.dirname(paths.ADOPTION_UNFINISHED)
 #: Keeps the configuration files that were replaced.
-ARCHIVE = "/var/backups/kubespray"
+ARCHIVES = "/var/backups"
 
 #: The steps that change a running host. Each is a transaction.
 NODE, ETCD, PROXY = "node", "etcd", "proxy"

@@ -18,7 +18,7 @@ from .._core.waiter import wait_until
 from .._lifecycle.reconfiguration import Host
 from .transaction import Transaction
 
-_FIX = "correct the cause, then run adopt.yml again"
+_FIX = "correct the cause, then run the playbook again"
 _ROLLBACK_FAILED = Failure("E2971", "read this host's journal, then run adopt.yml again to retry the rollback")
 
 

@@ -2,7 +2,8 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Switches a node from kubespray's binaries and units to the installed packages.
 
-containerd and the kubelet restart with the same versions and settings, so containers keep running.
+containerd and the kubelet restart with the same versions and settings, so containers keep running. An old containerd
+and other runtimes are left as they are.
 """
 
 from __future__ import annotations
@@ -11,14 +12,13 @@ import os
 from collections.abc import Sequence
 from functools import partial
 
-from .._core import paths
+from .._core import paths, versions
 from .._core.addresses import join_host_port
 from .._core.disk import Disk
 from .._core.errors import QuorumError
 from .._host.runtime import CONTAINERD
 from .._host_setup import probes, rollout
 from .._kubeadm import disk_facts, drift, kubelet_patch
-from .._kubeadm.documents import CRI_SOCKET
 from . import layout
 from .machine import Machine
 from .transaction import write
@@ -26,18 +26,20 @@ from .transaction import write
 #: Hides the package's drop-in, which would replace the kubelet's command line even under kubespray's unit.
 MASK = f"{layout.KUBELET_UNIT}.d/10-kubeadm.conf"
 MASK_TEXT = "# Keeps kubespray's command line until adopt.yml has switched this node.\n"
-_UNITS = (layout.CONTAINERD_UNIT, layout.KUBELET_UNIT)
-_PACKAGED = ("kubeadm", "kubelet", "kubectl", "crictl", "containerd", "containerd-stress", "ctr")
 # Running containers have recorded these paths, so they become links to the packaged binaries.
 _LINKED = (layout.RUNC, f"{layout.BINARIES}/containerd-shim-runc-v2")
-_REMOVED = (
-    *(MASK, *_UNITS, layout.KUBELET_ENVIRONMENT, layout.KUBELET_CONFIG),
-    *(f"{layout.BINARIES}/{name}" for name in _PACKAGED),
+_KUBELET_FILES = (
+    *(MASK, layout.KUBELET_UNIT, layout.KUBELET_ENVIRONMENT, layout.KUBELET_CONFIG),
+    *(f"{layout.BINARIES}/{name}" for name in ("kubeadm", "kubelet", "kubectl", "crictl")),
 )
-_INSTANCE_CONFIG = f"""\
+_CONTAINERD_FILES = (
+    layout.CONTAINERD_UNIT,
+    *(f"{layout.BINARIES}/{name}" for name in ("containerd", "containerd-stress", "ctr")),
+)
+_INSTANCE_CONFIG = """\
 apiVersion: kubelet.config.k8s.io/v1beta1
 kind: KubeletConfiguration
-containerRuntimeEndpoint: {CRI_SOCKET}
+containerRuntimeEndpoint: {}
 """
 
 
@@ -51,16 +53,22 @@ def swap_pki(disk: Disk) -> None:
         os.symlink("pki", old)
 
 
-def new_files(disk: Disk, desired: drift.Configuration, kubelet_config: str) -> dict[str, str]:
+def new_files(
+    disk: Disk, desired: drift.Configuration, kubelet_config: str, keeps_runtime: bool = False
+) -> dict[str, str]:
     """The files that give the packaged kubelet and containerd their current settings, by path."""
     flags = [f"--{name}={value}" for name, value in layout.kubelet_flags(disk.read(layout.KUBELET_ENVIRONMENT))]
+    socket = disk_facts.runtime(disk).cri_socket
+    if versions.is_before(str(desired.cluster.get("kubernetesVersion")), "1.34"):  # which moved it to a file
+        flags.append(f"--container-runtime-endpoint={socket}")
+    units = [layout.KUBELET_UNIT, *([] if keeps_runtime else [layout.CONTAINERD_UNIT])]
     contents = {
         paths.KUBELET_CONFIG: kubelet_config,
-        paths.KUBELET_INSTANCE_CONFIG: _INSTANCE_CONFIG,
+        paths.KUBELET_INSTANCE_CONFIG: _INSTANCE_CONFIG.format(socket),
         paths.KUBELET_FLAGS: drift.flags_text(f"KUBELET_KUBEADM_ARGS={' '.join(flags)}", desired.kubelet_args),
         kubelet_patch.PATH: kubelet_patch.text(desired.kubelet_patch),
-        CONTAINERD.config: disk.read(CONTAINERD.config).replace(f'"{layout.RUNC}"', '"runc"'),
-        **{layout.drop_in_path(unit): layout.drop_in(disk.read(unit)) for unit in _UNITS},
+        CONTAINERD.config: "" if keeps_runtime else disk.read(CONTAINERD.config).replace(f'"{layout.RUNC}"', '"runc"'),
+        **{layout.drop_in_path(unit): layout.drop_in(disk.read(unit)) for unit in units},
     }
     return {path: text for path, text in contents.items() if text}
 
@@ -73,31 +81,38 @@ def _packaged(disk: Disk, path: str) -> str:
     return found
 
 
-def switch(machine: Machine, desired: drift.Configuration, services: Sequence[str]) -> None:
+def switch(
+    machine: Machine, desired: drift.Configuration, services: Sequence[str], keeps_runtime: bool = False
+) -> None:
     """Switch, and verify that every probe that passed before passes again."""
     disk = machine.disk
     swap_pki(disk)
-    contents = new_files(disk, desired, machine.kubeadm.kubelet_file(desired))
-    links = {path: _packaged(disk, path) for path in _LINKED}
+    contents = new_files(disk, desired, machine.kubeadm.kubelet_file(desired), keeps_runtime)
+    links = {path: _packaged(disk, path) for path in _LINKED if not keeps_runtime}
+    removed = (*_KUBELET_FILES, *(() if keeps_runtime else _CONTAINERD_FILES))
     required = _passing_probes(machine, services)
-    with machine.changing(layout.NODE, [*contents, *links, *_REMOVED], roll_back):
+    with machine.changing(layout.NODE, [*contents, *links, *removed], roll_back):
         for path, text in contents.items():
             write(disk, path, text, 0o600 if path in (CONTAINERD.config, kubelet_patch.PATH) else 0o644)
         for path, target in links.items():
             disk.remove(path)
             os.symlink(target, disk.path(path))
-        for path in _REMOVED:
+        for path in removed:
             disk.remove(path)
-        machine.restart(CONTAINERD.service, "kubelet")
+        machine.restart(*_services(machine))
         machine.verifier.kubelet(ready=True)
         machine.wait(partial(_failures, required))
+
+
+def _services(machine: Machine) -> list[str]:
+    return [CONTAINERD.service, "kubelet"] if machine.transaction.has(layout.CONTAINERD_UNIT) else ["kubelet"]
 
 
 def _passing_probes(machine: Machine, services: Sequence[str]) -> Sequence[probes.Probe]:
     on_disk = disk_facts.read(machine.disk)
     options = probes.Options(
         step="apply",
-        cri_socket=CRI_SOCKET,
+        cri_socket=on_disk.runtime.cri_socket,
         image="",
         node_name=on_disk.node_name,
         services=list(services),
@@ -117,5 +132,5 @@ def _failures(required: Sequence[probes.Probe]) -> list[str]:
 def roll_back(machine: Machine) -> None:
     """Return to kubespray's files. The packages stay installed, but are not used."""
     machine.transaction.restore()
-    machine.restart(CONTAINERD.service, "kubelet")
+    machine.restart(*_services(machine))
     machine.verifier.kubelet(ready=False)

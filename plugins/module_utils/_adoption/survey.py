@@ -4,8 +4,10 @@
 
 from __future__ import annotations
 
+import contextlib
 import os
 import re
+import time
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from urllib.parse import urlsplit
@@ -17,13 +19,15 @@ from .._core.disk import Disk
 from .._core.errors import QuorumError
 from .._core.module import Json
 from .._core.runner import Runner
-from .._distro import kubespray
+from .._distro import kubespray, system
 from .._etcd.data_directory import is_inside
 from .._etcd.data_guard import PATCHES
 from .._etcd.members import ClusterStatus
+from .._facts import existing_setup
+from .._facts.model import ExistingSetup
 from .._host.runtime import CONTAINERD
 from .._kubeadm import cluster_facts, config_facts, control_plane_files, disk_facts, drift, host_state
-from .._pki import kubeconfigs
+from .._pki import certificates, kubeconfigs
 from . import layout
 from .transaction import Transaction
 
@@ -31,10 +35,12 @@ REGISTRIES = "/etc/containerd/certs.d"
 KUBELET_DEFAULTS = ("/etc/default/kubelet", "/etc/sysconfig/kubelet")
 HAPROXY_MANIFEST = f"{paths.MANIFESTS}/haproxy.yml"
 TIMER_ENABLED = f"{layout.UNITS}/multi-user.target.wants/{layout.RENEWAL_TIMER}"
+#: The key in `Survey.texts` of the output of `containerd config default`.
+CONTAINERD_DEFAULTS = "defaults.toml"
 _TEXTS = (
     *(layout.KUBELET_UNIT, layout.KUBELET_ENVIRONMENT, layout.KUBELET_CONFIG, *KUBELET_DEFAULTS, "/etc/resolv.conf"),
-    *(layout.CONTAINERD_UNIT, CONTAINERD.config, layout.ETCD_UNIT, layout.ETCD_ENVIRONMENT),
-    *(layout.PROXY_CONFIG, HAPROXY_MANIFEST, TIMER_ENABLED),
+    *(*layout.CONTAINERD_UNITS, CONTAINERD.config, layout.ETCD_UNIT, layout.ETCD_ENVIRONMENT),
+    *(layout.PROXY_CONFIG, HAPROXY_MANIFEST, TIMER_ENABLED, paths.KUBELET_CONFIG, paths.KUBELET_FLAGS),
 )
 _DROP_INS = tuple(f"{unit}.d" for unit in (layout.KUBELET_UNIT, layout.CONTAINERD_UNIT, layout.ETCD_UNIT))
 _STEP_FILES = {
@@ -55,13 +61,14 @@ class ClusterSurvey:
     workloads: Sequence[str] = ()  # the Deployments and DaemonSets in kube-system that have pods
     endpoint_error: str = ""  # why controlPlaneEndpoint reaches no API server
     etcd_clients: Sequence[str] = ()  # the objects that use etcd directly
+    cni: Sequence[str] = ()  # the DaemonSets that install a CNI configuration
 
 
 @dataclass(frozen=True)
 class Survey:
     """One host."""
 
-    pending: Sequence[str] = ()  # the steps that it still needs
+    pending: Sequence[str] = ()  # the steps that kubespray's layout still needs
     begun: bool = False  # adopt.yml has changed it, and not yet cleaned up
     unfinished: bool = False  # the other playbooks refuse it
     interrupted: str = ""  # the step that has to be rolled back
@@ -71,8 +78,12 @@ class Survey:
     has_pki_link: bool = False
     containerd_version: str = ""
     etcd_version: str = ""
+    cri_socket: str = ""
+    packages: Mapping[str, system.PackageState] = field(default_factory=dict)
+    setup: ExistingSetup = field(default_factory=ExistingSetup)
+    days_valid: int | None = None  # of the certificate that expires first
     own_files: Sequence[str] = ()  # kubeadm patches and other static pods, which no variable describes
-    texts: Mapping[str, str] = field(default_factory=dict)  # kubespray's files by path
+    texts: Mapping[str, str] = field(default_factory=dict)  # configuration files by path
     documents: Mapping[str, Json] = field(default_factory=dict)  # those in YAML or TOML; the controller parses them
     running: drift.Running | None = None  # only on control planes, like the remaining fields
     files: Mapping[str, str] = field(default_factory=dict)  # the configuration files of the static pods
@@ -80,8 +91,26 @@ class Survey:
     cluster_error: str = ""
 
     @property
+    def is_kubesprays(self) -> bool:
+        return bool(self.pending or self.begun)
+
+    @property
     def kubelet_flags(self) -> list[tuple[str, str]]:
-        return layout.kubelet_flags(self.texts.get(layout.KUBELET_ENVIRONMENT, ""))
+        return layout.kubelet_flags(
+            self.texts.get(layout.KUBELET_ENVIRONMENT if self.is_kubesprays else paths.KUBELET_FLAGS, "")
+        )
+
+    @property
+    def kubelet_config_path(self) -> str:
+        return layout.KUBELET_CONFIG if self.is_kubesprays else paths.KUBELET_CONFIG
+
+    @property
+    def runtime_endpoint(self) -> str:
+        configured = self.documents.get(self.kubelet_config_path, {}).get("containerRuntimeEndpoint")
+        return str(configured or self.cri_socket or CONTAINERD.cri_socket)
+
+    def in_new_pki(self, text: str) -> str:
+        return layout.in_new_pki(text) if self.is_kubesprays else text
 
     @property
     def etcd_flags(self) -> dict[str, str]:
@@ -106,14 +135,21 @@ def read(runner: Runner, disk: Disk) -> Survey:
         node_name=on_disk.node_name,
         ca_sha256=on_disk.ca_sha256 or disk_facts.ca_hash(disk.read(f"{layout.PKI}/ca.crt")) or "",
         has_etcd_ca_key=disk.has_content(layout.ETCD_CA_KEY),
-        has_pki_link=any(os.path.islink(disk.path(path)) for path in (paths.PKI, layout.PKI)),
+        has_pki_link=_has_pki_link(disk),
         containerd_version=_version(runner, CONTAINERD.name),
         etcd_version=_version(runner, layout.ETCD_BINARY),
+        cri_socket=on_disk.cri_socket,
+        packages=system.packages(runner, disk),
+        setup=existing_setup.read(disk),
+        days_valid=_days_valid(disk),
         own_files=[
             *(f"{PATCHES}/{name}" for name in disk.names(PATCHES)),
             *(f"{paths.MANIFESTS}/{name}" for name in host_state.unknown_manifests(on_disk.observed.manifests)),
         ],
-        texts={path: disk.read(path) for path in (*_TEXTS, *specs, *registries, *drop_ins) if disk.exists(path)},
+        texts={
+            **{path: disk.read(path) for path in (*_TEXTS, *specs, *registries, *drop_ins) if disk.exists(path)},
+            CONTAINERD_DEFAULTS: runner.run([CONTAINERD.name, "config", "default"], timeout=30).stdout,
+        },
     )
     if not on_disk.api:
         return survey
@@ -126,6 +162,18 @@ def read(runner: Runner, disk: Disk) -> Survey:
         return replace(survey, cluster_error=error.problem)
 
 
+def _has_pki_link(disk: Disk) -> bool:
+    return any(os.path.islink(disk.path(path)) for path in (paths.PKI, layout.PKI))
+
+
+def _days_valid(disk: Disk) -> int | None:
+    """The kubelet renews its own certificates."""
+    with contextlib.suppress(QuorumError):
+        expiry = [one.not_after for one in certificates.read_all(disk) if not one.name.startswith("kubelet")]
+        return int((min(expiry) - time.time()) // certificates.DAY) if expiry else None
+    return None
+
+
 def _version(runner: Runner, binary: str) -> str:
     match = re.search(r" v?(\d+\.\d+\.\d+)", runner.run([binary, "--version"], timeout=30).stdout)
     return match[1] if match else ""
@@ -135,7 +183,7 @@ def component_files(disk: Disk, running: drift.Running) -> dict[str, str]:
     """The files in /etc/kubernetes that static pods name or mount, and that kubeadm does not create."""
     found: list[str] = []
     for name in paths.COMPONENTS:
-        settings = list(map(layout.in_new_pki, running.components.get(name, ())))
+        settings = list(map(layout.in_new_pki if _has_pki_link(disk) else str, running.components.get(name, ())))
         found += control_plane_files.files_by_flag(settings).values()
         for mount in filter(None, map(drift.parse_mount, settings)):
             if mount.host_path.startswith(f"{paths.KUBERNETES}/") and mount.host_path != paths.PKI:
@@ -157,12 +205,12 @@ def _walk(disk: Disk, path: str) -> Iterator[str]:
 
 def _cluster(kubectl: Kubectl, disk: Disk) -> ClusterSurvey:
     workloads = kubectl.list("deployments,daemonsets,statefulsets,cronjobs", fields="metadata.name!=")
-    system = [one for one in workloads if one["metadata"]["namespace"] == "kube-system"]
+    in_system = [one for one in workloads if one["metadata"]["namespace"] == "kube-system"]
     config_maps = kubectl.get_each("configmap", ["calico-config", "cilium-config"], "kube-system")
     clients = [one for one in config_maps.values() if {"etcd_endpoints", "etcd-config"} & set(one.get("data") or ())]
     clients += [one for one in workloads if os.path.dirname(layout.ETCD_PKI) in str(one["spec"])]
     stored = config_facts.stored(kubectl)
-    url = urlsplit(kubeconfigs.url(stored.cluster))
+    url = urlsplit(kubeconfigs.url(stored.cluster) or kubeconfigs.server(disk.read(paths.ADMIN_CONF)))
     return ClusterSurvey(
         stored=stored,
         endpoint_error=cluster_facts.readyz(url.hostname or "", str(url.port or 6443), disk.path(paths.CA_CERTIFICATE)),
@@ -170,8 +218,13 @@ def _cluster(kubectl: Kubectl, disk: Disk) -> ClusterSurvey:
         etcd=cluster_facts.etcd_status(disk.read(paths.API_SERVER_MANIFEST)),
         workloads=[
             one["metadata"]["name"]
-            for one in system
+            for one in in_system
             if one["status"].get("replicas") or one["status"].get("desiredNumberScheduled")
+        ],
+        cni=[
+            one["metadata"]["name"]
+            for one in workloads
+            if one["status"].get("desiredNumberScheduled") and existing_setup.CNI_DIRECTORY in str(one["spec"])
         ],
         etcd_clients=[f"{one['kind']} {one['metadata']['namespace']}/{one['metadata']['name']}" for one in clients],
     )

@@ -17,7 +17,7 @@ from typing import NamedTuple
 
 from .._core.disk import Disk
 from .._host import files
-from .layout import ARCHIVE, STATE
+from .layout import ARCHIVES, STATE
 
 JOURNAL = f"{STATE}/transaction.json"
 
@@ -33,21 +33,26 @@ def write(disk: Disk, path: str, text: str, mode: int = 0o644) -> None:
     files.replace(disk.path(path), text.encode(), lambda new: os.chmod(new, mode))
 
 
-def original(path: str) -> str:
+def original(path: str, suffix: str = "kubespray") -> str:
     directory, name = posixpath.split(path)
-    return f"{directory}/.{name}.kubespray"
+    return f"{directory}/.{name}.{suffix}"
 
 
 class Transaction:
     """The one change that may be in progress on this host."""
 
-    def __init__(self, disk: Disk) -> None:
-        self._disk = disk
+    def __init__(self, disk: Disk, journal: str = JOURNAL, name: str = "kubespray") -> None:
+        """`name` is the suffix of the hidden files, and the directory in ARCHIVES."""
+        self._disk, self._path, self._name = disk, journal, name
 
     @property
     def step(self) -> str:
         """The step that was begun, but neither committed nor rolled back."""
         return self._journal().step
+
+    def has(self, path: str) -> bool:
+        """Whether the step replaces or removes this file."""
+        return path in self._journal().existing
 
     def begin(self, step: str, paths: Sequence[str]) -> None:
         """Save the files that the step will replace, create or remove."""
@@ -55,7 +60,7 @@ class Transaction:
         existing = [path for path in paths if self._disk.exists(path)]
         self._save(_Journal("", existing))
         for path in existing:
-            self._link(path, original(path))
+            self._link(path, original(path, self._name))
             if path.startswith("/etc/"):
                 self._archive(path)
         self._save(_Journal(step, existing, [path for path in paths if path not in existing]))
@@ -66,7 +71,7 @@ class Transaction:
         for path in journal.new:
             self._disk.remove(path)
         for path in journal.existing if journal.step else ():
-            self._link(original(path), path)
+            self._link(original(path, self._name), path)
 
     def end(self) -> None:
         """Keep the files as they are now."""
@@ -74,21 +79,22 @@ class Transaction:
         if existing:
             self._save(_Journal("", existing))
         for path in existing:
-            self._disk.remove(original(path))
-        self._disk.remove(JOURNAL)
+            self._disk.remove(original(path, self._name))
+        self._disk.remove(self._path)
 
     def _link(self, source: str, target: str) -> None:
         self._disk.remove(target)
         os.link(self._disk.path(source), self._disk.path(target), follow_symlinks=False)
 
     def _archive(self, path: str) -> None:
-        copy = self._disk.path(ARCHIVE + path)
-        os.makedirs(self._disk.path(ARCHIVE), mode=0o700, exist_ok=True)
+        archive = f"{ARCHIVES}/{self._name}"
+        copy = self._disk.path(archive + path)
+        os.makedirs(self._disk.path(archive), mode=0o700, exist_ok=True)
         os.makedirs(os.path.dirname(copy), exist_ok=True)
         shutil.copy(self._disk.path(path), copy)
 
     def _journal(self) -> _Journal:
-        return _Journal(*json.loads(self._disk.read(JOURNAL) or "[]"))
+        return _Journal(*json.loads(self._disk.read(self._path) or "[]"))
 
     def _save(self, journal: _Journal) -> None:
-        write(self._disk, JOURNAL, json.dumps(journal), 0o600)
+        write(self._disk, self._path, json.dumps(journal), 0o600)

@@ -15,6 +15,7 @@ from .._core.waiter import wait_until
 from .kubectl import Kubectl
 
 INTERVAL = 4.0  # the metrics are several megabytes
+POLL_SECONDS = 75.0  # an API server rereads its files every minute
 _FIX = "read the kube-apiserver log on this host: crictl ps -a, then crictl logs ID"
 
 
@@ -29,6 +30,16 @@ def parse(metrics: str, flag: str) -> Status:
     active = re.search(prefix + r'last_config_info\{.*\bhash="sha256:(\w+)"', metrics, re.MULTILINE)
     failure = re.search(prefix + r'automatic_reload_last_timestamp_seconds\{.*"failure"\} (\S+)', metrics, re.MULTILINE)
     return Status(active[1] if active else "", float(failure[1]) if failure else 0.0)
+
+
+def has_read_since(metrics: str, flag: str, written_at: float, now: float) -> bool:
+    """For API servers before 1.34, which report no SHA-256. They report no reload if the content is already active."""
+    minor = re.search(r'^kubernetes_build_info\{.*\bgit_version="v1\.(\d+)', metrics, re.MULTILINE)
+    if not minor or int(minor[1]) >= 34:
+        return False
+    reloaded = f"apiserver_{flag.partition('-')[0]}_config_controller_automatic_reload_last_timestamp_seconds"
+    times = re.findall(rf'^(?:process_start_time_seconds|{reloaded}\{{.*"success"\}}) (\S+)', metrics, re.MULTILINE)
+    return max([now - POLL_SECONDS, *map(float, times)]) > written_at
 
 
 def wait(
@@ -51,6 +62,8 @@ def wait(
             return []
         if status.last_failure > written_at:
             raise QuorumError("E2581", f"the API server failed to reload its --{flag} file", _FIX)
+        if has_read_since(response.stdout, flag, written_at, time.time()):
+            return []
         return [f"the API server has not loaded the latest version of its --{flag} file"]
 
     wait_until(pending, list, timeout, "E2581", _FIX, INTERVAL, clock, sleep)

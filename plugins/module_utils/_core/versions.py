@@ -95,6 +95,8 @@ def _version(text: str) -> Version:
 # The Kubernetes support matrix in containerd's RELEASES.md. Newer Kubernetes releases use the last row.
 # For 1.37 containerd recommends 2.3 or 2.4, because 2.2 has reached its end of life; W0514 warns about that.
 _CONTAINERD: dict[str, tuple[str, ...]] = {
+    "1.31": ("1.6.34", "1.7.20", "2.0.0"),
+    "1.32": ("1.6.36", "1.7.24", "2.0.1", "2.1.0"),
     "1.33": ("1.7.24", "2.0.4", "2.1.0"),
     "1.34": ("1.7.28", "2.0.6", "2.1.3"),
     "1.35": ("1.7.28", "2.1.5", "2.2.0"),
@@ -115,8 +117,8 @@ RELEASES: dict[str, Release] = {
     for line, end in releases.END_OF_LIFE.items()
 }
 
-SUPPORTED: tuple[str, ...] = tuple(releases.READ)
-"""Minor versions that new clusters can use. The other versions in RELEASES are supported only for upgrades."""
+SUPPORTED: tuple[str, ...] = tuple(RELEASES)
+"""The minor versions that the playbooks accept, the oldest first. Settings are validated for releases.READ."""
 
 ETCD_LINES: tuple[str, ...] = tuple(dict.fromkeys(row.etcd.rpartition(".")[0] for row in _KUBEADM))
 """etcd release lines in order; etcd is upgraded one line at a time."""
@@ -125,7 +127,7 @@ ETCD_LINES: tuple[str, ...] = tuple(dict.fromkeys(row.etcd.rpartition(".")[0] fo
 ETCD_UPGRADE_FLOORS: dict[str, Version] = {"3.6": _version("3.5.32"), "3.7": _version("3.6.11")}
 
 # Releases that no kubeadm installs, and whose images are known to be in registry.k8s.io.
-ETCD_PUBLIC_IMAGES = (_version("3.6.11"), _version("3.7.1"))
+ETCD_PUBLIC_IMAGES = (_version("3.5.32"), _version("3.6.11"), _version("3.7.1"))
 
 # For each minor version, the first patch in which kubeadm rolls back etcd's data correctly (Kubernetes changelog).
 ETCD_ROLLBACK_SINCE: dict[str, Version] = {"1.36": _version("1.36.7"), "1.37": _version("1.37.3")}
@@ -138,6 +140,7 @@ ETCD_SECURITY_FLOORS: dict[str, Version] = {
 }
 
 CONTAINERD_END_OF_LIFE: dict[str, date] = {
+    "1.6": date(2025, 8, 23),
     "1.7": date(2026, 9, 30),
     "2.0": date(2027, 3, 31),
     "2.1": date(2026, 7, 3),
@@ -146,6 +149,8 @@ CONTAINERD_END_OF_LIFE: dict[str, date] = {
     "2.4": date(2027, 5, 16),
 }
 """End of life of the containerd lines (RELEASES.md)."""
+
+CONTAINERD_LTS = (_version("1.6.0"), _version("1.7.0"), _version("2.3.0"))
 
 CONTAINERD_CONFIG_MAJOR = 2
 """Older major versions of containerd cannot read the configuration that this collection writes."""
@@ -166,6 +171,12 @@ def minor_number(line: str) -> int:
     return int(line.split(".")[1])
 
 
+def is_before(kubernetes: str, line: str) -> bool:
+    """Whether a version is valid, and older than a release line such as ``1.34``."""
+    version = parse(kubernetes)
+    return version is not None and version < _version(f"{line}.0")
+
+
 def components(version: Version) -> Components | None:
     """The components that this kubeadm version deploys; None for a minor that is not in the table."""
     release = RELEASES.get(version.line)
@@ -181,7 +192,8 @@ def components_or_newest(version: Version | None) -> Components:
 
 def example(line: str) -> str:
     """An existing version of a supported release line, for use in messages."""
-    return DEFAULT if DEFAULT.startswith(f"{line}.") else releases.READ[line].partition("-")[0]
+    known = releases.READ.get(line) or str(RELEASES[line].components[-1].since)
+    return DEFAULT if DEFAULT.startswith(f"{line}.") else known.partition("-")[0]
 
 
 def etcd_version(tag: str) -> Version | None:
@@ -204,6 +216,18 @@ def containerd_accepted(kubernetes: Version, containerd: Version) -> bool:
     """Whether containerd's Kubernetes support matrix has this pair. Lines newer than the matrix are accepted."""
     release = RELEASES.get(kubernetes.line)
     return release is None or _meets_minimum(containerd, release.containerd)
+
+
+def containerd_route(current: Version, target: Version) -> list[str]:
+    """The release lines between two versions. Upstream supports steps to the next minor and to the next LTS release."""
+    lines, step = [], current._replace(patch=0)
+    while True:
+        next_lts = dict(zip(CONTAINERD_LTS, CONTAINERD_LTS[1:])).get(step)
+        next_minor = Version(2, 0, 0) if step.line == "1.7" else step._replace(minor=step.minor + 1)
+        step = next_lts if next_lts and next_lts <= target else next_minor
+        if step[:2] >= target[:2] or (step.major < target.major and step > CONTAINERD_LTS[-1]):
+            return lines
+        lines.append(step.line)
 
 
 def containerd_end_of_life(containerd: Version, today: date) -> date | None:

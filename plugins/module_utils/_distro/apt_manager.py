@@ -60,6 +60,7 @@ class Apt:
         self._fetch_warnings: list[str] = []
         self._directory_options: list[str] = []
         self._needs_kubernetes = False
+        self._excluded: list[str] = []
         self._unwritten_keys: dict[str, str] = {}
         self.warnings: list[str] = []
         self._host = HostConfig(runner, KernelView(), check_mode)
@@ -114,15 +115,21 @@ class Apt:
             self._update("--option=APT::Update::Error-Mode=any")
             yield
 
+    def exclude(self, names: Sequence[str]) -> None:
+        # apt-get upgrade gives the packages on its command line exactly that version.
+        self._excluded = [
+            f"{name}={package.version}" for name, package in self.installed(names).items() if package.complete
+        ]
+
     def updates(self) -> list[Update]:
-        simulation = self._apt_get([*_UPGRADE, "--simulate"]).stdout
+        simulation = self._apt_get([*_UPGRADE, *self._excluded, "--simulate"]).stdout
         self.warnings += apt_updates.kept_back_warnings(simulation)
         return apt_updates.parse_simulation(simulation)
 
     def download_updates(self, packages: Sequence[Package]) -> None:
         if self._check_mode:
             return
-        self._apt_get([*_UPGRADE, "--download-only"])
+        self._apt_get([*_UPGRADE, *self._excluded, "--download-only"])
         if packages:
             self._fetch(list(packages), updated=True)
 
@@ -132,7 +139,7 @@ class Apt:
             self._configure_pending()
         self.changes.extend(f"update {update}" for update in self.updates())
         if not self._check_mode:
-            self._apt_get([*_UPGRADE, *_DPKG_OPTIONS])
+            self._apt_get([*_UPGRADE, *self._excluded, *_DPKG_OPTIONS])
 
     def newer_versions(self, name: str, repository: str) -> list[str]:
         # Reading only one repository is fast even without apt's cache files, which would otherwise be rewritten.
@@ -148,6 +155,11 @@ class Apt:
 
     def module_packages(self, modules: Sequence[str]) -> list[Package]:
         return []  # the kernel's own package has all modules that a node needs
+
+    def uninstall(self, names: Sequence[str], dry_run: bool = False) -> str:
+        wait_for_locks(self._lock_timeout)
+        argv = ["dpkg", "--remove", "--force-hold", "--force-remove-reinstreq", *["--dry-run"] * dry_run, *names]
+        return result.reason() if names and not (result := self._run(argv)).ok else ""
 
     def purge(self, unwanted: Sequence[PackageToRemove], repositories: Sequence[str]) -> None:
         self.remove(Removal(self._runner, Disk()), unwanted, repositories)
@@ -207,16 +219,22 @@ class Apt:
         return keys
 
     def _update(self, *options: str) -> None:
-        """Refresh the indexes. If that fails and the Kubernetes repository is not needed, try without it."""
-        sources = {path: Disk().read(path) for path in apt_sources.files(Disk())}
+        """Refresh the indexes. If that fails, try without old Kubernetes repositories, then without an unneeded one."""
+        on_disk = {path: Disk().read(path) for path in apt_sources.files(Disk())}
         try:
             if self._unwritten_keys:
-                self._update_from(sources, self._unwritten_keys, options)
+                self._update_from(on_disk, self._unwritten_keys, options)
             else:
                 self._apt_get(["update", *options])
         except QuorumError as error:
+            sources = {path: apt_sources.without_old_kubernetes(path, text) for path, text in on_disk.items()}
+            if error.code == "E2416" and sources != on_disk:
+                try:
+                    return self._update_from(sources, self._unwritten_keys, options)
+                except QuorumError as remaining:
+                    error = remaining
             if error.code != "E2416" or self._needs_kubernetes or apt.sources_path(KUBERNETES) not in sources:
-                raise
+                raise error
             del sources[apt.sources_path(KUBERNETES)]
             self._update_from(sources, self._unwritten_keys, options)
             self.warnings.append(skipped_kubernetes(error))

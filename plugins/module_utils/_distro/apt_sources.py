@@ -15,7 +15,7 @@ import re
 from .._core.disk import Disk
 from .._core.errors import QuorumError
 from .apt import key_path, sources_path
-from .package_manager import Repository
+from .package_manager import KUBERNETES, Repository
 
 DIRECTORY = "/etc/apt/sources.list.d"
 
@@ -23,6 +23,7 @@ DISABLED = "#quorum.kubernetes has its own entry# "
 """The prefix of each line that was commented out."""
 
 _LINE = re.compile(r"\s*(?P<types>deb|deb-src)\s+(?:\[[^]]*\]\s*)?(?P<uris>\S+)\s+(?P<suites>\S+)(?P<components>[^#]*)")
+_KUBERNETES = re.compile(r"core:?/stable:?/v1\.\d+/deb | kubernetes-xenial$")
 _FIELD = re.compile(r"^(Types|URIs|Suites|Components|Enabled):((?:.*\n?)(?:[ \t].*\n?)*)", re.IGNORECASE | re.MULTILINE)
 
 Target = tuple[str, str, str, str]
@@ -58,6 +59,16 @@ def disable_entries(path: str, text: str, repository: Repository) -> str:
             entry = "".join(f"{DISABLED}{line}" for line in entry.splitlines(keepends=True))
         result.append(entry)
     return "".join(result)
+
+
+def without_old_kubernetes(path: str, text: str) -> str:
+    """A sources file without unmanaged Kubernetes entries. Old ones have expired keys, or their server is shut down."""
+
+    def is_old(entry: str) -> bool:
+        targets = _entry_targets(path, entry)
+        return bool(targets) and all(_KUBERNETES.search(f"{uri} {suite}") for _type, uri, suite, _part in targets)
+
+    return text if path == sources_path(KUBERNETES) else "".join(itertools.filterfalse(is_old, _entries(path, text)))
 
 
 def restore_entries(text: str) -> str:

@@ -54,6 +54,7 @@ class Dnf:
         self._held: set[str] = set()
         self._host = HostConfig(runner, kernel, check_mode)
         self.changes, self.diff = self._host.changes, self._host.diff
+        self._excluded: set[str] = set()
         self.warnings: list[str] = []
 
     def installed(self, names: Sequence[str]) -> dict[str, Installed]:
@@ -109,6 +110,9 @@ class Dnf:
             finally:
                 self._cache_options = []
 
+    def exclude(self, names: Sequence[str]) -> None:
+        self._excluded = set(names)
+
     def updates(self) -> list[Update]:
         new = dnf.transaction(self._upgrade("--assumeno").stdout, "Installing", "Upgrading")
         old = rpm.query(self._runner, list(new))
@@ -138,6 +142,12 @@ class Dnf:
 
     def reboot_reason(self, disk: Disk) -> str:
         return rpm.reboot_reason(self._runner, disk, platform.release())
+
+    def uninstall(self, names: Sequence[str], dry_run: bool = False) -> str:
+        argv = ["rpm", "--erase", *["--test"] * dry_run, *names]
+        return (
+            result.reason() if names and not (result := self._runner.run(argv, timeout=TRANSACTION_TIMEOUT)).ok else ""
+        )
 
     def purge(self, unwanted: Sequence[PackageToRemove], repositories: Sequence[str]) -> None:
         removal = DnfRemoval(self._runner, self._disk, self._dnf)
@@ -245,7 +255,7 @@ class Dnf:
 
     def _upgrade(self, *options: str) -> Result:
         """Held packages are excluded in all repositories, and updates that need a newer one are skipped."""
-        excluded = (f"--exclude={name}" for name in sorted(self._held | dnf.held(self._disk)))
+        excluded = (f"--exclude={name}" for name in sorted(self._held | self._excluded | dnf.held(self._disk)))
         return self._dnf(["upgrade", "--nobest", *excluded, *options])
 
     def _dnf(self, arguments: list[str]) -> Result:

@@ -22,8 +22,6 @@ ETCD_ENVIRONMENT = "/etc/etcd.env"
 ETCD_UNIT = "/etc/systemd/system/etcd.service"
 ETCD_PKI = "/etc/ssl/etcd/ssl"
 NGINX_PROXY = "nginx-proxy.yml"
-#: The static pods through which nodes reach the API servers.
-API_PROXIES = (NGINX_PROXY, "haproxy.yml", "kube-vip.yml")
 #: The kubeadm package's drop-in, which replaces the kubelet's command line.
 KUBEADM_DROP_IN = "/usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf"
 

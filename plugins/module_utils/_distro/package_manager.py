@@ -139,6 +139,9 @@ class PackageManager(Protocol):
     def purge(self, unwanted: Sequence[PackageToRemove], repositories: Sequence[str]) -> None:
         """Purge the packages that this collection installed, then remove their leftover files and repositories."""
 
+    def uninstall(self, names: Sequence[str], dry_run: bool = False) -> str:
+        """Remove only these packages, and keep their configuration. Return why that failed, or ""."""
+
     def module_packages(self, modules: Sequence[str]) -> list[Package]:
         """The packages that the running kernel needs before it can load these modules."""
 
@@ -147,6 +150,9 @@ class PackageManager(Protocol):
 
     def refreshed(self) -> AbstractContextManager[None]:
         """Use current package indexes in this block. Check mode leaves the host's own indexes unchanged."""
+
+    def exclude(self, names: Sequence[str]) -> None:
+        """Leave these packages out of this instance's updates, without holding them on the host."""
 
     def updates(self) -> list[Update]:
         """The pending updates, except those of held packages and those that would remove a package."""

@@ -16,7 +16,7 @@ from .._core.disk import Disk
 from .._core.runner import RC_TIMEOUT, Runner
 from .._host import apparmor
 from .._host.kernel import forwarding_overrides, is_kmsg_missing, swap_devices
-from .._host.runtime import CONTAINERD
+from .._host.runtime import CONTAINERD, CRIO
 from . import os_family
 
 MIB = 1024 * 1024
@@ -37,7 +37,7 @@ _UNIT_DIRECTORY = "/etc/systemd/system"
 _MOUNT_UNIT_PATH = re.compile(r"^Where=(/\S*)", re.MULTILINE)
 _CGROUP_CONTROLLERS = "/sys/fs/cgroup/cgroup.controllers"
 _REQUIRED_CGROUPS = ("cpu", "cpuset", "memory", "pids")  # kubeadm's preflight check SystemVerification
-_VERSION_OPTIONS = {"kubeadm": ("version", "--output=short"), "kubelet": ("--version",), "containerd": ("--version",)}
+_VERSION_OPTIONS = {"kubeadm": ("version", "--output=short")}
 _VERSION = re.compile(r"v?(\d+\.\d+\.\d+\S*)")
 
 
@@ -178,13 +178,14 @@ def packages(runner: Runner, disk: Disk) -> dict[str, PackageState]:
 
 
 def versions(runner: Runner, strict: bool = False) -> dict[str, str]:
-    """The versions of kubeadm, the kubelet and containerd."""
-    return {name: version(runner, name, strict) for name in _VERSION_OPTIONS}
+    """The versions of kubeadm, the kubelet and containerd, and of CRI-O where it runs."""
+    names = ("kubeadm", "kubelet", CONTAINERD.name, *([CRIO.name] if Disk().exists(CRIO.socket) else []))
+    return {name: version(runner, name, strict) for name in names}
 
 
 def version(runner: Runner, name: str, strict: bool = False) -> str:
     """A binary's version without the leading v; "" if it is missing. With `strict`, a timeout raises TimeoutError."""
-    result = runner.run([name, *_VERSION_OPTIONS[name]], timeout=20)
+    result = runner.run([name, *_VERSION_OPTIONS.get(name, ["--version"])], timeout=20)
     if strict and result.rc == RC_TIMEOUT:
         raise TimeoutError(result.reason())
     return parse_version(result.stdout)

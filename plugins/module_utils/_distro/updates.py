@@ -9,12 +9,14 @@ from dataclasses import dataclass
 from fnmatch import fnmatchcase
 
 from .._core.errors import QuorumError
-from .._host.runtime import CONTAINERD
+from .._host.runtime import CONTAINERD, RUNTIMES
 from .os_family import Family
 from .package_manager import PackageManager, Update
 
 #: Held on nodes by the role kube_packages.
 HELD = (CONTAINERD.package, "kubeadm", "kubelet", "kubectl", "kubernetes-cni", "cri-tools")
+#: The packages of a runtime that the collection does not manage.
+UNMANAGED = ("containerd", "docker.io", *(runtime.package for runtime in RUNTIMES.values()))
 RUNTIME_REPOSITORY = "containerd"
 
 
@@ -63,6 +65,7 @@ def require_pins(pending: Sequence[Update], pins: Mapping[str, object], family: 
         )
 
 
-def hold_node_packages(manager: PackageManager) -> None:
+def hold_node_packages(manager: PackageManager, keeps_runtime: bool = False) -> None:
     """Restore holds that were released manually or by an interrupted run, so that no update upgrades Kubernetes."""
-    manager.reconcile([], [], [name for name, package in manager.installed(HELD).items() if package.version])
+    held = [name for name in HELD if not (keeps_runtime and name in UNMANAGED)]
+    manager.reconcile([], [], [name for name, package in manager.installed(held).items() if package.version])

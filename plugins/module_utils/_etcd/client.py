@@ -108,7 +108,17 @@ class HttpGateway:
             parsed = json.loads(response.read())
         if not isinstance(parsed, dict):
             raise unreachable(endpoint, "the response is not a JSON object")
+        if path == STATUS and str(parsed.get("version")).startswith("3.5."):
+            parsed.setdefault("dbSizeQuota", self._quota(endpoint))
         return parsed
+
+    def _quota(self, endpoint: str) -> int:
+        """etcd 3.5 has its quota only in its metrics. 0 if they cannot be read."""
+        with contextlib.suppress(QuorumError), self._post(endpoint, "/metrics", {}) as response:
+            for line in response:
+                if line.startswith(b"etcd_server_quota_backend_bytes "):
+                    return int(float(line.split()[1]))
+        return 0
 
     def snapshot(self, endpoint: str) -> Iterator[bytes]:
         """Stream a snapshot in chunks: the member's database, then its SHA-256 digest (32 bytes)."""

@@ -18,8 +18,10 @@ from .._core.runner import Runner
 PROGRAMS: tuple[str, ...] = ("etcd", "etcdctl", "etcdutl")
 
 # SHA-256 of the archives on etcd's release page, by version and architecture: the defaults of all supported releases of
-# Kubernetes. Retrieved in November and December 2026.
+# Kubernetes. Retrieved in November and December 2026; those of 3.5.33 from kubespray's list of checksums.
 KNOWN_DIGESTS: dict[tuple[str, str], str] = {
+    ("3.5.33", "amd64"): "5025b5b24d81a9616b6e284ccd439b9a3df055ef8fdcdc142af3ec8f6a3b3c95",
+    ("3.5.33", "arm64"): "0764c5c0acef155f4bfa0487791cc5776adef66315bf16ec0653883bfd463a90",
     ("3.6.14", "amd64"): "ffe840ff9295808e88cce2794a18a5ac87f12a5203c8314d0bf6aa119b41bac5",
     ("3.6.14", "arm64"): "fa1b80565ee6fc2df1ae6f57a508b221f3ecc7d591c317c581cd8281b0842b3e",
     ("3.7.1", "amd64"): "e8cd3fa8064c98137c5dbd78b76f969417ace84efb83c481041d7a52ffdd8fb9",
@@ -35,9 +37,10 @@ _DIGEST = re.compile(r"^sha256:([0-9a-f]{64})$")
 def default_version(kubernetes: str) -> str:
     """The etcd version that kubeadm deploys, or the first later patch without known vulnerabilities.
 
-    "" for an unknown Kubernetes version.
+    "" for an unknown later Kubernetes version. An earlier one counts as the oldest known, so that it can be backed up.
     """
-    version = versions.parse(kubernetes)
+    oldest = versions.SUPPORTED[0]
+    version = versions.parse(f"{oldest}.0" if versions.is_before(kubernetes, oldest) else kubernetes)
     components = versions.components(version) if version else None
     deployed = versions.etcd_version(components.etcd) if components else None
     if deployed is None:

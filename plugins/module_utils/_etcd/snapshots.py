@@ -209,7 +209,7 @@ class EtcdUtl:
         try:
             return parse_hash(json.loads(self.run("hashkv", path, "--write-out", "json")))
         except QuorumError as error:
-            if LEASE_ERROR in error.problem:
+            if LEASE_ERROR in error.problem or "unknown command" in error.problem:  # hashkv came with 3.6
                 return None
             raise
 
@@ -380,7 +380,8 @@ def verify(etcdutl: EtcdUtl, path: str, expected: Expected, program_version: str
     require_compatible_version(status.version, expected.etcd_version, program_version)
     for subject, recorded, actual in (
         ("revision", expected.revision, status.revision),
-        ("number of keys", expected.keys, status.keys),
+        # Either etcdutl 3.5 or 3.6 may have counted these, and 3.5 includes old revisions.
+        ("number of keys", 0 if expected.etcd_version.startswith("3.5.") else expected.keys, status.keys),
     ):
         if recorded and recorded != actual:
             problem = (

@@ -8,6 +8,7 @@ from __future__ import annotations
 import re
 
 from .._core.disk import Disk
+from .._core.paths import CONTAINERD_SWAP
 from .._distro import os_family
 from .._distro.package_manager import HEADER
 from .._host.runtime import CONTAINERD
@@ -37,6 +38,7 @@ _VIRTUAL_IPS = re.compile(r"virtual_ipaddress\s*{([^}]*)}")
 
 def read(disk: Disk) -> ExistingSetup:
     containerd_config = disk.read(CONTAINERD.config)
+    settings = containerd_edits.settings(containerd_config)
     return ExistingSetup(
         managed=HEADER in disk.read(os_family.of_host(disk).repository_file("kubernetes")).splitlines(),
         distribution=distribution(disk),
@@ -49,6 +51,11 @@ def read(disk: Disk) -> ExistingSetup:
         network_managers=[name for name, path in _NETWORK_MANAGERS.items() if disk.exists(path)],
         cloud_init_names=cloud_init_names(disk),
         containerd_directories=directories.to_preserve(disk),
+        containerd_snapshotter=str(settings.get(containerd_edits.SNAPSHOTTER, "")),
+        containerd_managed=containerd_edits.is_managed(containerd_config),
+        containerd_repository=HEADER in disk.read(os_family.of_host(disk).repository_file("containerd")).splitlines(),
+        containerd_cgroupfs=settings.get(containerd_edits.SYSTEMD_CGROUP) is not True,
+        containerd_swapping=disk.exists(CONTAINERD_SWAP),
     )
 
 

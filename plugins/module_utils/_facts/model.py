@@ -96,6 +96,11 @@ class ExistingSetup:
     network_managers: Sequence[str] = ()  # NetworkManager and systemd-networkd, if they have run since the boot
     cloud_init_names: Sequence[str] = ()  # see `existing_setup.cloud_init_names`
     containerd_directories: Mapping[str, str] = field(default_factory=dict)  # `root` and `state`, unless the defaults
+    containerd_snapshotter: str = ""
+    containerd_managed: bool = False  # this collection has written its configuration
+    containerd_repository: bool = False  # this collection has added the repository of containerd.io
+    containerd_cgroupfs: bool = False  # config.toml does not select the systemd cgroup driver
+    containerd_swapping: bool = False  # its replacement was interrupted
 
 
 @dataclass(frozen=True)

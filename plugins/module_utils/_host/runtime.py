@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """What differs between container runtimes, as data. Other code reads these fields, and never compares runtimes.
 
-Docker Engine runs on containerd, so containerd's package, service and configuration exist on every node.
+Docker Engine runs on containerd, so containerd's package, service and configuration exist on its nodes too.
 """
 
 from __future__ import annotations
@@ -29,6 +29,8 @@ class Runtime(NamedTuple):
     credentials: str = ""  # the file with registry passwords, if its clients have to send them with each pull
     time_resolution: int = 1  # of `createdAt` in its list of containers, in nanoseconds
     namespace: str = "k8s.io"  # of its images in containerd
+    uses_cri_plugin: bool = False  # containerd itself serves the CRI, so config.toml has the pods' settings
+    is_installable: bool = True  # otherwise only the user installs and configures it
 
     @property
     def services(self) -> tuple[str, ...]:
@@ -58,6 +60,7 @@ CONTAINERD = Runtime(
     socket="/run/containerd/containerd.sock",
     config="/etc/containerd/config.toml",
     data_directory="/var/lib/containerd",
+    uses_cri_plugin=True,
 )
 DOCKER = Runtime(
     name="docker",
@@ -76,7 +79,17 @@ DOCKER = Runtime(
     time_resolution=10**9,
     namespace="moby",
 )
-RUNTIMES = {runtime.name: runtime for runtime in (CONTAINERD, DOCKER)}
+CRIO = Runtime(
+    name="crio",
+    service="crio",
+    package="cri-o",
+    socket="/var/run/crio/crio.sock",
+    config="/etc/crio/crio.conf",
+    data_directory="/var/lib/containers",
+    extra_directories=("/var/lib/containers",),
+    is_installable=False,
+)
+RUNTIMES = {runtime.name: runtime for runtime in (CONTAINERD, DOCKER, CRIO)}
 
 
 def by_name(name: str) -> Runtime:

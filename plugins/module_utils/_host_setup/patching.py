@@ -13,7 +13,7 @@ from typing import TypedDict
 from .._core.disk import Disk
 from .._core.waiter import wait_until
 from .._distro import os_family, updates
-from .._distro.package_manager import Package, PackageManager
+from .._distro.package_manager import Package, PackageManager, Update
 from . import patch_progress
 from .patch_progress import Progress
 from .rollout import INTERVAL, Rollout
@@ -39,13 +39,21 @@ class Patch:
     runtime_pattern: str = ""
     policy: str = NEEDED
     controller_boot_id: str = ""
+    keeps_runtime: bool = False
+
+    def __post_init__(self) -> None:
+        if self.keeps_runtime:
+            self.manager.exclude(updates.UNMANAGED)
+
+    def _runtime_target(self) -> Update | None:
+        return None if self.keeps_runtime else updates.runtime_target(self.manager, self.runtime_pattern)
 
     def plan(self, pins: Mapping[str, object] | None = None) -> Pending:
         """Find the updates and download them. `pins` are version patterns by package name."""
         unfinished = patch_progress.load(self.disk) is not None
         held = updates.HELD if self.runtime_pattern else ()
         with self.manager.refreshed():
-            target = updates.runtime_target(self.manager, self.runtime_pattern)
+            target = self._runtime_target()
             runtime = [target] if target and target.old != target.new else []
             pending = [*runtime, *(update for update in self.manager.updates() if update.name not in held)]
             updates.require_pins(pending, pins or {}, os_family.of_host(self.disk))
@@ -71,9 +79,9 @@ class Patch:
         self, install_runtime: Callable[[str], Sequence[str]], pins: Mapping[str, object] | None = None
     ) -> list[str]:
         """Install all updates, and return the changes. `install_runtime` installs a version of containerd."""
-        target = updates.runtime_target(self.manager, self.runtime_pattern)
+        target = self._runtime_target()
         if self.runtime_pattern:
-            updates.hold_node_packages(self.manager)
+            updates.hold_node_packages(self.manager, self.keeps_runtime)
         if pins:  # a system timer may have refreshed the package indexes since the plan
             updates.require_pins(self.manager.updates(), pins, os_family.of_host(self.disk))
         self.manager.install_updates()

@@ -25,7 +25,7 @@ from .._runtime import images, registry_credentials
 REQUEST_SECONDS = 3.0
 RELOAD_SECONDS = 0.5
 SANDBOX = "quorum-probe"
-API_SERVER, HAPROXY = "API server", "haproxy"
+API_SERVER, HAPROXY, PODS = "API server", "haproxy", "running pods"
 # A kubelet renews its Lease every 10 s, and the node is NotReady after 40 s without a renewal.
 LEASE_SECONDS = 40.0
 FORWARDING = {"IPv4": "/proc/sys/net/ipv4/ip_forward", "IPv6": "/proc/sys/net/ipv6/conf/all/forwarding"}
@@ -81,7 +81,7 @@ def of_host(runner: Runner, disk: Disk, rollout: Options, changed: Sequence[str]
         if rollout["image"] and has_registry and any(path.startswith(directories) for path in changed):
             probes.append(_probe("image pull", partial(pull, runner, crictl, rollout["image"])))
         if rollout["node_name"]:
-            probes.append(_probe("running pods", partial(keeps_pods, runner, crictl, set())))
+            probes.append(_probe(PODS, partial(keeps_pods, runner, crictl, set())))
     if rollout["load_balancer"]:
         probes.append(_probe(HAPROXY, partial(haproxy, disk), vital=True))
         if disk.exists(balancer_files.KEEPALIVED):

@@ -84,7 +84,7 @@ _UNORDERED_FLAGS = ("feature-gates", "admission-plugins", "runtime-config", "cip
 # Settings that kubeadm always overwrites.
 _KUBELET_FORCED = {"rotateCertificates": True}
 # Pointer fields of the kubelet and kube-proxy, for which 0 or "" does not select the default.
-_ZERO_IS_SET = """
+ZERO_IS_SET = """
 conntrack.maxPerCore conntrack.min eventRecordQPS healthzPort imageGCHighThresholdPercent imageGCLowThresholdPercent
 iptables.masqueradeBit iptablesDropBit iptablesMasqueradeBit kubeAPIQPS nftables.masqueradeBit nodeStatusMaxImages
 oomScoreAdj podPidsLimit registryPullQPS resolvConf
@@ -439,7 +439,7 @@ def _field_differences(current: Mapping[str, object], desired: Mapping[str, obje
 
 def _has_value(actual: Mapping[str, object], path: str, value: object) -> bool:
     # An entry of a map, such as a feature gate that is false, differs from no entry.
-    if value is not None and (path in _ZERO_IS_SET.split() or path.startswith("featureGates.")):
+    if value is not None and (path in ZERO_IS_SET.split() or path.startswith("featureGates.")):
         return actual.get(path) == value
     return equivalent(defaults.value_of(actual, path), value)
 

@@ -22,7 +22,7 @@ from .._api.kubectl import Kubectl
 from .._components import kubelet, manifests, static_pods
 from .._components.restart import KUBELET_FIX, Restart, restart_kubelet
 from .._components.verification import KUBELET_UNIT, Verifier
-from .._core import paths
+from .._core import paths, versions
 from .._core.change import Change, Failure
 from .._core.disk import Disk
 from .._core.errors import QuorumError
@@ -79,6 +79,14 @@ SCRATCH = f"{paths.KUBEADM_SCRATCH}/quorum-apiserver"
 # Workers have no API server, but without an address kubeadm needs a default route, which an air-gapped host may lack.
 PLACEHOLDER_API_ADDRESS = ("192.0.2.1", pod_manifest.DEFAULT_API_PORT)
 GENERATED_FILE = f"{paths.KUBEADM_SCRATCH}/quorum-generated.yaml"
+
+
+def with_running_etcd(desired: Configuration, manifest: str) -> Configuration:
+    """Pin the tag in a member's manifest unless another is pinned. kubeadm's own tag could be a downgrade."""
+    tag = pod_manifest.first_image(manifest).partition("@")[0].rpartition("/")[2].partition(":")[2]
+    if not tag or drift.value_at(desired.cluster, ("etcd", "local", "imageTag")):
+        return desired
+    return replace(desired, cluster=documents.merge(desired.cluster, {"etcd": {"local": {"imageTag": tag}}}))
 
 
 class Host:
@@ -244,6 +252,7 @@ class Host:
         with contextlib.suppress(OSError, ValueError, http.client.HTTPException):
             kubelet.pods(self._disk)
         if name == drift.ETCD:
+            desired = with_running_etcd(desired, self._disk.read(paths.manifest(name)))
             data_guard.protect(self._disk)
             # protect() changes the kubelet's unit. Without a reload, the next run would report a pending change.
             run_checked(self._runner, ["systemctl", "daemon-reload"], "E2573", KUBELET_FIX, timeout=120)
@@ -418,6 +427,8 @@ class Host:
         scratch = self._disk.path(SCRATCH)
         kubeadm = ["kubeadm", "init", "phase", *phase, f"--config={self._command.config_path}", "--dry-run"]
         copy = ["cp", f"{scratch}/{file}", self._disk.path(GENERATED_FILE)]
+        if versions.is_before(str(desired.cluster.get("kubernetesVersion")), "1.32"):  # it adds a random subdirectory
+            copy = ["sh", "-c", 'cp "$(find "$0" -name "$1")" "$2"', scratch, file, copy[-1]]
         return self._generate([["env", f"KUBEADM_INIT_DRYRUN_DIR={scratch}", *kubeadm], copy], desired, patched)
 
     def _generate(self, steps: Sequence[Sequence[str]], desired: Configuration, patched: bool = True) -> str:

@@ -16,6 +16,7 @@ from .._api.kubectl import Kubectl
 from .._api.ownership import kubeadm_addon_owner
 from .._core.module import Json
 from .._core.paths import API_SERVER, COMPONENTS
+from .._core.versions import is_before
 from .._kubeadm import cluster_facts, cluster_objects, config_facts, pod_manifest
 from .._kubeadm.documents import API_VERSION, Document
 from .._kubeadm.drift import Configuration
@@ -23,6 +24,7 @@ from .upgrade_plan import has_outdated_addons, tag
 
 APPLY = "apply"
 NODE = "node"
+PHASES_SINCE = "1.32"  # the first kubeadm whose upgrade has phases for the add-ons
 # kubeadm checks whether it could migrate the CoreDNS that it finds, even if it will not upgrade it.
 _DNS_CHECKS = ("CoreDNSUnsupportedPlugins", "CoreDNSMigration")
 
@@ -124,7 +126,7 @@ def configuration(
     if cluster_objects.COREDNS in skipped and "all" not in map(str.lower, ignore):  # kubeadm rejects names next to all
         ignore = list(dict.fromkeys([*ignore, *_DNS_CHECKS]))
     common = {"ignorePreflightErrors": list(ignore), "imagePullPolicy": "IfNotPresent"}
-    if skipped:
+    if skipped and not is_before(version, PHASES_SINCE):
         common["skipPhases"] = sorted(phase.replace(" ", "/") for phase in skipped)
     document: Document = {
         "apiVersion": API_VERSION,

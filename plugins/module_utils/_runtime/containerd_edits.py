@@ -25,13 +25,16 @@ DROP_INS = "/etc/containerd/conf.d/*.toml"
 _RUNTIME = ("plugins", "io.containerd.cri.v1.runtime", "containerd")
 _IMAGES = ("plugins", "io.containerd.cri.v1.images")
 _VERSION_2 = ("plugins", "io.containerd.grpc.v1.cri")
+SNAPSHOTTER = (*_IMAGES, "snapshotter")
+REGISTRIES = (*_IMAGES, "registry", "configs")
+SYSTEMD_CGROUP = (*_RUNTIME, "runtimes", "runc", "options", "SystemdCgroup")
 #: The settings that name containerd's directories, with their defaults. A run preserves them.
 DIRECTORIES = {"root": CONTAINERD.data_directory, "state": "/run/containerd"}
 # Each setting maps to its default values, or to None if it is ignored. The first match wins; * matches any key.
 _TRACKED_SETTINGS: Mapping[Path, tuple[object, ...] | None] = {
     **{(key,): (default,) for key, default in DIRECTORIES.items()},
-    (*_IMAGES, "snapshotter"): ("overlayfs",),
-    (*_IMAGES, "registry", "configs", "*"): (),
+    SNAPSHOTTER: ("overlayfs",),
+    (*REGISTRIES, "*"): (),
     (*_RUNTIME, "default_runtime_name"): ("runc",),
     (*_RUNTIME, "runtimes", "runc", "options", "BinaryName"): ("", "runc"),
     (*_RUNTIME, "runtimes", "runc"): None,
@@ -66,15 +69,20 @@ def manual_settings(text: str) -> Json:
 
 def lost_settings(edits: Mapping[str, object], config: Json) -> Json:
     """The manual settings that would be lost if the file were written with this `kube_containerd_config`."""
-    settings = {_setting_of(_to_version_3(path)) for path, _value in _flatten(config)}
+    kept = {_setting_of(_to_version_3(path)) for path, _value in _flatten(config)}
     result: Json = {}
     for path, value in _flatten(edits):
         if path == ("imports",) and isinstance(value, list):
             extra_imports = [pattern for pattern in value if pattern not in (config.get("imports") or ())]
             result.update({"imports": extra_imports} if extra_imports else {})
-        elif _setting_of(path) not in settings and path[0] not in DIRECTORIES:
+        elif _setting_of(path) not in kept and path[0] not in DIRECTORIES and path != SNAPSHOTTER:
             _set_nested(result, path, value)
     return result
+
+
+def settings(text: str) -> dict[Path, object]:
+    """All settings by their path. Those in _TRACKED_SETTINGS have that of config version 3."""
+    return dict(_parse_settings(text))
 
 
 def top_level_settings(text: str) -> Json:
@@ -89,8 +97,8 @@ def is_managed(text: str) -> bool:
 
 def names(edits: Mapping[str, object]) -> list[str]:
     """Short names of these settings for a message, such as ``runtimes.nvidia`` or ``root``."""
-    settings = dict.fromkeys(_setting_of(path) for path, _value in _flatten(edits))
-    return [".".join(entry[len(_RUNTIME) :] if entry[:3] == _RUNTIME else entry[2:] or entry) for entry in settings]
+    entries = dict.fromkeys(_setting_of(path) for path, _value in _flatten(edits))
+    return [".".join(entry[len(_RUNTIME) :] if entry[:3] == _RUNTIME else entry[2:] or entry) for entry in entries]
 
 
 def _tracked_pattern(path: Path) -> Path:
@@ -106,8 +114,8 @@ def _setting_of(path: Path) -> Path:
 
 
 def _to_version_3(path: Path) -> Path:
-    """Translate a path from config version 2, which has a single plugin for runtimes and images."""
-    if path[:2] != _VERSION_2:
+    """Translate a path from config version 1 or 2, which have a single plugin for runtimes and images."""
+    if path[:2] not in (_VERSION_2, ("plugins", "cri")):
         return path
     if path[2:3] == ("registry",) or path[2:] == ("containerd", "snapshotter"):
         return (*_IMAGES, *(path[3:] if path[2] == "containerd" else path[2:]))

@@ -85,6 +85,11 @@ class Demand:
         if docker := [host for host in container_runtime.docker_nodes(self.inventory) if host in self.hosts]:
             problem = f"a bundle's images cannot be pinned in Docker Engine, the runtime of {', '.join(docker)}"
             raise QuorumError("E2455", problem, "use containerd, or a mirror instead of kube_bundle")
+        if others := [
+            host for host in self.hosts if not container_runtime.desired(self.inventory, host).is_installable
+        ]:
+            problem = f"a bundle's images can only be imported into containerd, which {', '.join(others)} does not use"
+            raise QuorumError("E2455", problem, "use containerd, or a mirror instead of kube_bundle")
         manifest, problems, settings = bundle.manifest, [], []
         if manifest.kubernetes != self._version and SCOPES[self.playbook] == EVERYTHING and not self._recovers:
             problems.append(f"is for Kubernetes {manifest.kubernetes}, but this run needs {self._version}")

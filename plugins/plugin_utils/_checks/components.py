@@ -85,7 +85,8 @@ def check_kube_proxy(inventory: Inventory) -> Iterator[Finding]:
     configured = inventory.mapping("kube_proxy_config")
     for key, variable in (("mode", "kube_proxy_mode"), ("clusterCIDR", "kube_pod_subnet")):
         value = configured.get(key)
-        if value is not None and str(value) != inventory.text(variable):
+        is_unset = value is None or (key, value) == ("clusterCIDR", "")  # as in a cluster without podSubnet
+        if not is_unset and str(value) != inventory.text(variable):
             problem = f"differs from {variable} {show(inventory.text(variable))}"
             fix = f"set {variable} and omit {key}"
             yield about(inventory, "E0827", "kube_proxy_config", problem, fix, observed=f"{key} {show(value)}")
@@ -96,8 +97,8 @@ def check_kubelet_config(inventory: Inventory) -> Iterator[Finding]:
     configured = inventory.mapping("kube_kubelet_config")
     driver = configured.get("cgroupDriver", "systemd")
     if driver != "systemd":
-        problem = "differs from containerd's cgroup driver, systemd"
-        fix = "omit cgroupDriver, so that both use systemd"
+        problem = "is not supported: this collection configures containerd for systemd"
+        fix = "omit cgroupDriver; in a running cluster, first migrate each kubelet and its runtime to systemd"
         yield about(inventory, "E0808", "kube_kubelet_config", problem, fix, observed=f"cgroupDriver {show(driver)}")
     domain = configured.get("clusterDomain")
     if domain is not None and domain != inventory.text("kube_dns_domain"):

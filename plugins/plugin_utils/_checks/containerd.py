@@ -62,7 +62,7 @@ _TABLES: dict[Path, str] = {
     ("plugins", _SERVER): """disable_tcp_service:bool stream_server_address stream_server_port enable_tls_streaming:bool
         stream_idle_timeout:duration x509_key_pair_streaming:{}""",
 }
-_KEYS = {path: dict(word.partition(":")[::2] for word in words.split()) for path, words in _TABLES.items()}
+KEYS = {path: dict(word.partition(":")[::2] for word in words.split()) for path, words in _TABLES.items()}
 _REPLACEMENTS = {
     "mirrors": "use kube_registry_mirrors",
     "sandbox_image": "use kube_sandbox_image",
@@ -88,11 +88,11 @@ def _as_table(value: object) -> dict[str, object]:
 
 def _key_problems(table: object, path: Path = (), pattern: Path = ()) -> Iterator[_Problem]:
     """Unknown keys and values of a wrong type in a table and below it."""
-    known = _KEYS.get(pattern)
+    known = KEYS.get(pattern)
     for key, value in _as_table(table).items():
         key_path = (*path, key)
         if known is None:
-            yield from _key_problems(value, key_path, (*pattern, "*" if (*pattern, "*") in _KEYS else key))
+            yield from _key_problems(value, key_path, (*pattern, "*" if (*pattern, "*") in KEYS else key))
         elif key not in known:
             yield from _unknown_key_problems(key_path, value, known)
         elif value is not None and (expected := _expected_type(known[key], value)):
@@ -121,7 +121,7 @@ def _unknown_key_problems(path: Path, value: object, siblings: Mapping[str, str]
         for inner, item in _as_table(value).items():
             yield from _unknown_key_problems((*path, inner), item, {})
         return
-    locations = [(*table, key) for table, keys in _KEYS.items() if key in keys]
+    locations = [(*table, key) for table, keys in KEYS.items() if key in keys]
     locations += [("plugins", key)] if key.startswith("io.containerd.") else []
     similar = closest(key, siblings)
     fix = (

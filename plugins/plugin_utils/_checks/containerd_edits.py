@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from ...module_utils._host.runtime import CONTAINERD
 from ...module_utils._kubeadm.host_state import COMPLETE
 from ...module_utils._runtime import containerd_edits
-from .._plan import runtimes
+from .._plan import runtime_ownership, runtimes
 from .context import BUILD, UPGRADE, Context, HostRule
 from .findings import Finding
 
@@ -24,6 +24,8 @@ def check_manual_changes(context: Context) -> Iterator[Finding]:
         if context.purpose == BUILD and facts.state == COMPLETE and not (facts.managed and context.existing()):
             continue
         if context.repair_only and not context.plan["hosts"][host]["sets_up_node"]:
+            continue
+        if runtime_ownership.unmanaged(context.inventory, host, facts):
             continue
         config = runtimes.containerd_config(context.inventory, host)
         lost = (

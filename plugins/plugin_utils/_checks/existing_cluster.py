@@ -42,6 +42,8 @@ def check_api_available(context: Context) -> Iterator[Finding]:
         problem = f"exists on {', '.join(existing)}, but no API server is ready"
         recovery = () if lost_quorum.has_quorum(context) else lost_quorum.advice(context).routes
         fix = advise(Route(Run("check"), when="to find the cause"), *recovery)
+        if any(facts.existing_setup and facts.existing_setup.containerd_swapping for facts in context.facts.values()):
+            fix = advise(Route(Run("patch"), when="to finish the hand-over of containerd"))
         yield Finding("E1013", "cluster", "", problem, fix)
 
 

@@ -85,7 +85,6 @@ ADOPTION_RULES = (
     HostRule("E0818", machines.check_clocks, runs_for=ALL),
     HostRule("E0820", machines.check_free_ports, runs_for=ALL),
     HostRule("E1052", takeover.check_shared_load_balancers, runs_for={BUILD}),
-    HostRule("E1054", takeover.check_containerd_package, runs_for={BUILD}),
 )
 READ_ONLY_RULES = (
     HostRule("E1012", reachability.check_missing_hosts, runs_for=ALL),

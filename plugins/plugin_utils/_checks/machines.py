@@ -17,7 +17,6 @@ from ...module_utils._kubeadm import defaults, disk_limits
 from ...module_utils._kubeadm.host_state import NONE
 from .._inventory.model import Inventory
 from .._inventory.values import show
-from .._inventory.variables import default_of
 from .._plan import addons, data_directories, endpoint, etcd_settings, node_settings, predicates
 from . import settings
 from .common import about, duplicates, nested
@@ -107,14 +106,23 @@ def check_cgroups(context: Context) -> Iterator[Finding]:
     desired = target(context.inventory)
     if desired is None or desired.minor < versions.minor_number(versions.FAIL_CGROUP_V1_SINCE):
         return
-    for host, facts in context.joining():
-        tolerated = node_settings.kubelet_config(context.inventory, host).get("failCgroupV1") is False
+    configs = {host: node_settings.kubelet_config(context.inventory, host) for host, _facts in context.joining()}
+    first = context.first_control_plane()
+    for host, facts in context.found(context.inventory.nodes if context.purpose == UPGRADE else ()):
+        if first and versions.is_before((facts.versions or {}).get("kubelet", ""), versions.FAIL_CGROUP_V1_SINCE):
+            configs[host] = {
+                **first.stored_config.kubelet,
+                **facts.running_config.kubelet_patch,
+            }  # as kubeadm writes it
+    for host, facts in context.found(configs):
+        tolerated = configs[host].get("failCgroupV1") is False
         has_v1 = facts.machine and facts.machine["cgroup_version"] == 1
         if has_v1 and not (tolerated and context.ignores(host, "SystemVerification")):
             fix = (
                 "boot the host with cgroup v2 (systemd.unified_cgroup_hierarchy=1), or set failCgroupV1: false in"
                 " kube_kubelet_config and add SystemVerification to kube_ignore_preflight_errors"
             )
+            fix += ", and run cluster.yml with the current kube_version" if facts.state != NONE else ""
             problem = f"is not supported by Kubernetes {desired.line}"
             yield Finding("E0817", "", "cgroup v1", problem, fix, host)
 
@@ -287,25 +295,11 @@ def check_unique_identity(context: Context) -> Iterator[Finding]:
 def check_static_pods(context: Context) -> Iterator[Finding]:
     """Report static pods that kubeadm did not create. They are not changed."""
     for host, facts in context.found(context.inventory.nodes):
-        if names := ", ".join(predicates.stray_manifests(facts, bool(facts.kubespray))):
+        if names := ", ".join(predicates.stray_manifests(facts, bool(facts.kubespray), context.inventory)):
             problem = "in /etc/kubernetes/manifests was not created by kubeadm"
             yield Finding(
-                "W0823", "static pod", names, problem, "remove it if it is a leftover; no playbook changes it", host
+                "W0823", "static pod", names, problem, "maintain it yourself; no playbook changes or copies it", host
             )
-
-
-def check_containerd_version(context: Context) -> Iterator[Finding]:
-    """Check that the installed containerd works with the new kubelet."""
-    desired = target(context.inventory)
-    if desired is None:
-        return
-    for host, facts in context.found(context.inventory.nodes):
-        installed = versions.parse_package((facts.versions or {}).get("containerd", ""))
-        if installed is not None and not versions.containerd_accepted(desired, installed):
-            minimums = ", ".join(str(floor) for floor in versions.RELEASES[desired.line].containerd)
-            problem = f"is too old for Kubernetes {desired} (minimum supported versions: {minimums})"
-            fix = f"first run cluster.yml with -e kube_containerd_version='{default_of('kube_containerd_version')}'"
-            yield Finding("E0512", "containerd", str(installed), problem, fix, host)
 
 
 HOST_RULES = (
@@ -325,5 +319,4 @@ HOST_RULES = (
     HostRule("E0821", check_disk_pressure, runs_for={BUILD, UPGRADE, RESTORE}),
     HostRule("W0216", check_unique_identity, runs_for=ALL),
     HostRule("W0823", check_static_pods, runs_for=ALL),
-    HostRule("E0512", check_containerd_version, runs_for={UPGRADE}),
 )

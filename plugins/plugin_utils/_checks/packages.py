@@ -12,7 +12,7 @@ from ...module_utils._facts.model import HostFacts
 from ...module_utils._host import apparmor
 from ...module_utils._kubeadm.host_state import COMPLETE
 from .._inventory.variables import default_of
-from .._plan import cluster, packages
+from .._plan import cluster, packages, runtime_ownership
 from .._plan.packages import CONTAINERD, CONTAINERD_VARIABLE
 from .._plan.upgrade import Action
 from . import unfinished
@@ -100,6 +100,8 @@ def check_containerd_end_of_life(context: Context) -> Iterator[Finding]:
 def check_runc_conflict(context: Context) -> Iterator[Finding]:
     """Check for the runc package, which conflicts with containerd.io from Docker's repository."""
     for host, facts in _nodes_to_install(context):
+        if runtime_ownership.unmanaged(context.inventory, host, facts):
+            continue
         from_docker = not context.inventory.has(host, "kube_containerd_repository")
         if from_docker and "runc" in facts.packages and not {CONTAINERD, "containerd"} & set(facts.packages):
             drain = "drain the node, " if facts.state == COMPLETE else ""

@@ -16,9 +16,11 @@ from .findings import Finding
 from .releases import target, untested
 
 # The newest Kubernetes minor version tested with each Cilium minor version (Cilium's page "Kubernetes Compatibility").
-_CILIUM_TESTED_WITH = {17: "1.32", 18: "1.33", 20: "1.36"}
+_CILIUM_TESTED_WITH = {15: "1.29", 16: "1.30", 17: "1.32", 18: "1.33", 19: "1.35", 20: "1.36"}
 # The minor version of the Kubernetes client libraries in each Calico minor version. They also support the next one.
 _CALICO_CLIENT = {32: 35}
+# From Calico's page "System requirements".
+_CALICO_TESTED_WITH = {27: "1.29", 28: "1.30", 29: "1.32"}
 
 
 def _pod_network(context: Context) -> PodNetwork:
@@ -48,6 +50,10 @@ def check_tested_versions(context: Context) -> Iterator[Finding]:
     agent = desired if is_new and plugin == "cilium" else versions.parse(_pod_network(context).cilium)
     if agent and agent.minor in _CILIUM_TESTED_WITH:
         yield from untested(inventory, "W0531", f"Cilium {agent}", _CILIUM_TESTED_WITH[agent.minor], "Cilium")
+    unmanaged = _pod_network(context).unmanaged
+    calico = versions.parse(unmanaged.version) if unmanaged and unmanaged.plugin == "calico" else None
+    if calico and calico.minor in _CALICO_TESTED_WITH:
+        yield from untested(inventory, "W0531", f"Calico {calico}", _CALICO_TESTED_WITH[calico.minor], "Calico")
     client = _CALICO_CLIENT.get(desired.minor) if desired and plugin == "calico" else None
     if client and kubernetes and kubernetes.minor > client + 1:
         problem = f"is more than one minor version ahead of 1.{client}, the version that Calico {desired} is built for"

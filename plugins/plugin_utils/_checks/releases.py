@@ -8,14 +8,17 @@ import re
 from collections.abc import Iterator
 
 from ...module_utils._core import versions
+from .._inventory import cis
 from .._inventory.accepted import Table, accepted
 from .._inventory.model import Inventory
 from .._inventory.values import show
 from .._inventory.variables import default_of
+from .._plan import hardening
 from .common import Rule, about
 from .findings import Finding
 from .proposals import correction_fix
 
+_UPGRADE_GUIDE = "https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-upgrade/"
 _MINOR_IN_URL = re.compile(r"/v(1\.\d+)(?:/|$)")
 _PACKAGE_PATTERN = re.compile(r"[0-9*?\[][A-Za-z0-9.+~:*?\[\]-]*(?<!\.)")
 
@@ -58,10 +61,25 @@ def check_kubernetes_version(inventory: Inventory) -> Iterator[Finding]:
         supported = ", ".join(versions.SUPPORTED)
         problem = f"is not supported by this collection (supported minor versions: {supported})"
         fix = f"use a supported version, such as '{versions.DEFAULT}'"
+        if versions.is_before(text, versions.SUPPORTED[0]):
+            fix += f"; for a running cluster, {manual_route(version)}"
         yield about(inventory, "E0503", "kube_version", problem, fix)
     elif release is not None and inventory.today > release.end_of_life:
         problem = f"reached end of life on {release.end_of_life}"
         yield about(inventory, "W0506", "kube_version", problem, f"plan an upgrade to {versions.SUPPORTED[-1]}")
+
+
+def manual_route(current: versions.Version) -> str:
+    """How a cluster reaches the oldest supported version."""
+    lines = (f"1.{minor}" for minor in range(current.minor + 1, versions.minor_number(versions.SUPPORTED[0]) + 1))
+    return f"run backup.yml, then upgrade with kubeadm to {', then '.join(lines)} ({_UPGRADE_GUIDE})"
+
+
+def check_features(inventory: Inventory) -> Iterator[Finding]:
+    """Check for features that this Kubernetes version lacks. Add-ons, flags and fields have their own checks."""
+    if versions.is_before(inventory.text("kube_version"), "1.32") and hardening.is_enabled(inventory, cis.ANONYMOUS):
+        problem = f"has the item {cis.ANONYMOUS}, which needs Kubernetes 1.32 or later"
+        yield about(inventory, "E0533", "kube_hardening", problem, "list it in kube_hardening_skip, or upgrade first")
 
 
 def _is_supported(text: str) -> bool:
@@ -148,6 +166,7 @@ def check_cni_versions(inventory: Inventory) -> Iterator[Finding]:
 
 INVENTORY_RULES = (
     Rule("E0502", check_kubernetes_version),
+    Rule("E0533", check_features),
     Rule("E0512", check_containerd_version),
     Rule("W0518", check_package_repository),
     Rule("E0515", check_flannel_version),

@@ -68,6 +68,7 @@ from . import (
     restore,
     rotation,
     running_nodes,
+    runtime_ownership,
     scope,
     secrets,
     security,
@@ -164,6 +165,7 @@ HOST_RULES: tuple[HostRule, ...] = (
     *collection_version.HOST_RULES,
     *takeover.HOST_RULES,
     *containerd_edits.HOST_RULES,
+    *runtime_ownership.HOST_RULES,
     *encryption.HOST_RULES,
     *unknown_facts.HOST_RULES,
     *authorities.HOST_RULES,
@@ -270,7 +272,9 @@ def check_inventory(raw: RawInventory, today: date, operation: str = scope.FIRST
     invalid = {finding.subject for finding in found if finding.code != _NEEDS_QUOTES_CODE and finding.severity == ERROR}
     found = [one for one in found if one.code != _NEEDS_QUOTES_CODE or one.subject not in invalid]
     result = report(inventory, found, scope.SCOPES[operation], operation)
-    if kubespray.is_its_inventory(inventory, found):
+    if operation == scope.SURVEY:  # only the hosts are read
+        result = replace(result, findings=result.errors)
+    elif kubespray.is_its_inventory(inventory, found):
         result = _postpone(result, inventory)
     files = tuple(control_plane.paths_to_inspect(inventory))
     return replace(result, control_plane_files=files, vip=inventory.text("kube_api_vip"))

@@ -16,13 +16,14 @@ from .._inventory.codes import ERROR
 from .._inventory.model import ALWAYS, IF_CLUSTER_IS_NEW, UNLESS_CLUSTER_EXISTS, Inventory
 from .._inventory.spelling import is_about_kubernetes
 from .._inventory.variables import HOST, VARIABLES
+from .._plan.runtime_ownership import is_handed_over
 from .context import BUILD, MAINTAIN, RESTORE, UPGRADE, Context
 from .findings import Finding
 
 INVENTORY = "inventory"
 """The operation that only checks the inventory."""
 ROTATE = "rotate"
-ADOPT = "adopt"
+ADOPT, SURVEY = "adopt", "survey"
 FIRST_BUILD = "first_build"
 AFTER_RESTORE = "after_restore"
 """cluster.yml as the last part of restore.yml."""
@@ -90,6 +91,9 @@ _FACT_VARIABLES = "node_name api_endpoint api_port load_balancer_port local_load
 _ARCHIVE_VARIABLES = "etcd_archive_url etcd_archive_checksum"
 _BACKUP_VARIABLES = "cluster_name backup_directory backup_fetch_directory backup_keep backup_passphrase"
 _DRAIN_VARIABLES = "drain_timeout drain_empty_dir drain_unmanaged allow_workload_downtime node_name hooks"
+_RUNTIME_VARIABLES = _variables(
+    "containerd_config containerd_repository registry_mirrors registries sandbox_image", "kubelet_config"
+)
 _CHECK_VARIABLES = "check_accept check_strict check_json check_page check_metrics check_service support_bundle"
 
 _RESTORE = Scope(
@@ -114,6 +118,7 @@ SCOPES: dict[str, Scope] = {
     FIRST_BUILD: Scope(stops_at=(ALWAYS, UNLESS_CLUSTER_EXISTS, IF_CLUSTER_IS_NEW)),
     BUILD: Scope(),
     ADOPT: Scope(),  # on the hosts, only `kubespray.ADOPTION_RULES` apply
+    SURVEY: Scope(MAINTAIN, _codes("E0118 E0119 E0120 E0915")),  # adopt.yml with a list of machines
     "downloads": Scope(),
     "bundle": Scope(),
     UPGRADE: Scope(UPGRADE),
@@ -167,13 +172,13 @@ SCOPES: dict[str, Scope] = {
     ),
     "patch": Scope(
         MAINTAIN,
-        _codes(_GROUP_ERRORS, _HOST_ERRORS, _MEMBERSHIP_ERRORS, _ADDRESS_ERRORS, "E0821 E1015 E1102 E1342"),
+        _codes(_GROUP_ERRORS, _HOST_ERRORS, _MEMBERSHIP_ERRORS, _ADDRESS_ERRORS, "E0821 E1015 E1050 E1102 E1342"),
         _variables(
             _FACT_VARIABLES,
             _DRAIN_VARIABLES,
             "version containerd_version upgrade_batch http_proxy https_proxy no_proxy service_subnet network_plugin",
             "cluster_name cluster_configuration kubeconfig_path api_vip node_labels node_taints runtimes",
-            "kubeconfig_endpoint",
+            "kubeconfig_endpoint adopt_containerd",
         ),
         used_prefixes=("kube_reb", "kube_hook"),  # a misspelt kube_reboot: never must not result in reboots
     ),
@@ -202,6 +207,8 @@ def on_hosts(operation: str, context: Context) -> Scope:
     inventory = context.inventory
     if context.purpose == RESTORE:
         return _restore_in_place(context) if context.existing() else _REBUILD
+    if context.patches and any(is_handed_over(inventory, host, facts) for host, facts in context.facts.items()):
+        return replace(SCOPES[operation], used_variables=SCOPES[operation].used_variables | _RUNTIME_VARIABLES)
     if context.purpose == MAINTAIN:
         return SCOPES[operation] if operation in SCOPES and SCOPES[operation].purpose == MAINTAIN else Scope(MAINTAIN)
     if context.purpose == BUILD and operation == AFTER_RESTORE:

@@ -7,20 +7,19 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from ...module_utils._core import log_lines, versions
+from ...module_utils._core import log_lines
 from ...module_utils._core.advice import Run, advise
 from ...module_utils._core.paths import API_SERVER, ETCD_DATA
 from ...module_utils._etcd import data_guard
-from ...module_utils._facts.model import HostFacts
 from ...module_utils._kubeadm import drift, kubelet_shutdown, manual_changes
 from ...module_utils._kubeadm.control_plane_files import RESTART
 from ...module_utils._kubeadm.documents import merge
 from ...module_utils._kubeadm.host_state import COMPLETE
-from .._inventory.model import Inventory
-from .._plan import bootstrap, cluster, load_balancer, node_settings, unmanaged_settings
+from .._plan import bootstrap, cluster, load_balancer, node_settings, runtime_ownership, unmanaged_settings
 from .common import about
 from .context import ALL, BUILD, UPGRADE, Context, HostRule
 from .findings import Finding
+from .runtime_ownership import missing_settings
 from .settings import kubelet_variable
 
 # Matches CNI plugins in the file names in /etc/cni/net.d.
@@ -57,7 +56,8 @@ def check_unmanaged_settings(context: Context) -> Iterator[Finding]:
         patch = node_settings.patch(context.inventory, host, facts)
         patched = [merge(one, patch) if one["kind"] == "KubeletConfiguration" else one for one in documents]
         found[host] = unmanaged_settings.settings(facts.running_config, drift.Configuration(), patched, flags)
-        found[host]["kube_containerd_config"] = _missing_containerd_settings(context.inventory, host, facts)
+        if not runtime_ownership.unmanaged(context.inventory, host, facts):
+            found[host]["kube_containerd_config"] = missing_settings(context.inventory, host, facts)
     for host, variables in found.items():
         for name, lines in variables.items():
             missing = [line for line in lines if not host or line not in common.get(name, ())]
@@ -171,16 +171,6 @@ def check_graceful_shutdown(context: Context) -> Iterator[Finding]:
                 yield Finding("W1075", variable, "", problem, fix, host)
 
 
-def _missing_containerd_settings(inventory: Inventory, host: str, facts: HostFacts) -> list[str]:
-    """The containerd runtimes and registries that the inventory does not have."""
-    settings = [
-        inventory.mapping(name, host) for name in ("kube_containerd_config", "kube_registry_mirrors", "kube_runtimes")
-    ]
-    configured = f"{settings} {list(inventory.mapping('kube_registries', host))}"
-    tables = facts.existing_setup.containerd if facts.existing_setup else ()
-    return [one for one in tables if one.partition(".")[2] not in configured]
-
-
 def check_api_downtime(context: Context) -> Iterator[Finding]:
     """Warn that the API is unavailable while the only control plane restarts its API server or etcd."""
     existing = context.existing()
@@ -227,19 +217,6 @@ def check_existing_cni(context: Context) -> Iterator[Finding]:
         yield about(context.inventory, "E1053", "kube_network_plugin", problem, _KEEP_CNI_FIX)
 
 
-def check_containerd_package(context: Context) -> Iterator[Finding]:
-    """Check for the distribution's containerd package, which containerd.io cannot replace on a running node."""
-    for host, facts in context.found(context.inventory.nodes):
-        package = (facts.package_states or {}).get("containerd")
-        if package and package["version"] and package["status"].startswith("ii"):
-            found = versions.parse_package(package["version"]) or package["version"]
-            vendor = (facts.os and facts.os["id"]) or "the distribution"
-            problem = f"is the package from {vendor}, which conflicts with containerd.io"
-            drain_step = "drain the node, " if facts.state == COMPLETE else ""
-            fix = f"{drain_step}remove the package ({facts.family.remove_command} containerd), and run again"
-            yield Finding("E1054", "containerd", str(found), problem, fix, host)
-
-
 def check_kubelet_versions(context: Context) -> Iterator[Finding]:
     """Check that every node has the cluster's version."""
     for host, facts in context.found(context.inventory.nodes):
@@ -258,7 +235,6 @@ HOST_RULES = (
     HostRule("W1074", check_data_directory, runs_for={BUILD}),
     HostRule("W1075", check_graceful_shutdown, runs_for={BUILD}),
     HostRule("E1052", check_shared_load_balancers, runs_for={BUILD}),
-    HostRule("E1054", check_containerd_package, runs_for={BUILD}),
     HostRule("E1070", check_edited_manifests, runs_for={BUILD, UPGRADE}, in_repair=False),
     HostRule("W1051", check_api_downtime, runs_for={BUILD}, in_repair=False),
     HostRule("E1053", check_existing_cni, runs_for={BUILD}, in_repair=False),

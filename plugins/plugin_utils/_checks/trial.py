@@ -38,6 +38,9 @@ def check_start(context: Context) -> Iterator[Finding]:
     elif desired.line == current.line:
         problem = f"needs a new minor version, but {desired} is a patch release of the cluster's {current.line}"
         fix = advise(Route(WITHOUT_TRIAL, when="for an upgrade that a downgrade can undo"))
+    elif versions.is_before(str(desired), "1.34"):
+        problem = "needs Kubernetes 1.34 or later as the new version"
+        fix = advise(Route(WITHOUT_TRIAL, when="to upgrade without one"))
     elif upgrade.is_confirmed(inventory):
         problem = f"contradicts {CONFIRMATION}: there is no trial to commit yet"
         start = Route(Run("upgrade", {TRIAL_VARIABLE: "true"}), when="to start one")

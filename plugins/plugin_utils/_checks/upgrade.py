@@ -10,7 +10,7 @@ from ...module_utils._api.nodes import NodeSummary
 from ...module_utils._core import versions
 from ...module_utils._core.advice import HostAction, Route, Run, SetVariable, Step, advise
 from ...module_utils._kubeadm import drift
-from ...module_utils._lifecycle.upgrade import managed_proxy_version
+from ...module_utils._lifecycle.upgrade import PHASES_SINCE, managed_proxy_version
 from ...module_utils._lifecycle.upgrade_plan import has_outdated_addons
 from .._plan import predicates, repair, state, upgrade
 from .._plan.upgrade import Action
@@ -18,7 +18,7 @@ from . import stacked_etcd, unfinished
 from .common import about
 from .context import BUILD, UPGRADE, Context, HostRule
 from .findings import Finding
-from .releases import target
+from .releases import manual_route, target
 
 
 def check_version_change(context: Context) -> Iterator[Finding]:
@@ -105,10 +105,25 @@ def _steps_across_minors(context: Context, current: versions.Version, desired: v
     return [*steps, SetVariable("kube_version", str(desired)), last]
 
 
+def _too_old(context: Context, current: versions.Version, desired: versions.Version) -> Finding | None:
+    if versions.is_before(str(current), versions.SUPPORTED[0]):
+        problem = f"is older than {versions.SUPPORTED[0]}, the oldest version that upgrade.yml starts from"
+        return Finding("E0503", "cluster", str(current), problem, manual_route(current))
+    if versions.is_before(str(desired), PHASES_SINCE):
+        problem = "is no upgrade target, because its kubeadm would replace add-ons that other tools manage"
+        fix = advise(SetVariable("kube_version", versions.example(PHASES_SINCE)))
+        return about(context.inventory, "E0503", "kube_version", problem, fix)
+    return None
+
+
 def _check_upgrade(context: Context, current: versions.Version, desired: versions.Version) -> Iterator[Finding]:
     if desired < current:
         yield _refuse_older(context, current)
         return
+    if desired != current and (refusal := _too_old(context, current, desired)):
+        yield refusal
+        if not context.inventory.flag(refusal.override):
+            return
     if reason := versions.upgrade_problem(current, desired):
         fix: str = advise(Route(*_steps_across_minors(context, current, desired)))
         yield about(context.inventory, "E0504", "kube_version", f"is not a valid upgrade from {current}: {reason}", fix)

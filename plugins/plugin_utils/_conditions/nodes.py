@@ -73,7 +73,7 @@ def incomplete_nodes(cluster: Cluster) -> Iterator[Fault]:
         if copies:
             message = f"the kubelet may run {', '.join(copies)} instead of the original manifest"
             yield Fault(message, (host,), fix="move the copy out of /etc/kubernetes/manifests")
-        stray = predicates.stray_manifests(kubeadm, bool(cluster.kubespray))
+        stray = predicates.stray_manifests(kubeadm, bool(cluster.kubespray), cluster.inventory)
         if unmanaged := [name for name in stray if name not in copies]:
             message = f"the kubelet runs the manifest {', '.join(unmanaged)}, which kubeadm does not manage"
             fix = "remove the file from /etc/kubernetes/manifests if you do not need this static pod"

@@ -28,6 +28,8 @@ def outdated_containerd(cluster: Cluster) -> Iterator[Fault]:
         if inventory and inventory.has(host, CONTAINERD_VARIABLE):
             pattern = inventory.text(CONTAINERD_VARIABLE, host)
         change_version = f"raise {CONTAINERD_VARIABLE}, and run patch.yml"
+        if installed.major < versions.CONTAINERD_CONFIG_MAJOR:
+            change_version = "set kube_adopt_containerd: true, and run patch.yml"
         if (newest := found.newest(pattern)) in found.newer:
             problem, fix = f"{newest} is available", ""
         elif (newest := found.newest(line)) in found.newer:

@@ -19,28 +19,26 @@ The oldest release is listed in full. Each later release lists only its changes 
 from __future__ import annotations
 
 CHANGES: dict[str, dict[str, str]] = {
-    "1.35": {
+    "1.31": {
         "APIServer": "certSANs:[] extraArgs:[]Arg extraEnvs:[]EnvVar extraVolumes:[]HostPathMount",
         "Arg": "name value",
         "ClientConnectionConfiguration": "acceptContentTypes burst:int contentType kubeconfig qps:float",
         "ClusterConfiguration": """
 apiServer:APIServer apiVersion:=kubeadm.k8s.io/v1beta4 caCertificateValidityPeriod:duration?
 certificateValidityPeriod:duration? certificatesDir clusterName controlPlaneEndpoint
-controllerManager:ControlPlaneComponent dns:DNS
-encryptionAlgorithm:=ECDSA-P256|ECDSA-P384|RSA-2048|RSA-3072|RSA-4096 etcd:Etcd featureGates:{}bool imageRepository
-kind:=ClusterConfiguration kubernetesVersion networking:Networking proxy:Proxy scheduler:ControlPlaneComponent""",
+controllerManager:ControlPlaneComponent dns:DNS encryptionAlgorithm:=ECDSA-P256|RSA-2048|RSA-3072|RSA-4096 etcd:Etcd
+featureGates:{}bool imageRepository kind:=ClusterConfiguration kubernetesVersion networking:Networking proxy:Proxy
+scheduler:ControlPlaneComponent""",
         "ConfigMapKeySelector": "key name optional:bool",
         "ControlPlaneComponent": "extraArgs:[]Arg extraEnvs:[]EnvVar extraVolumes:[]HostPathMount",
-        "CrashLoopBackOffConfig": "maxContainerRestartPeriod:duration?",
         "DNS": "disabled:bool imageRepository imageTag",
         "DetectLocalConfiguration": "bridgeInterface interfaceNamePrefix",
         "EnvVar": "name value valueFrom:EnvVarSource",
         "EnvVarSource": """
-configMapKeyRef:ConfigMapKeySelector fieldRef:ObjectFieldSelector fileKeyRef:FileKeySelector
-resourceFieldRef:ResourceFieldSelector secretKeyRef:SecretKeySelector""",
+configMapKeyRef:ConfigMapKeySelector fieldRef:ObjectFieldSelector resourceFieldRef:ResourceFieldSelector
+secretKeyRef:SecretKeySelector""",
         "Etcd": "external:ExternalEtcd local:LocalEtcd",
-        "ExternalEtcd": "caFile certFile endpoints:[] httpEndpoints:[] keyFile",
-        "FileKeySelector": "key optional:bool path volumeName",
+        "ExternalEtcd": "caFile certFile endpoints:[] keyFile",
         "FormatOptions": "json:JSONOptions text:TextOptions",
         "HostPathMount": """
 hostPath mountPath name pathType:=BlockDevice|CharDevice|Directory|DirectoryOrCreate|File|FileOrCreate|Socket
@@ -77,33 +75,31 @@ authorization:KubeletAuthorization cgroupDriver cgroupRoot cgroupsPerQOS:bool cl
 configMapAndSecretChangeDetectionStrategy:=Cache|Get|Watch containerLogMaxFiles:int containerLogMaxSize:size
 containerLogMaxWorkers:int containerLogMonitorInterval:duration? containerRuntimeEndpoint contentType
 cpuCFSQuota:bool cpuCFSQuotaPeriod:duration? cpuManagerPolicy:=none|static cpuManagerPolicyOptions:{}
-cpuManagerReconcilePeriod:duration crashLoopBackOff:CrashLoopBackOffConfig enableContentionProfiling:bool
-enableControllerAttachDetach:bool enableDebugFlagsHandler:bool enableDebuggingHandlers:bool
-enableProfilingHandler:bool enableServer:bool enableSystemLogHandler:bool enableSystemLogQuery:bool
-enforceNodeAllocatable:[]=kube-reserved|kube-reserved-compressible|none|pods|system-reserved|system-reserved-compressible
-eventBurst:int eventRecordQPS:int evictionHard:{}threshold evictionMaxPodGracePeriod:int
-evictionMinimumReclaim:{}threshold evictionPressureTransitionPeriod:duration evictionSoft:{}threshold
-evictionSoftGracePeriod:{}duration failCgroupV1:bool failSwapOn:bool featureGates:{}bool fileCheckFrequency:duration
+cpuManagerReconcilePeriod:duration enableContentionProfiling:bool enableControllerAttachDetach:bool
+enableDebugFlagsHandler:bool enableDebuggingHandlers:bool enableProfilingHandler:bool enableServer:bool
+enableSystemLogHandler:bool enableSystemLogQuery:bool
+enforceNodeAllocatable:[]=kube-reserved|none|pods|system-reserved eventBurst:int eventRecordQPS:int
+evictionHard:{}threshold evictionMaxPodGracePeriod:int evictionMinimumReclaim:{}threshold
+evictionPressureTransitionPeriod:duration evictionSoft:{}threshold evictionSoftGracePeriod:{}duration
+failCgroupV1:bool failSwapOn:bool featureGates:{}bool fileCheckFrequency:duration
 hairpinMode:=hairpin-veth|none|promiscuous-bridge healthzBindAddress healthzPort:int httpCheckFrequency:duration
 imageGCHighThresholdPercent:int imageGCLowThresholdPercent:int imageMaximumGCAge:duration imageMinimumGCAge:duration
-imagePullCredentialsVerificationPolicy:=AlwaysVerify|NeverVerify|NeverVerifyAllowlistedImages|NeverVerifyPreloadedImages
 imageServiceEndpoint iptablesDropBit:int iptablesMasqueradeBit:int kernelMemcgNotification:bool
 kind:=KubeletConfiguration kubeAPIBurst:int kubeAPIQPS:int kubeReserved:{}size kubeReservedCgroup kubeletCgroups
 localStorageCapacityIsolation:bool logging:LoggingConfiguration makeIPTablesUtilChains:bool maxOpenFiles:int
 maxParallelImagePulls:int maxPods:int memoryManagerPolicy:=None|Static memorySwap:MemorySwapConfiguration
-memoryThrottlingFactor:float mergeDefaultEvictionSettings:bool nodeLeaseDurationSeconds:int nodeStatusMaxImages:int
-nodeStatusReportFrequency:duration nodeStatusUpdateFrequency:duration oomScoreAdj:int podCIDR podLogsDir
-podPidsLimit:int podsPerCore:int port:int preloadedImagesVerificationAllowlist:[] protectKernelDefaults:bool
-providerID qosReserved:{} readOnlyPort:int registerNode:bool registerWithTaints:[]Taint registryBurst:int
-registryPullQPS:int reservedMemory:[]MemoryReservation reservedSystemCPUs resolvConf rotateCertificates:bool
-runOnce:bool runtimeRequestTimeout:duration seccompDefault:bool serializeImagePulls:bool serverTLSBootstrap:bool
-showHiddenMetricsForVersion shutdownGracePeriod:duration
+memoryThrottlingFactor:float nodeLeaseDurationSeconds:int nodeStatusMaxImages:int nodeStatusReportFrequency:duration
+nodeStatusUpdateFrequency:duration oomScoreAdj:int podCIDR podLogsDir podPidsLimit:int podsPerCore:int port:int
+protectKernelDefaults:bool providerID qosReserved:{} readOnlyPort:int registerNode:bool registerWithTaints:[]Taint
+registryBurst:int registryPullQPS:int reservedMemory:[]MemoryReservation reservedSystemCPUs resolvConf
+rotateCertificates:bool runOnce:bool runtimeRequestTimeout:duration seccompDefault:bool serializeImagePulls:bool
+serverTLSBootstrap:bool showHiddenMetricsForVersion shutdownGracePeriod:duration
 shutdownGracePeriodByPodPriority:[]ShutdownGracePeriodByPodPriority shutdownGracePeriodCriticalPods:duration
-singleProcessOOMKill:bool staticPodPath staticPodURL staticPodURLHeader:{}[] streamingConnectionIdleTimeout:duration
-syncFrequency:duration systemCgroups systemReserved:{}size systemReservedCgroup tlsCertFile tlsCipherSuites:[]
-tlsMinVersion tlsPrivateKeyFile topologyManagerPolicy:=best-effort|none|restricted|single-numa-node
-topologyManagerPolicyOptions:{} topologyManagerScope:=container|pod tracing:TracingConfiguration
-userNamespaces:UserNamespaces volumePluginDir volumeStatsAggPeriod:duration""",
+staticPodPath staticPodURL staticPodURLHeader:{}[] streamingConnectionIdleTimeout:duration syncFrequency:duration
+systemCgroups systemReserved:{}size systemReservedCgroup tlsCertFile tlsCipherSuites:[] tlsMinVersion
+tlsPrivateKeyFile topologyManagerPolicy:=best-effort|none|restricted|single-numa-node
+topologyManagerPolicyOptions:{} topologyManagerScope:=container|pod tracing:TracingConfiguration volumePluginDir
+volumeStatsAggPeriod:duration""",
         "KubeletWebhookAuthentication": "cacheTTL:duration enabled:bool",
         "KubeletWebhookAuthorization": "cacheAuthorizedTTL:duration cacheUnauthorizedTTL:duration",
         "KubeletX509Authentication": "clientCAFile",
@@ -125,92 +121,57 @@ flushFrequency:duration|int format:=json|text options:FormatOptions verbosity:in
 controlPlaneComponentHealthCheck:duration? discovery:duration? etcdAPICall:duration? kubeletHealthCheck:duration?
 kubernetesAPICall:duration? tlsBootstrap:duration? upgradeManifests:duration?""",
         "TracingConfiguration": "endpoint samplingRatePerMillion:int",
-        "UserNamespaces": "idsPerPod:int",
         "VModuleItem": "filePattern verbosity:int",
         "admission plugins": """
 AlwaysAdmit AlwaysDeny AlwaysPullImages CertificateApproval CertificateSigning CertificateSubjectRestriction
 ClusterTrustBundleAttest DefaultIngressClass DefaultStorageClass DefaultTolerationSeconds DenyServiceExternalIPs
 EventRateLimit ExtendedResourceToleration ImagePolicyWebhook LimitPodHardAntiAffinityTopology LimitRanger
-MutatingAdmissionPolicy MutatingAdmissionWebhook NamespaceAutoProvision NamespaceExists NamespaceLifecycle
-NodeDeclaredFeatureValidator NodeRestriction OwnerReferencesPermissionEnforcement PersistentVolumeClaimResize
-PodNodeSelector PodSecurity PodTolerationRestriction PodTopologyLabels Priority ResourceQuota RuntimeClass
-ServiceAccount StorageObjectInUseProtection TaintNodesByCondition ValidatingAdmissionPolicy
-ValidatingAdmissionWebhook""",
-        "alpha feature gates": """
-APIServingWithRoutine AllowUnsafeMalformedObjectDeletion CBORServingAndStorage CPUManagerPolicyAlphaOptions
-CSIVolumeHealth CloudControllerManagerWatchBasedRoutesReconciliation CloudControllerManagerWebhook ComponentFlagz
-ComponentStatusz ConstrainedImpersonation ContainerStopSignals CrossNamespaceVolumeDataSource
-CustomCPUCFSQuotaPeriod DRAConsumableCapacity DRADeviceBindingConditions DRADeviceTaintRules DRADeviceTaints
-DRAExtendedResource DRAPartitionableDevices EventedPLEG GangScheduling GenericWorkload HPAScaleToZero
-InPlacePodLevelResourcesVerticalScaling InPlacePodVerticalScalingExclusiveCPUs
-InPlacePodVerticalScalingExclusiveMemory InTreePluginPortworxUnregister KubeletInUserNamespace LoggingAlphaOptions
-MemoryQoS MutablePVNodeAffinity MutablePodResourcesForSuspendedJobs MutableSchedulingDirectivesForSuspendedJobs
-NodeDeclaredFeatures PodAndContainerStatsFromCRI PodLogsQuerySplitStreams QOSReserved
-ReduceDefaultCrashLoopBackOffDecay RelaxedServiceNameValidation ResourceHealthStatus
-RestartAllContainersOnContainerExits RuntimeClassInImageCriApi StorageCapacityScoring StorageVersionAPI
-StrictIPCIDRValidation TaintTolerationComparisonOperators TopologyManagerPolicyAlphaOptions
-UnknownVersionInteroperabilityProxy UserNamespacesHostNetworkSupport VolumeLimitScaling WindowsCPUAndMemoryAffinity""",
+MutatingAdmissionWebhook NamespaceAutoProvision NamespaceExists NamespaceLifecycle NodeRestriction
+OwnerReferencesPermissionEnforcement PersistentVolumeClaimResize PodNodeSelector PodSecurity
+PodTolerationRestriction Priority ResourceQuota RuntimeClass ServiceAccount StorageObjectInUseProtection
+TaintNodesByCondition ValidatingAdmissionPolicy ValidatingAdmissionWebhook""",
         "feature gates": """
-APIResponseCompression APIServerIdentity APIServerTracing:true APIServingWithRoutine
-AggregatedDiscoveryRemoveBetaType:true AllAlpha AllBeta AllowDNSOnlyNodeCSR
-AllowInsecureKubeletCertificateSigningRequests AllowOverwriteTerminationGracePeriodSeconds:false
-AllowParsingUserUIDFromCertAuth AllowUnsafeMalformedObjectDeletion AnonymousAuthConfigurableEndpoints:true
-AnyVolumeDataSource:true AuthorizeNodeWithSelectors:true AuthorizePodWebsocketUpgradeCreatePermission
-AuthorizeWithSelectors:true BtreeWatchCache:true CBORServingAndStorage CPUManagerPolicyAlphaOptions
-CPUManagerPolicyBetaOptions CPUManagerPolicyOptions:true CRDObservedGenerationTracking CRDValidationRatcheting:true
-CSIMigrationPortworx:true CSIServiceAccountTokenSecrets CSIVolumeHealth ChangeContainerStatusOnKubeletRestart
-ClearingNominatedNodeNameAfterBinding ClientsAllowCBOR ClientsPreferCBOR
-CloudControllerManagerWatchBasedRoutesReconciliation CloudControllerManagerWebhook ClusterTrustBundle
-ClusterTrustBundleProjection ComponentFlagz ComponentStatusz ConcurrentWatchObjectDecode
-ConsistentListFromCache:true ConstrainedImpersonation ContainerCheckpoint ContainerRestartRules ContainerStopSignals
-ContextualLogging CoordinatedLeaderElection CrossNamespaceVolumeDataSource CustomCPUCFSQuotaPeriod
-CustomResourceFieldSelectors:true DRAAdminAccess DRAConsumableCapacity DRADeviceBindingConditions
-DRADeviceTaintRules DRADeviceTaints DRAExtendedResource DRAPartitionableDevices DRAPrioritizedList
-DRAResourceClaimDeviceStatus DRASchedulerFilterTimeout DeclarativeValidation DeclarativeValidationTakeover
-DeploymentReplicaSetTerminatingReplicas DetectCacheInconsistency DisableAllocatorDualWrite:true
-DisableCPUQuotaWithExclusiveCPUs DisableNodeKubeProxyVersion DynamicResourceAllocation:true EnvFiles EventedPLEG
-ExecProbeTimeout:true ExternalServiceAccountTokenSigner GangScheduling GenericWorkload GitRepoVolumeDriver
-GracefulNodeShutdown GracefulNodeShutdownBasedOnPodPriority HPAConfigurableTolerance HPAScaleToZero
-HonorPVReclaimPolicy:true HostnameOverride ImageMaximumGCAge:true ImageVolume InOrderInformers
-InOrderInformersBatchProcess InPlacePodLevelResourcesVerticalScaling InPlacePodVerticalScaling:true
-InPlacePodVerticalScalingAllocatedStatus InPlacePodVerticalScalingExclusiveCPUs
-InPlacePodVerticalScalingExclusiveMemory InTreePluginPortworxUnregister InformerResourceVersion
-JobBackoffLimitPerIndex:true JobManagedBy:true JobPodReplacementPolicy:true JobSuccessPolicy:true KMSv1
-KubeletCgroupDriverFromCRI:true KubeletCrashLoopBackOffMax KubeletEnsureSecretPulledImages KubeletFineGrainedAuthz
-KubeletInUserNamespace KubeletPSI KubeletPodResourcesDynamicResources KubeletPodResourcesGet
-KubeletPodResourcesListUseActivePods KubeletRegistrationGetOnExistsOnly KubeletSeparateDiskGC
-KubeletServiceAccountTokenForCredentialProviders KubeletTracing:true ListFromCacheSnapshot
-LocalStorageCapacityIsolationFSQuotaMonitoring LogarithmicScaleDown:true LoggingAlphaOptions LoggingBetaOptions
-MatchLabelKeysInPodAffinity:true MatchLabelKeysInPodTopologySpread MatchLabelKeysInPodTopologySpreadSelectorMerge
-MaxUnavailableStatefulSet MemoryManager:true MemoryQoS MultiCIDRServiceAllocator:true MutableCSINodeAllocatableCount
-MutablePVNodeAffinity MutablePodResourcesForSuspendedJobs MutableSchedulingDirectivesForSuspendedJobs
-MutatingAdmissionPolicy NFTablesProxyMode:true NodeDeclaredFeatures NodeInclusionPolicyInPodTopologySpread:true
-NodeLogQuery NodeSwap:true NominatedNodeNameForExpectation OpenAPIEnums OpportunisticBatching
-OrderedNamespaceDeletion:true PodAndContainerStatsFromCRI PodCertificateRequest PodDeletionCost PodLevelResources
-PodLifecycleSleepAction:true PodLifecycleSleepActionAllowZero:true PodLogsQuerySplitStreams
-PodObservedGenerationTracking:true PodReadyToStartContainersCondition PodSchedulingReadiness:true
-PodTopologyLabelsAdmission PortForwardWebsockets PreferSameTrafficDistribution:true PreventStaticPodAPIReferences
-ProcMountType QOSReserved RecoverVolumeExpansionFailure:true RecursiveReadOnlyMounts:true
-ReduceDefaultCrashLoopBackOffDecay RelaxedDNSSearchValidation:true RelaxedEnvironmentVariableValidation:true
-RelaxedServiceNameValidation ReloadKubeletServerCertificateFile RemoteRequestHeaderUID
-ResilientWatchCacheInitialization:true ResourceHealthStatus RestartAllContainersOnContainerExits
-RetryGenerateName:true RotateKubeletServerCertificate RuntimeClassInImageCriApi SELinuxChangePolicy SELinuxMount
-SELinuxMountReadWriteOncePod SchedulerAsyncAPICalls SchedulerAsyncPreemption SchedulerPopFromBackoffQ
-SchedulerQueueingHints:true SeparateCacheWatchRPC SeparateTaintEvictionController:true
-ServiceAccountNodeAudienceRestriction ServiceAccountTokenJTI:true ServiceAccountTokenNodeBinding:true
-ServiceAccountTokenNodeBindingValidation:true ServiceAccountTokenPodNodeInfo:true ServiceTrafficDistribution:true
-SidecarContainers:true SizeBasedListCostEstimate StatefulSetSemanticRevisionComparison StorageCapacityScoring
-StorageNamespaceIndex StorageVersionAPI StorageVersionHash StorageVersionMigrator
-StreamingCollectionEncodingToJSON:true StreamingCollectionEncodingToProtobuf:true StrictIPCIDRValidation
-StructuredAuthenticationConfiguration:true StructuredAuthenticationConfigurationEgressSelector
-StructuredAuthenticationConfigurationJWKSMetrics StructuredAuthorizationConfiguration:true
-SupplementalGroupsPolicy:true SystemdWatchdog:true TaintTolerationComparisonOperators
-TokenRequestServiceAccountUIDValidation TopologyAwareHints:true TopologyManagerPolicyAlphaOptions
-TopologyManagerPolicyBetaOptions TopologyManagerPolicyOptions TranslateStreamCloseWebsocketRequests
-UnauthenticatedHTTP2DOSMitigation UnknownVersionInteroperabilityProxy UserNamespacesHostNetworkSupport
-UserNamespacesSupport VolumeAttributesClass VolumeLimitScaling WatchCacheInitializationPostStartHook
-WatchFromStorageWithoutResourceVersion:false WatchList WatchListClient WinDSR:true WinOverlay:true
-WindowsCPUAndMemoryAffinity WindowsGracefulNodeShutdown WindowsHostNetwork""",
+APIListChunking:true APIResponseCompression APIServerIdentity APIServerTracing APIServingWithRoutine
+AdmissionWebhookMatchConditions:true AggregatedDiscoveryEndpoint:true AllAlpha AllBeta AllowDNSOnlyNodeCSR
+AllowInsecureKubeletCertificateSigningRequests AllowServiceLBStatusOnNonLB AnonymousAuthConfigurableEndpoints
+AnyVolumeDataSource AppArmor:true AppArmorFields:true AuthorizeNodeWithSelectors AuthorizeWithSelectors
+CPUManager:true CPUManagerPolicyAlphaOptions CPUManagerPolicyBetaOptions CPUManagerPolicyOptions
+CRDValidationRatcheting CSIMigrationPortworx CSIVolumeHealth CloudControllerManagerWebhook
+CloudDualStackNodeIPs:true ClusterTrustBundle ClusterTrustBundleProjection ComponentSLIs ConcurrentWatchObjectDecode
+ConsistentListFromCache ContainerCheckpoint ContextualLogging CoordinatedLeaderElection CronJobsScheduledAnnotation
+CrossNamespaceVolumeDataSource CustomCPUCFSQuotaPeriod CustomResourceFieldSelectors DRAControlPlaneController
+DevicePluginCDIDevices:true DisableAllocatorDualWrite DisableCloudProviders:true
+DisableKubeletCloudCredentialProviders:true DisableNodeKubeProxyVersion DynamicResourceAllocation
+EfficientWatchResumption:true ElasticIndexedJob:true EventedPLEG ExecProbeTimeout GracefulNodeShutdown
+GracefulNodeShutdownBasedOnPodPriority HPAContainerMetrics:true HPAScaleToZero HonorPVReclaimPolicy
+ImageMaximumGCAge ImageVolume InPlacePodVerticalScaling InTreePluginPortworxUnregister InformerResourceVersion
+JobBackoffLimitPerIndex JobManagedBy JobPodFailurePolicy:true JobPodReplacementPolicy JobSuccessPolicy KMSv1
+KMSv2:true KMSv2KDF:true KubeProxyDrainingTerminatingNodes:true KubeletCgroupDriverFromCRI KubeletInUserNamespace
+KubeletPodResourcesDynamicResources KubeletPodResourcesGet KubeletSeparateDiskGC KubeletTracing
+LegacyServiceAccountTokenCleanUp:true LoadBalancerIPMode LocalStorageCapacityIsolationFSQuotaMonitoring
+LogarithmicScaleDown:true LoggingAlphaOptions LoggingBetaOptions MatchLabelKeysInPodAffinity
+MatchLabelKeysInPodTopologySpread MaxUnavailableStatefulSet MemoryManager MemoryQoS
+MinDomainsInPodTopologySpread:true MultiCIDRServiceAllocator MutatingAdmissionPolicy NFTablesProxyMode
+NewVolumeManagerReconstruction:true NodeInclusionPolicyInPodTopologySpread NodeLogQuery
+NodeOutOfServiceVolumeDetach:true NodeSwap OpenAPIEnums OrderedNamespaceDeletion PDBUnhealthyPodEvictionPolicy:true
+PersistentVolumeLastPhaseTransitionTime:true PodAndContainerStatsFromCRI PodDeletionCost
+PodDisruptionConditions:true PodHostIPs:true PodIndexLabel PodLifecycleSleepAction
+PodReadyToStartContainersCondition PodSchedulingReadiness:true PortForwardWebsockets ProcMountType QOSReserved
+RecoverVolumeExpansionFailure RecursiveReadOnlyMounts RelaxedEnvironmentVariableValidation
+ReloadKubeletServerCertificateFile RemainingItemCount:true ResilientWatchCacheInitialization ResourceHealthStatus
+RetryGenerateName RotateKubeletServerCertificate RuntimeClassInImageCriApi SELinuxMount SELinuxMountReadWriteOncePod
+SchedulerQueueingHints SeparateCacheWatchRPC SeparateTaintEvictionController ServerSideApply:true
+ServerSideFieldValidation:true ServiceAccountTokenJTI ServiceAccountTokenNodeBinding
+ServiceAccountTokenNodeBindingValidation ServiceAccountTokenPodNodeInfo ServiceTrafficDistribution SidecarContainers
+SizeMemoryBackedVolumes StableLoadBalancerNodeSet:true StatefulSetAutoDeletePVC StatefulSetStartOrdinal:true
+StorageNamespaceIndex StorageVersionAPI StorageVersionHash StorageVersionMigrator StrictCostEnforcementForVAP
+StrictCostEnforcementForWebhooks StructuredAuthenticationConfiguration StructuredAuthorizationConfiguration
+SupplementalGroupsPolicy TopologyAwareHints TopologyManagerPolicyAlphaOptions TopologyManagerPolicyBetaOptions
+TopologyManagerPolicyOptions TranslateStreamCloseWebsocketRequests UnauthenticatedHTTP2DOSMitigation
+UnknownVersionInteroperabilityProxy UserNamespacesPodSecurityStandards UserNamespacesSupport
+ValidatingAdmissionPolicy:true VolumeAttributesClass VolumeCapacityPriority WatchBookmark:true
+WatchCacheInitializationPostStartHook WatchFromStorageWithoutResourceVersion WatchList WatchListClient WinDSR
+WinOverlay WindowsHostNetwork ZeroLimitedNominalConcurrencyShares:true""",
         "flags of kube-apiserver": """
 admission-control admission-control-config-file advertise-address aggregator-reject-forwarding-redirect:bool
 allow-metric-labels allow-metric-labels-manifest allow-privileged:bool anonymous-auth:bool api-audiences
@@ -227,33 +188,30 @@ audit-webhook-truncate-max-event-size:int audit-webhook-version authentication-c
 authentication-token-webhook-cache-ttl:duration authentication-token-webhook-config-file
 authentication-token-webhook-version authorization-config authorization-mode authorization-policy-file
 authorization-webhook-cache-authorized-ttl:duration authorization-webhook-cache-unauthorized-ttl:duration
-authorization-webhook-config-file authorization-webhook-version bind-address cert-dir client-ca-file
-contention-profiling:bool coordinated-leadership-lease-duration:duration
-coordinated-leadership-renew-deadline:duration coordinated-leadership-retry-period:duration cors-allowed-origins
-debug-socket-path default-not-ready-toleration-seconds:int default-unreachable-toleration-seconds:int
-default-watch-cache-size:int delete-collection-workers:int disable-admission-plugins disable-http2-serving:bool
-disabled-metrics egress-selector-config-file emulated-version emulation-forward-compatible:bool
-enable-admission-plugins enable-aggregator-routing:bool enable-bootstrap-token-auth:bool
-enable-garbage-collector:bool enable-logs-handler:bool enable-priority-and-fairness:bool encryption-provider-config
-encryption-provider-config-automatic-reload:bool endpoint-reconciler-type etcd-cafile etcd-certfile
-etcd-compaction-interval:duration etcd-count-metric-poll-period:duration etcd-db-metric-poll-interval:duration
-etcd-healthcheck-timeout:duration etcd-keyfile etcd-prefix etcd-readycheck-timeout:duration etcd-servers
-etcd-servers-overrides event-ttl:duration external-hostname feature-gates goaway-chance:float help:bool
-http2-max-streams-per-connection:int kubelet-certificate-authority kubelet-client-certificate kubelet-client-key
-kubelet-port kubelet-preferred-address-types kubelet-read-only-port kubelet-timeout:duration
-kubernetes-service-node-port:int lease-reuse-duration-seconds:int livez-grace-period:duration
-log-flush-frequency:duration log-text-info-buffer-size log-text-split-stream:bool logging-format
-max-connection-bytes-per-sec:int max-mutating-requests-inflight:int max-requests-inflight:int
-min-compatibility-version min-request-timeout:int oidc-ca-file oidc-client-id oidc-groups-claim oidc-groups-prefix
+authorization-webhook-config-file authorization-webhook-version bind-address cert-dir client-ca-file cloud-config
+cloud-provider contention-profiling:bool cors-allowed-origins debug-socket-path
+default-not-ready-toleration-seconds:int default-unreachable-toleration-seconds:int default-watch-cache-size:int
+delete-collection-workers:int disable-admission-plugins disable-http2-serving:bool disabled-metrics
+egress-selector-config-file emulated-version enable-admission-plugins enable-aggregator-routing:bool
+enable-bootstrap-token-auth:bool enable-garbage-collector:bool enable-logs-handler:bool
+enable-priority-and-fairness:bool encryption-provider-config encryption-provider-config-automatic-reload:bool
+endpoint-reconciler-type etcd-cafile etcd-certfile etcd-compaction-interval:duration
+etcd-count-metric-poll-period:duration etcd-db-metric-poll-interval:duration etcd-healthcheck-timeout:duration
+etcd-keyfile etcd-prefix etcd-readycheck-timeout:duration etcd-servers etcd-servers-overrides event-ttl:duration
+external-hostname feature-gates goaway-chance:float help:bool http2-max-streams-per-connection:int
+kubelet-certificate-authority kubelet-client-certificate kubelet-client-key kubelet-port
+kubelet-preferred-address-types kubelet-read-only-port kubelet-timeout:duration kubernetes-service-node-port:int
+lease-reuse-duration-seconds:int livez-grace-period:duration log-flush-frequency:duration log-text-info-buffer-size
+log-text-split-stream:bool logging-format max-connection-bytes-per-sec:int max-mutating-requests-inflight:int
+max-requests-inflight:int min-request-timeout:int oidc-ca-file oidc-client-id oidc-groups-claim oidc-groups-prefix
 oidc-issuer-url oidc-required-claim oidc-signing-algs oidc-username-claim oidc-username-prefix peer-advertise-ip
 peer-advertise-port peer-ca-file permit-address-sharing:bool permit-port-sharing:bool profiling:bool
 proxy-client-cert-file proxy-client-key-file request-timeout:duration requestheader-allowed-names
 requestheader-client-ca-file requestheader-extra-headers-prefix requestheader-group-headers
-requestheader-uid-headers requestheader-username-headers runtime-config
-runtime-config-emulation-forward-compatible:bool secure-port:int service-account-extend-token-expiration:bool
+requestheader-username-headers runtime-config secure-port:int service-account-extend-token-expiration:bool
 service-account-issuer service-account-jwks-uri service-account-key-file service-account-lookup:bool
-service-account-max-token-expiration:duration service-account-signing-endpoint service-account-signing-key-file
-service-cluster-ip-range service-node-port-range show-hidden-metrics-for-version shutdown-delay-duration:duration
+service-account-max-token-expiration:duration service-account-signing-key-file service-cluster-ip-range
+service-node-port-range show-hidden-metrics-for-version shutdown-delay-duration:duration
 shutdown-send-retry-after:bool shutdown-watch-termination-grace-period:duration storage-backend
 storage-initialization-timeout:duration storage-media-type strict-transport-security-directives tls-cert-file
 tls-cipher-suites tls-min-version tls-private-key-file tls-sni-cert-key token-auth-file tracing-config-file v
@@ -269,19 +227,19 @@ cluster-signing-key-file cluster-signing-kube-apiserver-client-cert-file
 cluster-signing-kube-apiserver-client-key-file cluster-signing-kubelet-client-cert-file
 cluster-signing-kubelet-client-key-file cluster-signing-kubelet-serving-cert-file
 cluster-signing-kubelet-serving-key-file cluster-signing-legacy-unknown-cert-file
-cluster-signing-legacy-unknown-key-file concurrent-cron-job-syncs:int concurrent-daemonset-syncs:int
-concurrent-deployment-syncs:int concurrent-device-taint-eviction-syncs:int concurrent-endpoint-syncs:int
-concurrent-ephemeralvolume-syncs:int concurrent-gc-syncs:int concurrent-horizontal-pod-autoscaler-syncs:int
-concurrent-job-syncs:int concurrent-namespace-syncs:int concurrent-rc-syncs:int concurrent-replicaset-syncs:int
-concurrent-resource-quota-syncs:int concurrent-service-endpoint-syncs:int concurrent-service-syncs:int
-concurrent-serviceaccount-token-syncs:int concurrent-statefulset-syncs:int concurrent-ttl-after-finished-syncs:int
+cluster-signing-legacy-unknown-key-file concurrent-cron-job-syncs:int concurrent-deployment-syncs:int
+concurrent-endpoint-syncs:int concurrent-ephemeralvolume-syncs:int concurrent-gc-syncs:int
+concurrent-horizontal-pod-autoscaler-syncs:int concurrent-job-syncs:int concurrent-namespace-syncs:int
+concurrent-rc-syncs:int concurrent-replicaset-syncs:int concurrent-resource-quota-syncs:int
+concurrent-service-endpoint-syncs:int concurrent-service-syncs:int concurrent-serviceaccount-token-syncs:int
+concurrent-statefulset-syncs:int concurrent-ttl-after-finished-syncs:int
 concurrent-validating-admission-policy-status-syncs:int configure-cloud-routes:bool contention-profiling:bool
-controller-shutdown-timeout:duration controller-start-interval:duration controllers
-disable-attach-detach-reconcile-sync:bool disable-force-detach-on-timeout:bool disable-http2-serving:bool
-disabled-metrics emulated-version enable-dynamic-provisioning:bool enable-garbage-collector:bool
-enable-hostpath-provisioner:bool enable-leader-migration:bool endpoint-updates-batch-period:duration
-endpointslice-updates-batch-period:duration external-cloud-volume-plugin feature-gates flex-volume-plugin-dir
-help:bool horizontal-pod-autoscaler-cpu-initialization-period:duration
+controller-start-interval:duration controllers disable-attach-detach-reconcile-sync:bool
+disable-force-detach-on-timeout:bool disable-http2-serving:bool disabled-metrics emulated-version
+enable-dynamic-provisioning:bool enable-garbage-collector:bool enable-hostpath-provisioner:bool
+enable-leader-migration:bool endpoint-updates-batch-period:duration endpointslice-updates-batch-period:duration
+external-cloud-volume-plugin feature-gates flex-volume-plugin-dir help:bool
+horizontal-pod-autoscaler-cpu-initialization-period:duration
 horizontal-pod-autoscaler-downscale-stabilization:duration
 horizontal-pod-autoscaler-initial-readiness-delay:duration horizontal-pod-autoscaler-sync-period:duration
 horizontal-pod-autoscaler-tolerance:float http2-max-streams-per-connection:int kube-api-burst:int
@@ -290,7 +248,7 @@ leader-elect-lease-duration:duration leader-elect-renew-deadline:duration leader
 leader-elect-resource-name leader-elect-resource-namespace leader-elect-retry-period:duration
 leader-migration-config legacy-service-account-token-clean-up-period:duration log-flush-frequency:duration
 log-text-info-buffer-size log-text-split-stream:bool logging-format master max-endpoints-per-slice:int
-min-compatibility-version min-resync-period:duration mirroring-concurrent-service-endpoint-syncs:int
+min-resync-period:duration mirroring-concurrent-service-endpoint-syncs:int
 mirroring-endpointslice-updates-batch-period:duration mirroring-max-endpoints-per-subset:int
 namespace-sync-period:duration node-cidr-mask-size:int node-cidr-mask-size-ipv4:int node-cidr-mask-size-ipv6:int
 node-eviction-rate:float node-monitor-grace-period:duration node-monitor-period:duration
@@ -299,11 +257,11 @@ profiling:bool pv-recycler-increment-timeout-nfs:int pv-recycler-minimum-timeout
 pv-recycler-minimum-timeout-nfs:int pv-recycler-pod-template-filepath-hostpath pv-recycler-pod-template-filepath-nfs
 pv-recycler-timeout-increment-hostpath:int pvclaimbinder-sync-period:duration requestheader-allowed-names
 requestheader-client-ca-file requestheader-extra-headers-prefix requestheader-group-headers
-requestheader-uid-headers requestheader-username-headers resource-quota-sync-period:duration root-ca-file
-route-reconciliation-period:duration secondary-node-eviction-rate:float secure-port:int
-service-account-private-key-file service-cluster-ip-range show-hidden-metrics-for-version
-terminated-pod-gc-threshold:int tls-cert-file tls-cipher-suites tls-min-version tls-private-key-file
-tls-sni-cert-key unhealthy-zone-threshold:float use-service-account-credentials:bool v version vmodule""",
+requestheader-username-headers resource-quota-sync-period:duration root-ca-file route-reconciliation-period:duration
+secondary-node-eviction-rate:float secure-port:int service-account-private-key-file service-cluster-ip-range
+show-hidden-metrics-for-version terminated-pod-gc-threshold:int tls-cert-file tls-cipher-suites tls-min-version
+tls-private-key-file tls-sni-cert-key unhealthy-zone-threshold:float use-service-account-credentials:bool v version
+vmodule""",
         "flags of kube-scheduler": """
 allow-metric-labels allow-metric-labels-manifest authentication-kubeconfig authentication-skip-lookup:bool
 authentication-token-webhook-cache-ttl:duration authentication-tolerate-lookup-failure:bool
@@ -314,18 +272,17 @@ http2-max-streams-per-connection:int kube-api-burst:int kube-api-content-type ku
 leader-elect:bool leader-elect-lease-duration:duration leader-elect-renew-deadline:duration
 leader-elect-resource-lock leader-elect-resource-name leader-elect-resource-namespace
 leader-elect-retry-period:duration log-flush-frequency:duration log-text-info-buffer-size log-text-split-stream:bool
-logging-format master min-compatibility-version permit-address-sharing:bool permit-port-sharing:bool
+logging-format master permit-address-sharing:bool permit-port-sharing:bool
 pod-max-in-unschedulable-pods-duration:duration profiling:bool requestheader-allowed-names
 requestheader-client-ca-file requestheader-extra-headers-prefix requestheader-group-headers
-requestheader-uid-headers requestheader-username-headers secure-port:int show-hidden-metrics-for-version
-tls-cert-file tls-cipher-suites tls-min-version tls-private-key-file tls-sni-cert-key v version vmodule
-write-config-to""",
+requestheader-username-headers secure-port:int show-hidden-metrics-for-version tls-cert-file tls-cipher-suites
+tls-min-version tls-private-key-file tls-sni-cert-key v version vmodule write-config-to""",
         "flags of kubelet": """
 address allowed-unsafe-sysctls anonymous-auth:bool application-metrics-count-limit:int
 authentication-token-webhook:bool authentication-token-webhook-cache-ttl:duration authorization-mode
 authorization-webhook-cache-authorized-ttl:duration authorization-webhook-cache-unauthorized-ttl:duration
 boot-id-file bootstrap-kubeconfig cert-dir cgroup-driver cgroup-root cgroups-per-qos:bool client-ca-file
-cloud-provider cluster-dns cluster-domain config config-dir container-hints container-log-max-files:int
+cloud-config cloud-provider cluster-dns cluster-domain config config-dir container-hints container-log-max-files:int
 container-log-max-size container-runtime-endpoint containerd containerd-namespace contention-profiling:bool
 cpu-cfs-quota:bool cpu-cfs-quota-period:duration cpu-manager-policy cpu-manager-policy-options
 cpu-manager-reconcile-period:duration enable-controller-attach-detach:bool enable-debugging-handlers:bool
@@ -343,18 +300,113 @@ log-cadvisor-usage:bool log-flush-frequency:duration log-text-info-buffer-size l
 logging-format machine-id-file make-iptables-util-chains:bool manifest-url manifest-url-header max-open-files:int
 max-pods:int maximum-dead-containers:int maximum-dead-containers-per-container:int memory-manager-policy
 minimum-container-ttl-duration:duration minimum-image-ttl-duration:duration node-ip node-labels
-node-status-max-images:int node-status-update-frequency:duration oom-score-adj:int pod-cidr pod-manifest-path
-pod-max-pids:int pods-per-core:int port:int protect-kernel-defaults:bool provider-id qos-reserved read-only-port:int
-register-node:bool register-with-taints registry-burst:int registry-qps:int reserved-cpus reserved-memory
-resolv-conf root-dir rotate-certificates:bool rotate-server-certificates:bool runonce:bool runtime-cgroups
-runtime-request-timeout:duration seccomp-default:bool serialize-image-pulls:bool
-storage-driver-buffer-duration:duration storage-driver-db storage-driver-host storage-driver-password
-storage-driver-secure:bool storage-driver-table storage-driver-user streaming-connection-idle-timeout:duration
-sync-frequency:duration system-cgroups system-reserved system-reserved-cgroup tls-cert-file tls-cipher-suites
-tls-min-version tls-private-key-file topology-manager-policy topology-manager-policy-options topology-manager-scope
-v version vmodule volume-plugin-dir volume-stats-agg-period:duration""",
+node-status-max-images:int node-status-update-frequency:duration oom-score-adj:int pod-cidr
+pod-infra-container-image pod-manifest-path pod-max-pids:int pods-per-core:int port:int protect-kernel-defaults:bool
+provider-id qos-reserved read-only-port:int register-node:bool register-schedulable:bool register-with-taints
+registry-burst:int registry-qps:int reserved-cpus reserved-memory resolv-conf root-dir rotate-certificates:bool
+rotate-server-certificates:bool runonce:bool runtime-cgroups runtime-request-timeout:duration seccomp-default:bool
+serialize-image-pulls:bool storage-driver-buffer-duration:duration storage-driver-db storage-driver-host
+storage-driver-password storage-driver-secure:bool storage-driver-table storage-driver-user
+streaming-connection-idle-timeout:duration sync-frequency:duration system-cgroups system-reserved
+system-reserved-cgroup tls-cert-file tls-cipher-suites tls-min-version tls-private-key-file topology-manager-policy
+topology-manager-policy-options topology-manager-scope v version vmodule volume-plugin-dir
+volume-stats-agg-period:duration""",
         "kubeadm's feature gates": """
-ControlPlaneKubeletLocalMode NodeLocalCRISocket PublicKeysECDSA RootlessControlPlane""",
+ControlPlaneKubeletLocalMode EtcdLearnerMode PublicKeysECDSA RootlessControlPlane WaitForAllControlPlaneComponents""",
+    },
+    "1.35": {
+        "ClusterConfiguration": "encryptionAlgorithm:=ECDSA-P256|ECDSA-P384|RSA-2048|RSA-3072|RSA-4096",
+        "CrashLoopBackOffConfig": "maxContainerRestartPeriod:duration?",
+        "EnvVarSource": "fileKeyRef:FileKeySelector",
+        "ExternalEtcd": "httpEndpoints:[]",
+        "FileKeySelector": "key optional:bool path volumeName",
+        "KubeletConfiguration": """
+crashLoopBackOff:CrashLoopBackOffConfig
+enforceNodeAllocatable:[]=kube-reserved|kube-reserved-compressible|none|pods|system-reserved|system-reserved-compressible
+imagePullCredentialsVerificationPolicy:=AlwaysVerify|NeverVerify|NeverVerifyAllowlistedImages|NeverVerifyPreloadedImages
+mergeDefaultEvictionSettings:bool preloadedImagesVerificationAllowlist:[] singleProcessOOMKill:bool
+userNamespaces:UserNamespaces""",
+        "UserNamespaces": "idsPerPod:int",
+        "admission plugins": "MutatingAdmissionPolicy NodeDeclaredFeatureValidator PodTopologyLabels",
+        "alpha feature gates": """
+APIServingWithRoutine AllowUnsafeMalformedObjectDeletion CBORServingAndStorage CPUManagerPolicyAlphaOptions
+CSIVolumeHealth CloudControllerManagerWatchBasedRoutesReconciliation CloudControllerManagerWebhook ComponentFlagz
+ComponentStatusz ConstrainedImpersonation ContainerStopSignals CrossNamespaceVolumeDataSource
+CustomCPUCFSQuotaPeriod DRAConsumableCapacity DRADeviceBindingConditions DRADeviceTaintRules DRADeviceTaints
+DRAExtendedResource DRAPartitionableDevices EventedPLEG GangScheduling GenericWorkload HPAScaleToZero
+InPlacePodLevelResourcesVerticalScaling InPlacePodVerticalScalingExclusiveCPUs
+InPlacePodVerticalScalingExclusiveMemory InTreePluginPortworxUnregister KubeletInUserNamespace LoggingAlphaOptions
+MemoryQoS MutablePVNodeAffinity MutablePodResourcesForSuspendedJobs MutableSchedulingDirectivesForSuspendedJobs
+NodeDeclaredFeatures PodAndContainerStatsFromCRI PodLogsQuerySplitStreams QOSReserved
+ReduceDefaultCrashLoopBackOffDecay RelaxedServiceNameValidation ResourceHealthStatus
+RestartAllContainersOnContainerExits RuntimeClassInImageCriApi StorageCapacityScoring StorageVersionAPI
+StrictIPCIDRValidation TaintTolerationComparisonOperators TopologyManagerPolicyAlphaOptions
+UnknownVersionInteroperabilityProxy UserNamespacesHostNetworkSupport VolumeLimitScaling WindowsCPUAndMemoryAffinity""",
+        "feature gates": """
+-APIListChunking -AdmissionWebhookMatchConditions -AggregatedDiscoveryEndpoint -AllowServiceLBStatusOnNonLB
+-AppArmor -AppArmorFields -CPUManager -CloudDualStackNodeIPs -ComponentSLIs -CronJobsScheduledAnnotation
+-DRAControlPlaneController -DevicePluginCDIDevices -DisableCloudProviders -DisableKubeletCloudCredentialProviders
+-EfficientWatchResumption -ElasticIndexedJob -HPAContainerMetrics -JobPodFailurePolicy -KMSv2 -KMSv2KDF
+-KubeProxyDrainingTerminatingNodes -LegacyServiceAccountTokenCleanUp -LoadBalancerIPMode
+-MinDomainsInPodTopologySpread -NewVolumeManagerReconstruction -NodeOutOfServiceVolumeDetach
+-PDBUnhealthyPodEvictionPolicy -PersistentVolumeLastPhaseTransitionTime -PodDisruptionConditions -PodHostIPs
+-PodIndexLabel -RemainingItemCount -ServerSideApply -ServerSideFieldValidation -SizeMemoryBackedVolumes
+-StableLoadBalancerNodeSet -StatefulSetAutoDeletePVC -StatefulSetStartOrdinal -StrictCostEnforcementForVAP
+-StrictCostEnforcementForWebhooks -UserNamespacesPodSecurityStandards -ValidatingAdmissionPolicy
+-VolumeCapacityPriority -WatchBookmark -ZeroLimitedNominalConcurrencyShares APIServerTracing:true
+AggregatedDiscoveryRemoveBetaType:true AllowOverwriteTerminationGracePeriodSeconds:false
+AllowParsingUserUIDFromCertAuth AllowUnsafeMalformedObjectDeletion AnonymousAuthConfigurableEndpoints:true
+AnyVolumeDataSource:true AuthorizeNodeWithSelectors:true AuthorizePodWebsocketUpgradeCreatePermission
+AuthorizeWithSelectors:true BtreeWatchCache:true CBORServingAndStorage CPUManagerPolicyOptions:true
+CRDObservedGenerationTracking CRDValidationRatcheting:true CSIMigrationPortworx:true CSIServiceAccountTokenSecrets
+ChangeContainerStatusOnKubeletRestart ClearingNominatedNodeNameAfterBinding ClientsAllowCBOR ClientsPreferCBOR
+CloudControllerManagerWatchBasedRoutesReconciliation ComponentFlagz ComponentStatusz ConsistentListFromCache:true
+ConstrainedImpersonation ContainerRestartRules ContainerStopSignals CustomResourceFieldSelectors:true DRAAdminAccess
+DRAConsumableCapacity DRADeviceBindingConditions DRADeviceTaintRules DRADeviceTaints DRAExtendedResource
+DRAPartitionableDevices DRAPrioritizedList DRAResourceClaimDeviceStatus DRASchedulerFilterTimeout
+DeclarativeValidation DeclarativeValidationTakeover DeploymentReplicaSetTerminatingReplicas DetectCacheInconsistency
+DisableAllocatorDualWrite:true DisableCPUQuotaWithExclusiveCPUs DynamicResourceAllocation:true EnvFiles
+ExecProbeTimeout:true ExternalServiceAccountTokenSigner GangScheduling GenericWorkload GitRepoVolumeDriver
+HPAConfigurableTolerance HonorPVReclaimPolicy:true HostnameOverride ImageMaximumGCAge:true InOrderInformers
+InOrderInformersBatchProcess InPlacePodLevelResourcesVerticalScaling InPlacePodVerticalScaling:true
+InPlacePodVerticalScalingAllocatedStatus InPlacePodVerticalScalingExclusiveCPUs
+InPlacePodVerticalScalingExclusiveMemory JobBackoffLimitPerIndex:true JobManagedBy:true JobPodReplacementPolicy:true
+JobSuccessPolicy:true KubeletCgroupDriverFromCRI:true KubeletCrashLoopBackOffMax KubeletEnsureSecretPulledImages
+KubeletFineGrainedAuthz KubeletPSI KubeletPodResourcesListUseActivePods KubeletRegistrationGetOnExistsOnly
+KubeletServiceAccountTokenForCredentialProviders KubeletTracing:true ListFromCacheSnapshot
+MatchLabelKeysInPodAffinity:true MatchLabelKeysInPodTopologySpreadSelectorMerge MemoryManager:true
+MultiCIDRServiceAllocator:true MutableCSINodeAllocatableCount MutablePVNodeAffinity
+MutablePodResourcesForSuspendedJobs MutableSchedulingDirectivesForSuspendedJobs NFTablesProxyMode:true
+NodeDeclaredFeatures NodeInclusionPolicyInPodTopologySpread:true NodeSwap:true NominatedNodeNameForExpectation
+OpportunisticBatching OrderedNamespaceDeletion:true PodCertificateRequest PodLevelResources
+PodLifecycleSleepAction:true PodLifecycleSleepActionAllowZero:true PodLogsQuerySplitStreams
+PodObservedGenerationTracking:true PodTopologyLabelsAdmission PreferSameTrafficDistribution:true
+PreventStaticPodAPIReferences RecoverVolumeExpansionFailure:true RecursiveReadOnlyMounts:true
+ReduceDefaultCrashLoopBackOffDecay RelaxedDNSSearchValidation:true RelaxedEnvironmentVariableValidation:true
+RelaxedServiceNameValidation RemoteRequestHeaderUID ResilientWatchCacheInitialization:true
+RestartAllContainersOnContainerExits RetryGenerateName:true SELinuxChangePolicy SchedulerAsyncAPICalls
+SchedulerAsyncPreemption SchedulerPopFromBackoffQ SchedulerQueueingHints:true SeparateTaintEvictionController:true
+ServiceAccountNodeAudienceRestriction ServiceAccountTokenJTI:true ServiceAccountTokenNodeBinding:true
+ServiceAccountTokenNodeBindingValidation:true ServiceAccountTokenPodNodeInfo:true ServiceTrafficDistribution:true
+SidecarContainers:true SizeBasedListCostEstimate StatefulSetSemanticRevisionComparison StorageCapacityScoring
+StreamingCollectionEncodingToJSON:true StreamingCollectionEncodingToProtobuf:true StrictIPCIDRValidation
+StructuredAuthenticationConfiguration:true StructuredAuthenticationConfigurationEgressSelector
+StructuredAuthenticationConfigurationJWKSMetrics StructuredAuthorizationConfiguration:true
+SupplementalGroupsPolicy:true SystemdWatchdog:true TaintTolerationComparisonOperators
+TokenRequestServiceAccountUIDValidation TopologyAwareHints:true UserNamespacesHostNetworkSupport VolumeLimitScaling
+WatchFromStorageWithoutResourceVersion:false WinDSR:true WinOverlay:true WindowsCPUAndMemoryAffinity
+WindowsGracefulNodeShutdown""",
+        "flags of kube-apiserver": """
+-cloud-config -cloud-provider coordinated-leadership-lease-duration:duration
+coordinated-leadership-renew-deadline:duration coordinated-leadership-retry-period:duration
+emulation-forward-compatible:bool min-compatibility-version requestheader-uid-headers
+runtime-config-emulation-forward-compatible:bool service-account-signing-endpoint""",
+        "flags of kube-controller-manager": """
+concurrent-daemonset-syncs:int concurrent-device-taint-eviction-syncs:int controller-shutdown-timeout:duration
+min-compatibility-version requestheader-uid-headers""",
+        "flags of kube-scheduler": "min-compatibility-version requestheader-uid-headers",
+        "flags of kubelet": "-cloud-config -pod-infra-container-image -register-schedulable",
+        "kubeadm's feature gates": "-EtcdLearnerMode -WaitForAllControlPlaneComponents NodeLocalCRISocket",
     },
     "1.36": {
         "KubeletConfiguration": "memoryReservationPolicy:=None|TieredReservation tlsCurvePreferences:[]int",

@@ -520,6 +520,13 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             scope=HOST,
         ),
         Variable(
+            "kube_adopt_containerd",
+            "bool",
+            False,
+            "Let patch.yml and upgrade.yml [replace an unmanaged containerd](containerd.md#hand-containerd-over).",
+            scope=HOST,
+        ),
+        Variable(
             "kube_containerd_config",
             "dict",
             {},
@@ -532,9 +539,9 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "kube_container_runtime",
             "str",
             "containerd",
-            "Container runtime of the node. See [Docker Engine](docker.md).",
+            "Container runtime of the node. See [Docker Engine](docker.md). CRI-O must be installed already.",
             scope=HOST,
-            choices=("containerd", "docker"),
+            choices=("containerd", "docker", "crio"),
         ),
         Variable(
             "kube_docker_config",

@@ -5,10 +5,9 @@
 from __future__ import annotations
 
 import posixpath
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from urllib.parse import urlsplit
 
-from ...module_utils._adoption import layout
 from ...module_utils._adoption.survey import Survey
 from ...module_utils._core import paths
 from ...module_utils._core.module import Json
@@ -28,8 +27,13 @@ _DERIVED_FLAGS = (
 )
 _DEFAULT_ELECTION = {"leaseDuration": "15s", "renewDeadline": "10s", "retryPeriod": "2s"}
 _COPIED_FIELDS = ("encryptionAlgorithm", "certificateValidityPeriod", "caCertificateValidityPeriod", "featureGates")
-# For these kube-proxy fields, zero differs from unset.
-_ZERO_MATTERS = ("maxPerCore", "min", "tcpCloseWaitTimeout", "tcpEstablishedTimeout", "oomScoreAdj", "masqueradeBit")
+# For these fields of kube-proxy and the kubelet, zero differs from unset.
+_ZERO_MATTERS = {
+    "tcpCloseWaitTimeout",
+    "tcpEstablishedTimeout",
+    *defaults.EVICTION_HARD,
+    *(path.rpartition(".")[2] for path in drift.ZERO_IS_SET.split()),
+}
 # A member's identity, addresses and certificates, which kubeadm or the etcd role sets.
 _ETCD_MANAGED = """
     name data-dir advertise-client-urls initial-advertise-peer-urls listen-client-urls listen-peer-urls proxy
@@ -41,6 +45,8 @@ _ETCD_DEFAULTS = ("metrics=basic", "log-level=info", "max-request-bytes=1572864"
 
 def file_paths(host: Survey) -> dict[str, str]:
     """The new path of each configuration file. kube_control_plane_files needs a subdirectory of /etc/kubernetes."""
+    if not host.is_kubesprays:  # its manifests stay as they are
+        return {path: path for path in host.files if posixpath.dirname(path) != paths.KUBERNETES}
     components = host.running.components if host.running else {}
     moved = {
         path: f"{paths.KUBERNETES}/{name}/{posixpath.basename(path)}"
@@ -53,7 +59,7 @@ def file_paths(host: Survey) -> dict[str, str]:
 
 def file_content(host: Survey, path: str) -> str:
     """A configuration file, with its references to other files updated."""
-    text = layout.in_new_pki(host.files[path])
+    text = host.in_new_pki(host.files[path])
     for old, new in file_paths(host).items():
         text = text.replace(old, new)
     return text
@@ -64,10 +70,11 @@ def _own_settings(host: Survey, stored: drift.Configuration, name: str) -> list[
     running = host.running or drift.Running()
     own = [*drift.component_settings(stored.cluster, name), *manual_changes.find(running, stored).get(name, ())]
     known = set(map(drift.normalized, own))
-    return [layout.in_new_pki(one) for one in running.components.get(name, ()) if drift.normalized(one) in known]
+    return [host.in_new_pki(one) for one in running.components.get(name, ()) if drift.normalized(one) in known]
 
 
-def _extra_args(settings: Sequence[str], new_paths: Mapping[str, str]) -> list[ExtraArg]:
+def _extra_args(host: Survey, settings: Sequence[str]) -> list[ExtraArg]:
+    new_paths = file_paths(host)
     flags = [(name, drift.flag_value([one], name)) for one in settings if (name := drift.flag_name(one))]
     args = [ExtraArg(name=name, value=new_paths.get(text, text)) for name, text in flags if name not in _DERIVED_FLAGS]
     # The collection would add kubeadm's default plugins to the list, although they are off now.
@@ -76,8 +83,9 @@ def _extra_args(settings: Sequence[str], new_paths: Mapping[str, str]) -> list[E
     return args
 
 
-def _volumes(settings: Sequence[str], stored: Sequence[Json], new_paths: Mapping[str, str]) -> list[Json]:
-    by_path = {layout.in_new_pki(posixpath.normpath(one["mountPath"])): one for one in stored}
+def _volumes(host: Survey, settings: Sequence[str], stored: Sequence[Json]) -> list[Json]:
+    new_paths = file_paths(host)
+    by_path = {host.in_new_pki(posixpath.normpath(one["mountPath"])): one for one in stored}
     return [
         {
             **by_path.get(mount.path, {"name": manual_changes.volume_name(mount.path)}),
@@ -93,22 +101,27 @@ def _volumes(settings: Sequence[str], stored: Sequence[Json], new_paths: Mapping
 def control_plane(host: Survey, stored: drift.Configuration) -> Variables:
     """The variables that reproduce this host's static pods. kubeadm must leave kubespray's CoreDNS alone."""
     configuration: Json = {name: stored.cluster[name] for name in _COPIED_FIELDS if name in stored.cluster}
-    configuration["dns"] = {**(stored.cluster.get("dns") or {}), "disabled": True}
-    if not stored.proxy:
+    workloads = host.cluster.workloads if host.cluster else ()
+    has_own_dns = host.is_kubesprays or "coredns" not in workloads
+    if dns := {**(stored.cluster.get("dns") or {}), **({"disabled": True} if has_own_dns else {})}:
+        configuration["dns"] = dns
+    if not (stored.proxy and "kube-proxy" in workloads) or drift.value_at(stored.cluster, drift.PROXY_DISABLED):
         configuration["proxy"] = {"disabled": True}
     variables: Variables = {"kube_api_port": int(host.flag(paths.API_SERVER, "secure-port"))}
     for name, variable in manual_changes.FLAG_VARIABLES.items():
         settings, key = _own_settings(host, stored, name), drift.COMPONENTS[name][0]
         section = stored.cluster.get(key) or {}
-        variables[variable] = _extra_args(settings, file_paths(host))
-        volumes = _volumes(settings, section.get(drift.VOLUMES) or (), file_paths(host))
+        variables[variable] = _extra_args(host, settings)
+        volumes = _volumes(host, settings, section.get(drift.VOLUMES) or ())
         for field, value in ((drift.VOLUMES, volumes), ("extraEnvs", section.get("extraEnvs"))):
             if value:
                 configuration.setdefault(key, {})[field] = value
     variables.update({name: int(size) for flag, name in _MASKS.items() if (size := host.flag(_CONTROLLER, flag))})
     election = {key: host.flag(_CONTROLLER, flag) for key, flag in LEADER_ELECTION_FLAGS.items()}
     variables["kube_leader_election"] = {
-        key: value for key, value in election.items() if value not in ("", _DEFAULT_ELECTION[key])
+        key: value
+        for key, value in election.items()
+        if value and not (host.is_kubesprays and value == _DEFAULT_ELECTION[key])
     }
     return {**variables, manual_changes.CLUSTER_VARIABLE: configuration}
 
@@ -119,17 +132,20 @@ def kube_proxy(stored: drift.Configuration) -> Variables:
         return {}
     derived = ("apiVersion", "kind", "mode", "hostnameOverride")
     fields = {key: value for key, value in stored.proxy.items() if key not in derived}
+    network = {"podSubnet": "", **stored.cluster["networking"]}
+    # Otherwise kube_pod_subnet would become its clusterCIDR.
+    unset = {} if fields.get("clusterCIDR", network["podSubnet"]) else {"clusterCIDR": ""}
     return {
         "kube_proxy_mode": stored.proxy.get("mode") or "iptables",
-        "kube_proxy_config": _explicit(fields, defaults.proxy_defaults(stored.cluster["networking"])),
+        "kube_proxy_config": {**explicit(fields, defaults.proxy_defaults(network)), **unset},
     }
 
 
-def _explicit(fields: Json, default: Json) -> Json:
+def explicit(fields: Json, default: Json) -> Json:
     """Without kubeadm's defaults, and the zero values that it writes for unset fields."""
     result = {}
     for key, value in fields.items():
-        own = _explicit(value, default.get(key) or {}) if isinstance(value, dict) else value
+        own = explicit(value, default.get(key) or {}) if isinstance(value, dict) else value
         if own not in ({}, None, default.get(key)) and (key in _ZERO_MATTERS or not drift.is_unset(own)):
             result[key] = own
     return result
@@ -154,6 +170,23 @@ def etcd(host: Survey, version: str, is_stacked: bool) -> Variables:
         variables["kube_etcd_data_directory"] = host.etcd_flags["data-dir"]
         variables["kube_etcd_compaction_retention"] = flags.pop("auto-compaction-retention", "0")
     return variables
+
+
+def etcd_pod(host: Survey, stored: drift.Configuration) -> Variables:
+    """The variables that reproduce this host's etcd static pod. kubespray's image is replaced by kubeadm's."""
+    settings = _own_settings(host, stored, drift.ETCD)
+    flags = {name: drift.flag_value(settings, name) for name in map(drift.flag_name, settings) if name}
+    local = drift.value_at(stored.cluster, drift.COMPONENTS[drift.ETCD]) or {}
+    image = ("imageRepository", "imageTag") if local.get("imageRepository") and not host.is_kubesprays else ()
+    fields = {
+        name: local[name]
+        for name in ("dataDir", "serverCertSANs", "peerCertSANs", "extraEnvs", *image)
+        if name in local
+    }
+    # As pass-through flags they keep their exact values, including those that kube_etcd_config rejects.
+    fields[drift.ARGUMENTS] = [ExtraArg(name=name, value=value) for name, value in flags.items()]
+    default = {"etcd": {"local": {"dataDir": paths.ETCD_DATA}}}
+    return {manual_changes.CLUSTER_VARIABLE: explicit({"etcd": {"local": fields}}, default)}
 
 
 def widened_metrics_url(host: Survey) -> str:

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Describes kubespray's cluster as an inventory of this collection."""
+"""Describes a running cluster as an inventory of this collection."""
 
 from __future__ import annotations
 
@@ -12,11 +12,16 @@ from ...module_utils._adoption import layout
 from ...module_utils._adoption.survey import TIMER_ENABLED, Survey
 from ...module_utils._api.nodes import CONTROL_PLANE_TAINT
 from ...module_utils._core import paths
+from ...module_utils._core.addresses import join_host_port
+from ...module_utils._host.runtime import by_socket
 from ...module_utils._kubeadm import drift
+from ...module_utils._kubeadm.documents import merge
+from ...module_utils._pki import kubeconfigs
 from .._inventory.model import RawInventory, Source, parse_address, parse_networks
 from .._inventory.variables import VARIABLES, default_of
+from .._plan import container_runtime
 from .._plan.sans import endpoint_host
-from . import component_settings, node_settings
+from . import component_settings, node_settings, runtime_settings
 from .cluster import Cluster
 from .component_settings import Variables
 
@@ -56,16 +61,20 @@ def describe(cluster: Cluster) -> Description:
         old: {"path": new, "src": FILES + new.removeprefix(paths.KUBERNETES)}
         for old, new in component_settings.file_paths(first).items()
     }
-    kubelet, own_kubelets = node_settings.split_kubelets(cluster.nodes, cluster.api.stored.cluster["networking"])
-    nodes = {name: node_settings.host_variables(host) for name, host in cluster.nodes.items()}
+    kubelet, own_kubelets = node_settings.split_kubelets(
+        cluster.nodes, cluster.api.stored.cluster["networking"], cluster.version
+    )
+    nodes = {
+        name: node_settings.host_variables(host) | runtime_settings.host_variables(host)
+        for name, host in cluster.nodes.items()
+    }
     shared = {
         key: node_settings.most_common([one[key] for one in nodes.values()]) for key in next(iter(nodes.values()))
     }
     variables = {
         **_cluster_variables(cluster, first),
-        **component_settings.control_plane(first, cluster.api.stored),
+        **merge(component_settings.control_plane(first, cluster.api.stored), _etcd_variables(cluster)),
         "kube_control_plane_files": list(sources.values()),
-        **component_settings.etcd(next(iter(cluster.members.values())), cluster.etcd_version, cluster.is_stacked),
         **component_settings.kube_proxy(cluster.api.stored),
         "kube_kubelet_config": kubelet,
         **shared,
@@ -74,7 +83,8 @@ def describe(cluster: Cluster) -> Description:
         name: {
             **_without_defaults(
                 {
-                    "kube_node_ip": addresses(host),
+                    "kube_node_ip": addresses(host) if host.is_kubesprays else "",  # otherwise each run reads it
+                    container_runtime.VARIABLE: by_socket(host.runtime_endpoint).name,
                     "kube_node_name": "" if host.node_name == name else host.node_name,
                     "kube_node_kubelet_config": own_kubelets.get(name, {}),
                 }
@@ -82,9 +92,42 @@ def describe(cluster: Cluster) -> Description:
             **{key: value for key, value in nodes.get(name, {}).items() if value != shared[key]},
         }
         for name, host in cluster.hosts.items()
+        if host.node_name or host.is_kubesprays
     }
     files = {entry["src"]: component_settings.file_content(first, old) for old, entry in sources.items()}
     return Description(_groups(cluster), _without_defaults(variables), hosts, files)
+
+
+def _etcd_variables(cluster: Cluster) -> Variables:
+    own: Variables = {}
+    if cluster.members:
+        own = component_settings.etcd(next(iter(cluster.members.values())), cluster.etcd_version, cluster.is_stacked)
+    elif cluster.has_etcd_pods:
+        own = component_settings.etcd_pod(cluster.first_control_plane, cluster.api.stored)
+    pin = {"kube_cluster_configuration": {"etcd": {"local": {"imageTag": cluster.etcd_pin}}}}
+    return dict(merge(pin, own)) if cluster.etcd_pin else own
+
+
+def api_endpoint(cluster: Cluster) -> str:
+    """The host and port that nodes join at. Without controlPlaneEndpoint, that is the first control plane."""
+    stored, first = cluster.api.stored, cluster.first_control_plane
+    url = urlsplit(kubeconfigs.url(stored.cluster) or stored.servers.get(kubeconfigs.CLUSTER_INFO, ""))
+    host = url.hostname or first.flag(paths.API_SERVER, "advertise-address")
+    return join_host_port(host, url.port or first.flag(paths.API_SERVER, "secure-port"))
+
+
+def _endpoint_variables(cluster: Cluster) -> Variables:
+    """kubespray names its first control plane, but the nodes do not use it. Any other endpoint stays."""
+    endpoint, servers = api_endpoint(cluster), cluster.control_planes
+    ips = {host.flag(paths.API_SERVER, "advertise-address") for host in servers.values()}
+    ips.update(ip for host in servers.values() for ip in addresses(host).split(","))
+    is_derived = endpoint_host(endpoint) in ips and (cluster.is_kubesprays or len(servers) == 1)
+    names = {*ips, *servers, *(host.node_name for host in servers.values())}
+    return {
+        "kube_api_endpoint": "" if is_derived else endpoint,
+        "kube_api_on_localhost": bool(cluster.needing(layout.PROXY)) and is_derived,
+        "kube_allow_single_endpoint": not is_derived and endpoint_host(endpoint) in names,
+    }
 
 
 def _without_defaults(variables: Variables) -> Variables:
@@ -105,22 +148,25 @@ def _groups(cluster: Cluster) -> dict[str, list[str]]:
 
 def _cluster_variables(cluster: Cluster, first: Survey) -> Variables:
     stored = cluster.api.stored.cluster
-    network, endpoint, repository = stored["networking"], stored["controlPlaneEndpoint"], stored["imageRepository"]
-    servers = [ip for host in cluster.control_planes.values() for ip in addresses(host).split(",")]
-    has_load_balancer, sandbox = endpoint_host(endpoint) not in servers, node_settings.sandbox_image(first)
+    network, repository, sandbox = (
+        stored["networking"],
+        stored["imageRepository"],
+        runtime_settings.sandbox_image(first),
+    )
     return {
         "adopt_inventory": True,
         "kube_version": cluster.version,
         "kube_cluster_name": stored["clusterName"],
         "kube_dns_domain": network["dnsDomain"],
-        "kube_pod_subnet": network["podSubnet"],
+        "kube_pod_subnet": network.get("podSubnet")
+        or first.flag("kube-controller-manager", "cluster-cidr")
+        or default_of("kube_pod_subnet"),
         "kube_service_subnet": network["serviceSubnet"],
         "kube_network_plugin": "none",
         "kube_allow_resolver_in_ranges": _hosts_use_cluster_dns(cluster),
         "kube_image_repository": repository,
         "kube_sandbox_image": "" if sandbox.startswith(f"{repository}/pause:") else sandbox,
-        "kube_api_endpoint": endpoint if has_load_balancer else "",
-        "kube_api_on_localhost": bool(cluster.needing(layout.PROXY)) and not has_load_balancer,
+        **_endpoint_variables(cluster),
         "kube_cert_extra_sans": _extra_sans(cluster),
         "kube_renew_schedule": "daily" if TIMER_ENABLED in first.texts else "",
     }
@@ -140,4 +186,8 @@ def _extra_sans(cluster: Cluster) -> list[str]:
     automatic = {"kubernetes", "kubernetes.default", service, f"{service}.{network['dnsDomain']}"}
     automatic |= {"localhost", "127.0.0.1", str(parse_networks(network["serviceSubnet"])[0][1])}
     served = (name for host in cluster.control_planes.values() if host.running for name in host.running.sans)
+    if not cluster.is_kubesprays:  # kubeadm adds each host's own, and every stored one is the user's
+        for host in cluster.control_planes.values():
+            automatic |= {host.node_name, host.flag(paths.API_SERVER, "advertise-address")}
+        automatic = (automatic | {endpoint_host(api_endpoint(cluster))}).difference(drift.certificate_names(stored))
     return [name for name in dict.fromkeys([*drift.certificate_names(stored), *served]) if name not in automatic]

@@ -5,16 +5,17 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping
+from itertools import chain
 
 from ...module_utils._adoption import layout, node, proxy
 from ...module_utils._adoption.survey import HAPROXY_MANIFEST, KUBELET_DEFAULTS, Survey
 from ...module_utils._core import paths, versions
 from ...module_utils._core.addresses import etcd_peer_url
-from ...module_utils._host.runtime import CONTAINERD
-from ...module_utils._kubeadm import drift, kubelet_environment
-from ...module_utils._kubeadm.documents import CRI_SOCKET
+from ...module_utils._host.runtime import CONTAINERD, by_socket
+from ...module_utils._kubeadm import kubelet_environment
 from .._checks.common import socket_path
 from .._checks.findings import Finding
+from .._checks.releases import manual_route
 from .._inventory.model import Inventory
 from .._plan import container_runtime, control_plane, documents
 from . import component_settings
@@ -22,7 +23,7 @@ from .cluster import Cluster
 from .description import addresses
 
 _MIGRATE = "build a new cluster and migrate the workloads"
-_REWRITE = "run adopt.yml --check with kubespray's inventory and -e adopt_directory=NEW_DIRECTORY"
+_REWRITE = "run adopt.yml --check with the list of machines and -e adopt_directory=NEW_DIRECTORY"
 #: The variables that must describe the cluster as it runs. Others, such as mirrors and the endpoint, are the user's.
 DESCRIBING = (
     *(f"kube_{name}" for name in documents.SETTINGS if name != "timeouts"),
@@ -53,26 +54,45 @@ def _foreign_host(name: str) -> Finding:
 
 
 def of_cluster(cluster: Cluster) -> list[Finding]:
-    """Check a cluster that is still kubespray's. Each group of checks relies on those before it."""
-    return list(_health(cluster)) or [*_options(cluster), *_etcd(cluster)] or list(_differences(cluster))
+    """Check a cluster that is still unchanged. Each group of checks relies on those before it."""
+    conversion = chain(_options(cluster), _etcd(cluster)) if cluster.is_kubesprays else ()
+    return (
+        list(_version(cluster))
+        or list(_health(cluster))
+        or [*_nodes(cluster), *conversion]
+        or list(_differences(cluster))
+    )
+
+
+def _version(cluster: Cluster) -> Iterator[Finding]:
+    version, oldest = versions.parse(cluster.version), versions.SUPPORTED[0]
+    if version and versions.is_before(cluster.version, oldest):
+        fix = "upgrade it with kubespray first" if cluster.is_kubesprays else manual_route(version)
+        yield Finding("E1322", "cluster", cluster.version, f"is older than {oldest}, the oldest supported version", fix)
 
 
 def _health(cluster: Cluster) -> Iterator[Finding]:
     fix = "repair the cluster first; check.yml diagnoses it"
     for name, host in cluster.hosts.items():
-        if (layout.NODE if host.node_name else layout.ETCD) not in host.pending:
+        if cluster.is_kubesprays and (layout.NODE if host.node_name else layout.ETCD) not in host.pending:
             yield _foreign_host(name)
         if host.cluster_error:
             yield Finding("E1321", "API server", "", f"cannot be queried: {host.cluster_error}", fix, name)
         elif host.cluster and not host.cluster.stored.cluster:
-            yield Finding("E1321", "kubeadm-config", "", "is missing", "run kubespray's cluster.yml")
+            yield Finding(
+                "E1321",
+                "kubeadm-config",
+                "",
+                "is missing",
+                "restore it: kubeadm init phase upload-config kubeadm --config FILE",
+            )
     if error := cluster.api.endpoint_error:
-        advice = "correct it in the ConfigMap kubeadm-config; for status 401, set kube_api_anonymous_auth: true"
+        advice = "correct it in the ConfigMap kubeadm-config; for status 401, allow anonymous requests"
         yield Finding("E1321", "controlPlaneEndpoint", "", f"is not ready: {error}", advice)
     for one in cluster.api.nodes:
         if not one["ready"]:
             yield Finding("E1321", f"node {one['name']}", "", "is NotReady", fix)
-        elif one["version"] != cluster.version:
+        elif cluster.is_kubesprays and one["version"] != cluster.version:
             problem = f"runs {one['version']}, but the cluster is at {cluster.version}"
             yield Finding("E1321", f"node {one['name']}", "", problem, "finish the upgrade with kubespray")
     if cluster.api.etcd and not cluster.api.etcd["agreement"]:
@@ -88,19 +108,23 @@ def _options(cluster: Cluster) -> Iterator[Finding]:
         fix = "move a CNI plugin to the Kubernetes datastore; remove other clients until the adoption is finished"
         yield Finding("E1322", client, "", "uses etcd directly, with certificates that the adoption deletes", fix)
     for name, host in cluster.nodes.items():
-        for subject, problem, fix in (*_runtime_problems(host), *_node_problems(host, api_port)):
+        for subject, problem, fix in _node_problems(host, api_port):
             yield Finding("E1322", subject, "", problem, fix, name)
 
 
-def _runtime_problems(host: Survey) -> Iterator[tuple[str, str, str]]:
-    endpoint = str(host.documents.get(layout.KUBELET_CONFIG, {}).get("containerRuntimeEndpoint", CRI_SOCKET))
-    version = versions.parse(host.containerd_version)
-    if socket_path(endpoint) != socket_path(CRI_SOCKET) or layout.CONTAINERD_UNIT not in host.texts:
-        yield "container_manager", "is not kubespray's containerd", "migrate to containerd with kubespray first"
-    elif version is None or version.major < versions.CONTAINERD_CONFIG_MAJOR:
-        yield "containerd_version", "is older than 2.0", "upgrade it with kubespray first"
-    for path in (path for path in (layout.KUBELET_CONFIG, CONTAINERD.config) if not host.documents.get(path)):
-        yield path, "is missing or cannot be parsed", "run kubespray's cluster.yml, which writes it"
+def _nodes(cluster: Cluster) -> Iterator[Finding]:
+    for name, host in cluster.nodes.items():
+        endpoint, parsed = host.runtime_endpoint, [host.kubelet_config_path]
+        if socket_path(endpoint) != socket_path(by_socket(endpoint).cri_socket):
+            problem = "is not the standard socket of containerd, CRI-O or Docker"
+            yield Finding("E1322", "container runtime", endpoint, problem, "move it to the standard path", name)
+        elif by_socket(endpoint).uses_cri_plugin and not cluster.unmanaged_runtime(host):
+            parsed.append(CONTAINERD.config)
+        for path in (path for path in parsed if not host.documents.get(path)):
+            yield Finding("E1322", path, "", "is missing or cannot be parsed", "restore it from another node", name)
+        if not (host.is_kubesprays or "kubelet" in host.packages):
+            fix = "replace the binaries and the unit with the packages of the same version"
+            yield Finding("E1322", "kubelet", "", "was not installed from a package", fix, name)
 
 
 def _node_problems(host: Survey, api_port: str) -> Iterator[tuple[str, str, str]]:
@@ -125,10 +149,12 @@ def _node_problems(host: Survey, api_port: str) -> Iterator[tuple[str, str, str]
 
 def _etcd(cluster: Cluster) -> Iterator[Finding]:
     members, listed = cluster.members, cluster.api.etcd["members"] if cluster.api.etcd else []
-    if not drift.value_at(cluster.api.stored.cluster, drift.EXTERNAL_ETCD) or any(
-        "docker.socket" in host.texts.get(layout.ETCD_UNIT, "") for host in members.values()
-    ):
-        yield Finding("E1322", "etcd_deployment_type", "", "is not host", _MIGRATE)
+    if len(listed) == 2:
+        yield Finding("E1322", "etcd", "", "has two members, so a restart would break quorum", "add a third one")
+    if cluster.has_etcd_pods:
+        return
+    if any("docker.socket" in host.texts.get(layout.ETCD_UNIT, "") for host in members.values()):
+        yield Finding("E1322", "etcd_deployment_type", "", "is neither host nor kubeadm", _MIGRATE)
         return
     if len(listed) != len(members):
         problem = f"has {len(members)} etcd hosts, but etcd has {len(listed)} members"
@@ -136,11 +162,13 @@ def _etcd(cluster: Cluster) -> Iterator[Finding]:
     if not cluster.is_stacked and members.keys() & cluster.nodes.keys():
         problem = "runs neither on exactly the control planes nor on dedicated hosts"
         yield Finding("E1322", "etcd", "", problem, "make etcd and kube_control_plane equal with kubespray first")
-    if len(members) == 2:
-        yield Finding("E1322", "etcd", "", "has two members, so a restart would break quorum", "add a third one")
     kubeadm = versions.components_or_newest(versions.parse(cluster.version)).etcd
-    if cluster.is_stacked and cluster.etcd_version.split(".")[:2] != kubeadm.split(".")[:2]:
-        problem = f"is not the minor version of kubeadm's etcd, {kubeadm}"
+    # From 1.36 on, kubeadm writes flags that etcd 3.5 does not have.
+    can_pin = cluster.etcd_pin and (
+        versions.is_before(cluster.version, "1.36") or not cluster.etcd_pin.startswith("3.5.")
+    )
+    if cluster.is_stacked and not can_pin and cluster.etcd_version.split(".")[:2] != kubeadm.split(".")[:2]:
+        problem = f"cannot be run by this kubeadm, which comes with {kubeadm}"
         yield Finding("E1322", "etcd_version", cluster.etcd_version, problem, "upgrade with kubespray first")
     peer_urls = [member["peer_urls"] for member in listed]
     for name, host in members.items():
@@ -159,14 +187,24 @@ def _differences(cluster: Cluster) -> Iterator[Finding]:
     servers, members = cluster.control_planes.items(), cluster.members.items()
     yield from _unequal({name: {**component_settings.control_plane(one, stored), **one.files} for name, one in servers})
     yield from _unequal({name: component_settings.etcd(one, version, cluster.is_stacked) for name, one in members})
+    yield from _unequal(
+        {name: component_settings.etcd_pod(one, stored) for name, one in servers if cluster.has_etcd_pods}
+    )
 
 
 def _unequal(settings: Mapping[str, Mapping[str, object]]) -> Iterator[Finding]:
-    (first, expected), *others = settings.items()
+    (first, expected), *others = settings.items() or [("", {})]
     for name, own in others:
-        for key in (key for key in {**expected, **own} if own.get(key) != expected.get(key)):
-            fix = f"make {paths.MANIFESTS}, their files and {layout.ETCD_ENVIRONMENT} agree on these hosts"
+        for key in (key for key in {**expected, **own} if _unordered(own.get(key)) != _unordered(expected.get(key))):
+            fix = f"make {paths.MANIFESTS}, their files and etcd's settings agree on these hosts"
             yield Finding("E1323", key, "", f"would differ from that of {first}", fix, name)
+
+
+def _unordered(value: object) -> object:
+    """Sort flags and volumes by name. Repetitions of a flag keep their order."""
+    if isinstance(value, list):
+        return sorted(value, key=lambda item: str(item.get("name") if isinstance(item, dict) else item))
+    return {key: _unordered(item) for key, item in value.items()} if isinstance(value, dict) else value
 
 
 def of_inventory(actual: Inventory, described: Inventory, allowed: Collection[str]) -> Iterator[Finding]:

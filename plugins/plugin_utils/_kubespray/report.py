@@ -1,56 +1,135 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Tells the user what the adoption changes on each host, and what it leaves to them."""
+"""Tells the user what the cluster is, what is urgent, what the adoption changes, and what it leaves to them."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+import re
+from collections.abc import Iterable, Iterator
+from datetime import date
 
 from ...module_utils._adoption import layout
 from ...module_utils._adoption.survey import Survey
-from ...module_utils._core import log_lines, paths
-from ...module_utils._host.runtime import CONTAINERD
+from ...module_utils._core import log_lines, paths, versions
 from ...module_utils._kubeadm import control_plane_files
-from . import component_settings, node_settings
+from .._plan.predicates import API_PROXY
+from . import component_settings, runtime_settings
 from .cluster import Cluster
+from .description import api_endpoint
+
+_URGENT_DAYS, _LISTED = 60, 6
+
+
+def overview(cluster: Cluster, today: date) -> list[str]:
+    sections = {
+        "Cluster": list(_summary(cluster)),
+        "Urgent": list(_urgent(cluster, today)),
+        "The adoption changes": changes(cluster),
+        "Stays yours": notes(cluster),
+    }
+    return [
+        line
+        for title, lines in sections.items()
+        if lines
+        for line in (title, *(f"  {log_lines.printable(one)}" for one in lines))
+    ]
+
+
+def _list(names: Iterable[str]) -> str:
+    names = list(names)
+    return ", ".join(names[:_LISTED]) + (f" and {len(names) - _LISTED} more" if len(names) > _LISTED else "")
+
+
+def _summary(cluster: Cluster) -> Iterator[str]:
+    tool = "kubespray" if cluster.is_kubesprays else "kubeadm"
+    name = cluster.api.stored.cluster["clusterName"]
+    yield f"{name}: Kubernetes {cluster.version} from {tool}, at {api_endpoint(cluster)}"
+    workers = _list(name for name in cluster.nodes if name not in cluster.control_planes)
+    yield f"Control planes: {_list(cluster.control_planes)}. Workers: {workers or 'none'}"
+    proxy = "" if "kube-proxy" in cluster.api.workloads else "; no kube-proxy"
+    yield f"{'Stacked' if cluster.is_stacked else 'External'} etcd {cluster.etcd_version}{proxy}"
+
+
+def _urgent(cluster: Cluster, today: date) -> Iterator[str]:
+    days = min((host.days_valid for host in cluster.hosts.values() if host.days_valid is not None), default=None)
+    if days is not None and days < _URGENT_DAYS:
+        yield f"A certificate {'has expired' if days < 0 else f'expires in {days} days'}: run renew_certs.yml"
+    line, etcd = cluster.version.rpartition(".")[0], versions.parse(cluster.etcd_version)
+    if line in versions.RELEASES and (end := versions.RELEASES[line].end_of_life) < today:
+        yield f"Kubernetes {line} has had no security fixes since {end}: run upgrade.yml"
+    if etcd and etcd < versions.ETCD_SECURITY_FLOORS.get(etcd.line, etcd):
+        yield f"etcd {etcd} has vulnerabilities that {versions.ETCD_SECURITY_FLOORS[etcd.line]} fixes"
+    if etcd and etcd.line == "3.5" and versions.below_etcd_floor(etcd, "3.6"):
+        yield f"etcd {etcd} can lose quorum at 3.6, unless it goes to {versions.ETCD_UPGRADE_FLOORS['3.6']} first"
+    if cluster.api.etcd and len(cluster.api.etcd["members"]) == 2:
+        yield "etcd has two members, so the loss of either stops the cluster: add a third"
 
 
 def changes(cluster: Cluster) -> list[str]:
     """One line for each kind of change, with the hosts that still need it."""
-    groups = cluster.groups()
-    stacked = [name for name in groups["etcd"] if name in cluster.control_planes]
+    groups, servers = cluster.groups(), list(cluster.control_planes)
+    nodes = [*groups["one_by_one"], *groups["in_batches"]] if cluster.is_kubesprays else list(cluster.nodes)
     steps = {
-        "packages replace the binaries; containerd and the kubelet restart, and pods keep running": [
-            *groups["one_by_one"],
-            *groups["in_batches"],
-        ],
-        "etcd restarts as a static pod, on the same data": stacked,
-        "etcd restarts with a new unit and certificates, on the same data": [] if stacked else groups["etcd"],
-        "the API server, controller manager and scheduler restart": groups["control_planes"],
-        "kubeconfigs and kube-proxy move to the inventory's API endpoint": list(cluster.nodes),
-        "nginx-proxy is removed": groups["proxy"],
-        "kubespray's etcd certificates, scripts and timer are deleted": groups["hosts"],
+        "containerd restarts, and pods keep running": [
+            name for name in nodes if not cluster.unmanaged_runtime(cluster.hosts[name])
+        ]
     }
-    return [f"{', '.join(hosts)}: {step}" for step, hosts in steps.items() if hosts]
+    if cluster.is_kubesprays:
+        stacked = (
+            groups["control_planes"] if cluster.has_etcd_pods else [one for one in groups["etcd"] if one in servers]
+        )
+        steps |= {
+            "packages replace the binaries, and the kubelet restarts": nodes,
+            "etcd restarts as a static pod, on the same data": stacked,
+            "etcd restarts with a new unit and certificates, on the same data": [] if stacked else groups["etcd"],
+            "the API server, controller manager and scheduler restart": groups["control_planes"],
+            "kubeconfigs and kube-proxy move to the inventory's API endpoint": list(cluster.nodes),
+            "nginx-proxy is removed": groups["proxy"],
+            "kubespray's etcd certificates, scripts and timer are deleted": groups["hosts"],
+        }
+    else:
+        steps |= {
+            "Kubernetes packages are held; the kubelet may restart": nodes,
+            "etcd and the API server restart, one host at a time": servers if cluster.is_stacked else [],
+            "kube-proxy restarts, with its mode set explicitly": nodes
+            if cluster.api.stored.proxy.get("mode") == ""
+            else [],
+            "the API is down for up to a minute": servers if cluster.is_stacked and len(servers) == 1 else [],
+        }
+    return [f"{_list(hosts)}: {step}" for step, hosts in steps.items() if hosts]
 
 
 def notes(cluster: Cluster) -> list[str]:
-    """What stays kubespray's, and what the inventory cannot express."""
-    workloads = ", ".join(name for name in cluster.api.workloads if name != "kube-proxy")
-    metrics = sorted(set(map(component_settings.widened_metrics_url, cluster.members.values())) - {""})
-    return [
-        *([f"These stay as they are, and you upgrade them (docs/kubespray.md): {workloads}"] if workloads else []),
-        *dict.fromkeys(map(log_lines.printable, _not_on_new_nodes(cluster))),
-        *(f"etcd will serve metrics on all addresses ({url}); see kube_etcd_config" for url in metrics),
-        "kubespray issued etcd keys for 100 years. After the adoption, run rotate.yml -e kube_rotate=etcd-ca",
-    ]
+    """What stays the user's, and what the inventory cannot express."""
+    return list(dict.fromkeys(map(log_lines.printable, (*_unmanaged(cluster), *_not_on_new_nodes(cluster)))))
+
+
+def _unmanaged(cluster: Cluster) -> Iterator[str]:
+    managed = ("kube-proxy",) if cluster.is_kubesprays else ("kube-proxy", "coredns")
+    if workloads := [name for name in dict.fromkeys((*cluster.api.cni, *cluster.api.workloads)) if name not in managed]:
+        yield f"You upgrade {_list(workloads)}"
+    runtimes = {name: cluster.unmanaged_runtime(host) for name, host in cluster.nodes.items()}
+    for runtime in filter(None, dict.fromkeys(runtimes.values())):
+        yield f"{_list(name for name in runtimes if runtimes[name] == runtime)}: {runtime} (docs/containerd.md)"
+    if others := [name for name, host in cluster.hosts.items() if not (host.node_name or host.is_kubesprays)]:
+        yield f"{_list(others)}: no node, so not in the new inventory"
+    if not (cluster.is_stacked or cluster.is_kubesprays):
+        yield "External etcd: you back it up, upgrade it and renew its certificates"
+    if not cluster.api.stored.cluster.get("networking", {}).get("podSubnet"):
+        yield "The CNI plugin assigns pod addresses. For firewalls and proxies, set kube_pod_subnet after the adoption"
+    if cluster.etcd_pin:
+        yield "etcd is pinned: remove imageTag from kube_cluster_configuration before the next upgrade"
+    for url in sorted(set(map(component_settings.widened_metrics_url, cluster.members.values())) - {""}):
+        yield f"etcd will serve metrics on all addresses ({url}); see kube_etcd_config"
+    if cluster.is_kubesprays:
+        yield "After the adoption, do not run kubespray. Replace its etcd keys: rotate.yml -e kube_rotate=etcd-ca"
 
 
 def _not_on_new_nodes(cluster: Cluster) -> Iterator[str]:
     for host in cluster.nodes.values():
-        if layout.NODE not in host.pending:
+        if cluster.is_kubesprays and layout.NODE not in host.pending:
             continue
-        if names := [name for name, urls in node_settings.mirrors(host).items() if not urls]:
+        if names := [name for name, urls in runtime_settings.mirrors(host).items() if not urls]:
             yield f"New nodes need kube_registry_mirrors or kube_registries for {', '.join(names)}"
         if f"{layout.CONTAINERD_UNIT}.d/http-proxy.conf" in host.texts:
             yield "containerd uses an HTTP proxy. Set kube_http_proxy and kube_no_proxy"
@@ -58,14 +137,16 @@ def _not_on_new_nodes(cluster: Cluster) -> Iterator[str]:
             yield f"New nodes need a copy of {layout.drop_in_path(layout.KUBELET_UNIT)} from an adopted one"
         if "IPAddressAllow" in host.texts.get(layout.KUBELET_UNIT, ""):
             yield "Before you add a control plane, add its address to IPAddressAllow in that file on all nodes"
-        if "registry.configs" in host.texts.get(CONTAINERD.config, ""):
-            yield "kube_containerd_config may contain registry passwords. Encrypt its file with ansible-vault"
+        if re.search(r"'(auths?|headers)':|://[^/']*@", str(runtime_settings.host_variables(host))):
+            yield "The new inventory contains registry credentials. Encrypt its files with ansible-vault"
         for path in _unmanaged_files(host):
-            yield f"{path} is in neither the inventory nor backups. Keep a copy for new and reinstalled hosts"
+            role = "may serve the API endpoint" if API_PROXY.search(path) else "is in neither the inventory nor backups"
+            yield f"{path} {role}. Keep a copy for new and reinstalled hosts"
 
 
 def _unmanaged_files(host: Survey) -> list[str]:
     settings = host.running.components.values() if host.running else ()
     named = [path for one in settings for path in control_plane_files.files_by_flag(one).values()]
     outside = [path for path in named if not path.startswith((paths.KUBERNETES, layout.ETCD_PKI))]
+    outside += sorted(host.files.keys() - component_settings.file_paths(host).keys())
     return [path for path in (*host.own_files, *outside) if path != layout.PROXY_MANIFEST]

@@ -7,7 +7,7 @@ from __future__ import annotations
 import json
 from collections.abc import Mapping
 
-from ...module_utils._core import paths
+from ...module_utils._core import paths, versions
 from ...module_utils._kubeadm.control_plane_files import AUTHENTICATION_FLAG, File
 from ...module_utils._kubeadm.documents import Document
 from .._inventory import cis
@@ -90,7 +90,8 @@ def _authentication(inventory: Inventory) -> Document:
         sections["jwt"] = [_jwt_authenticator(issuer) for issuer in issuers]
     if hardening.is_enabled(inventory, cis.ANONYMOUS):
         sections["anonymous"] = {"enabled": True, "conditions": [{"path": path} for path in ANONYMOUS_PATHS]}
-    return sections and {"apiVersion": _CONFIG_API, "kind": "AuthenticationConfiguration", **sections}
+    api = _CONFIG_API + "beta1" * versions.is_before(inventory.text("kube_version"), "1.34")
+    return sections and {"apiVersion": api, "kind": "AuthenticationConfiguration", **sections}
 
 
 def oidc_prefix(entry: Mapping[str, object], mapping: str) -> object:

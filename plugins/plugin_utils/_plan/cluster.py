@@ -43,6 +43,7 @@ from . import (
     renewal,
     repair,
     rotation,
+    runtime_ownership,
     runtimes,
     snapshots,
     state,
@@ -57,7 +58,7 @@ from .firewall import Firewalls
 from .model import Etcd, EtcdMember, HostPlan, HostRollout, Plan, TrialJoin
 from .rollout import Rollout
 from .sans import api_server_sans
-from .stacked_etcd import StackedEtcd
+from .stacked_etcd import StackedEtcd, pin
 
 INIT = "init"
 JOIN_CONTROL_PLANE = "join_control_plane"
@@ -190,8 +191,11 @@ def _original_name(inventory: Inventory, host: str) -> str:
 
 
 def etcd_version(inventory: Inventory) -> str:
-    """The version of external etcd and of the etcd tools."""
-    return inventory.text("kube_etcd_version") or default_version(inventory.text("kube_version"))
+    """The version of external etcd and of the etcd tools. They must not restore data that a pinned etcd cannot read."""
+    default, pinned = default_version(inventory.text("kube_version")), versions.etcd_version(pin(inventory).tag)
+    if pinned and pinned.line in versions.ETCD_SECURITY_FLOORS and pinned.line < default.rpartition(".")[0]:
+        default = str(versions.ETCD_SECURITY_FLOORS[pinned.line])
+    return inventory.text("kube_etcd_version") or default
 
 
 def _etcd_plan(
@@ -411,6 +415,11 @@ class _Planner:
         images = self.images["control_plane" if inventory.is_control_plane(host) else "worker"] if is_node else []
         trial = trial_join.options(inventory, self.facts) if action == JOIN_CONTROL_PLANE else TrialJoin()
         images = [*images, *trial.get("images", {}).values()]
+        keeps_runtime = bool(runtime_ownership.unmanaged(inventory, host, host_facts))
+        present = container_runtime.present_images(inventory, host, host_facts)
+        missing = missing_images(images, present)
+        if self.is_build and action not in _COMMANDS:
+            missing = plan_images.without_running(missing, present, keeps_runtime)
         # A host with `leftovers` has joined and only has temporary files left, so it must not be reset.
         clean = host_facts is not None and host_facts.state == PARTIAL and not host_facts.leftovers and is_node
         roles = {
@@ -439,7 +448,7 @@ class _Planner:
             "kubeadm_version": (host_facts.versions or {}).get("kubeadm", "") if host_facts else "",
             "os": packages.operating_system(host_facts) if host_facts else {},
             "router_interfaces": list(host_facts.router_interfaces or ()) if host_facts else [],
-            "packages": packages.extra_packages(inventory, self.haproxy_hosts, host),
+            "packages": packages.extra_packages(inventory, self.haproxy_hosts, host, keeps_runtime),
             "containerd_version": packages.containerd_line(inventory, self.facts, host),
             "allow_downgrade": packages.allows_downgrade(host_facts) or (clean and self._may_rejoin_older(host)),
             "sysctls": packages.sysctls(inventory, self.facts, host),
@@ -448,6 +457,9 @@ class _Planner:
             "runtimes": runtimes.handlers(inventory, host),
             "cni_modules": node_settings.cni_modules(inventory, host_facts),
             "network_managers": node_settings.network_managers(inventory, host_facts),
+            "unmanaged_runtime": keeps_runtime,
+            "adopts_runtime": runtime_ownership.is_handed_over(inventory, host, host_facts),
+            "containerd_snapshotter": data_directories.snapshotter(inventory, host, host_facts),
             "containerd_directories": data_directories.containerd_settings(host_facts),
             "mount_guards": data_directories.mount_guards(inventory, host, host_facts),
             "kubelet_patch": node_settings.patch(inventory, host, host_facts),
@@ -455,7 +467,7 @@ class _Planner:
             "etcd_directory": host_facts.etcd_member["directory"] if host_facts and host_facts.etcd_member else "",
             "service_route": node_settings.service_route_unit(inventory, host_facts) if is_node else "",
             "images": images,
-            "missing_images": missing_images(images, container_runtime.present_images(inventory, host, host_facts)),
+            "missing_images": missing,
             "trial": trial,
             "rollout": cast(HostRollout, self.rollout.host(host)),
             "documents": self._documents(host, addresses, action),

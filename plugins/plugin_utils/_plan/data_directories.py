@@ -13,7 +13,7 @@ from ...module_utils._facts.model import HostFacts
 from ...module_utils._kubeadm import drift
 from ...module_utils._kubeadm.data_directories import ROOT_FLAG
 from ...module_utils._kubeadm.host_state import COMPLETE
-from ...module_utils._runtime.containerd_edits import DIRECTORIES
+from ...module_utils._runtime.containerd_edits import DIRECTORIES, SNAPSHOTTER
 from .._inventory.model import Inventory
 from . import container_runtime, predicates
 
@@ -92,6 +92,13 @@ def _drop_in(directories: list[str]) -> str:
 def containerd_settings(facts: HostFacts | None) -> dict[str, str]:
     """The `root` and `state` that containerd keeps unless kube_containerd_config sets others."""
     return dict(facts.existing_setup.containerd_directories) if facts and facts.existing_setup else {}
+
+
+def snapshotter(inventory: Inventory, host: str, facts: HostFacts | None) -> str:
+    """The snapshotter that containerd keeps, "" if that is the default or kube_containerd_config sets one."""
+    current = facts.existing_setup.containerd_snapshotter if facts and facts.existing_setup else ""
+    is_set = drift.value_at(inventory.mapping("kube_containerd_config", host), SNAPSHOTTER) is not None
+    return "" if is_set or current == "overlayfs" else current
 
 
 def kubelet_flags(facts: HostFacts | None) -> dict[str, str]:

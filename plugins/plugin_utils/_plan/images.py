@@ -4,6 +4,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 from ...module_utils._core import releases, versions
 from .._inventory.model import Inventory
 from . import dns, stacked_etcd
@@ -90,6 +92,13 @@ def _coredns_image(inventory: Inventory, components: versions.Components) -> str
 def _etcd_image(inventory: Inventory, tag: str) -> str:
     registry = _nested_text(inventory, _CONFIGURATION, "etcd.local.imageRepository") or repository(inventory)
     return f"{registry}/etcd:{tag}"
+
+
+def without_running(missing: Sequence[str], present: Sequence[str], keeps_sandbox: bool) -> list[str]:
+    """Omit what a joined node has in another version than kubeadm's default. cluster.yml keeps those versions."""
+    kept = ("/etcd", "/coredns", *["/pause"] * keeps_sandbox)
+    names = {name for image in present if (name := image.rpartition(":")[0]).endswith(kept)}
+    return [image for image in missing if image.rpartition(":")[0] not in names]
 
 
 def upgrade_images(inventory: Inventory) -> list[str]:

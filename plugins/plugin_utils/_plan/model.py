@@ -262,6 +262,9 @@ class HostPlan(TypedDict):
     baseline: list[str]  # The steps of host_baseline that the host needs.
     firewall: dict[str, object]  # Options of host_firewall, empty unless the host has a firewall to open.
     runtimes: dict[str, dict[str, object]]  # containerd's tables of additional runtimes, by name.
+    unmanaged_runtime: bool  # Whether the package and configuration of the container runtime are left as they are.
+    adopts_runtime: bool  # Whether that runtime is replaced when the node is drained.
+    containerd_snapshotter: str  # containerd's current snapshotter, unless it is the default or in the inventory.
     containerd_directories: dict[str, str]  # containerd's current C(root) and C(state), unless they are the defaults.
     mount_guards: list[dict[str, str]]  # Drop-ins that require the data disks, as files for host_config.
     kubelet_patch: dict[str, object]  # Kubelet settings that override those of the cluster.

@@ -12,7 +12,7 @@ from ...module_utils._facts.model import HostFacts
 from ...module_utils._host import apparmor, runtime
 from ...module_utils._kubeadm.host_state import COMPLETE, NONE
 from .._inventory.model import Inventory
-from . import container_runtime
+from . import container_runtime, runtime_ownership
 from .model import OperatingSystem, Package
 
 CONTAINERD = runtime.CONTAINERD.package
@@ -30,7 +30,9 @@ def sysctls(inventory: Inventory, facts: Mapping[str, HostFacts], host: str) -> 
     return {apparmor.RESTRICTION: 0} if disables_apparmor_restriction(inventory, facts, host) else {}
 
 
-def extra_packages(inventory: Inventory, haproxy_hosts: Collection[str], host: str) -> list[Package]:
+def extra_packages(
+    inventory: Inventory, haproxy_hosts: Collection[str], host: str, keeps_runtime: bool = False
+) -> list[Package]:
     """The additional packages of a host. reset.yml needs nft, ipvsadm and ipset to remove what pods created."""
     proxy_mode = inventory.text("kube_proxy_mode") if host in inventory.nodes else ""
     has_calico = host in inventory.nodes and inventory.text("kube_network_plugin") == "calico"
@@ -44,7 +46,11 @@ def extra_packages(inventory: Inventory, haproxy_hosts: Collection[str], host: s
         "openssl": host in inventory.nodes and bool(inventory.text("kube_bundle")),
         "ca-certificates": bool(inventory.text("kube_trusted_cas", host)),
     }
-    needed.update(dict.fromkeys(container_runtime.desired(inventory, host).extra_packages, host in inventory.nodes))
+    needed.update(
+        dict.fromkeys(
+            container_runtime.desired(inventory, host).extra_packages, host in inventory.nodes and not keeps_runtime
+        )
+    )
     if host in inventory.nodes or host in inventory.load_balancers:
         needed.update(dict.fromkeys(inventory.strings("kube_host_packages", host), True))
     return [{"name": name} for name, is_needed in needed.items() if is_needed]
@@ -73,6 +79,8 @@ def containerd_line(inventory: Inventory, facts: Mapping[str, HostFacts], host: 
     """
     if inventory.has(host, CONTAINERD_VARIABLE):
         return ""
+    if unmanaged := runtime_ownership.unmanaged(inventory, host, facts.get(host)):  # the target of a hand-over
+        return f"{max(filter(None, (unmanaged.version, versions.CONTAINERD_LTS[-1]))).line}.*"
     retained = retained_containerd(inventory, facts, host)
     if retained:
         return f"{retained.line}.*"
@@ -90,6 +98,8 @@ def retained_containerd(inventory: Inventory, facts: Mapping[str, HostFacts], ho
     if host_facts and host_facts.state == COMPLETE and not host_facts.packages:  # the query failed
         found = versions.parse_package((host_facts.versions or {}).get("containerd", ""))
     if found is None or kubernetes is None or inventory.has(host, CONTAINERD_VARIABLE):
+        return None
+    if runtime_ownership.unmanaged(inventory, host, host_facts):
         return None
     is_supported = found.major >= versions.CONTAINERD_CONFIG_MAJOR and versions.containerd_accepted(kubernetes, found)
     return found if is_supported else None

@@ -5,14 +5,16 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Collection, Iterable, Mapping
 from typing import NamedTuple
 
 from ...module_utils._core.versions import Version
-from ...module_utils._distro.kubespray import API_PROXIES
 from ...module_utils._facts.model import KubeadmState
+from .._inventory.model import Inventory
 
 MAX_CLOCK_SKEW_SECONDS = 2.0
+API_PROXY = re.compile(r"vip|keepalived|proxy|nginx|envoy|balanc|\blb\b")
 
 
 class ClockOffset(NamedTuple):
@@ -72,7 +74,12 @@ def lagging_nodes(kubelet_versions: Mapping[str, Version], newest: Version) -> d
     return {name: version for name, version in kubelet_versions.items() if version < newest}
 
 
-def stray_manifests(kubeadm: KubeadmState, is_kubesprays: bool) -> list[str]:
-    """Static pod manifests that kubeadm did not write, except a proxy through which the node reaches the API."""
-    needs_proxy = is_kubesprays or kubeadm.server.startswith(("https://localhost:", "https://127.0.0.1:6443"))
-    return [name for name in kubeadm.unknown_manifests if not (needs_proxy and name in API_PROXIES)]
+def stray_manifests(kubeadm: KubeadmState, is_kubesprays: bool, inventory: Inventory | None) -> list[str]:
+    """Static pod manifests that kubeadm did not write, except those that may serve the API endpoint."""
+    is_local = kubeadm.server.startswith(("https://localhost:", "https://127.0.0.1:6443"))
+    needs_proxy = is_kubesprays or is_local or (inventory and inventory.text("kube_api_endpoint"))
+    return [
+        name
+        for name in kubeadm.unknown_manifests
+        if not ("kube-vip" in name or (needs_proxy and API_PROXY.search(name)))
+    ]

@@ -63,12 +63,17 @@ def _unmanaged_settings(
         if drift.normalized(flag) not in desired_flags:
             yield drift.KUBELET_FLAGS, flag
 
+    network = desired.cluster.get("networking") or {}
+    generated = (
+        f"--cluster-cidr={network.get('podSubnet')}",
+        f"--service-cluster-ip-range={network.get('serviceSubnet')}",
+    )
     for name in drift.COMPONENTS:
         desired_settings = set(map(drift.normalized, drift.component_settings(desired.cluster, name)))
         keeps_environment = drift.value_at(desired.cluster, (*drift.COMPONENTS[name], drift.ENVIRONMENT)) is None
         unpatched = [one for one in running.components.get(name, ()) if one not in running.patched.get(name, ())]
         for setting in (*drift.component_settings(stored.cluster, name), *filter(is_added_flag, unpatched)):
-            if setting.startswith(drift.ENV_PREFIX) and keeps_environment:
+            if setting in generated or (setting.startswith(drift.ENV_PREFIX) and keeps_environment):
                 continue
             if desired_settings.isdisjoint((drift.normalized(setting), drift.normalized(_with_defaults(setting)))):
                 yield name, setting

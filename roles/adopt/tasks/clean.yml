@@ -3,6 +3,7 @@
   quorum.kubernetes.adoption_step:
     step: clean
     timeout: "{{ adopt_timeout }}"
+  when: __adopt_plan.plan.from_kubespray
 
 - name: Clean | Release the cluster lock
   quorum.kubernetes.kube_lock:
@@ -11,5 +12,5 @@
 
 - name: Clean | Show what is left to you
   ansible.builtin.debug:
-    msg: "{{ ['The cluster is adopted. Do not run kubespray on it again.'] + __adopt_plan.plan.notes }}"
+    msg: "{{ ['The cluster is adopted.'] + __adopt_plan.plan.notes }}"
   run_once: true

@@ -14,6 +14,7 @@
 - name: Control plane | Regenerate the static pods
   quorum.kubernetes.adoption_step:
     step: control_plane
+    etcd_image_tag: "{{ __adopt_etcd_image_tag }}"
     documents: "{{ __adopt_plan.plan.documents }}"
     timeout: "{{ adopt_timeout }}"
 

@@ -29,7 +29,8 @@
   ansible.builtin.add_host:
     name: "{{ item.1 }}"
     # quorum_adopt_backup, quorum_adopt_control_planes, quorum_adopt_etcd, quorum_adopt_hosts,
-    # quorum_adopt_in_batches, quorum_adopt_one_by_one, quorum_adopt_proxy, quorum_adopt_unfinished
+    # quorum_adopt_in_batches, quorum_adopt_one_by_one, quorum_adopt_proxy, quorum_adopt_second_backup,
+    # quorum_adopt_unfinished
     groups: "quorum_adopt_{{ item.0.key }}"
   loop: "{{ [] if ansible_check_mode else __adopt_plan.plan.steps | default({}) | dict2items | subelements('value') }}"
   loop_control:

@@ -21,4 +21,5 @@
     - name: Prepare | Pull the images
       quorum.kubernetes.container_images:
         images: "{{ quorum_host.missing_images + __adopt_etcd_images }}"
+        cri_socket: "{{ quorum_runtime.socket }}"
         parallel: 1  # limits the load on the disk, which etcd also uses

@@ -21,9 +21,13 @@ __container_runtime_imports: "{{ (['/etc/containerd/conf.d/*.toml'] + container_
 # containerd would lose its images and containers in another directory.
 __container_runtime_directories: >-
   {{ quorum_host.containerd_directories | default({}) | dict2items | rejectattr('key', 'in', container_runtime_config) | items2dict }}
+__container_runtime_snapshotter: >-
+  {{ {'plugins': {'io.containerd.cri.v1.images': {'snapshotter': quorum_host.containerd_snapshotter} } }
+     if quorum_host.containerd_snapshotter | default('') else {} }}
 __container_runtime_config: >-
   {{ __container_runtime_base_config
-     | combine(__container_runtime_directories, container_runtime_config, {'imports': __container_runtime_imports}, recursive=true) }}
+     | combine(__container_runtime_directories, __container_runtime_snapshotter, container_runtime_config,
+               {'imports': __container_runtime_imports}, recursive=true) }}
 __container_runtime_toml: "{{ __container_runtime_config | quorum.kubernetes.to_toml }}"
 # Registry passwords and tokens.
 __container_runtime_secrets: >-
@@ -46,7 +50,8 @@ __container_runtime_files:
       {{ __container_runtime_header }}
       # Checksum of the settings as they were written: {{ checksum }}
       {{ __container_runtime_toml }}
-  - path: /etc/crictl.yaml
+  - &crictl
+    path: /etc/crictl.yaml
     content: |
       {{ __container_runtime_header }}
       {{ __container_runtime_crictl | to_nice_yaml }}
@@ -69,7 +74,7 @@ __container_runtime_settings:
     {{ container_runtime_files + __container_runtime_files + quorum_host.mount_guards | default([])
        + (container_runtime_mirrors | quorum.kubernetes.containerd_hosts_files('/etc/containerd/certs.d', __container_runtime_logins))
        + (__container_runtime_proxy_files if quorum_proxy else []) }}
-  absent: [/etc/cni/net.d/00-0-quorum-reset.conflist]  # left by a killed reset, it would hide the pod network
+  absent: &bypass [/etc/cni/net.d/00-0-quorum-reset.conflist]  # left by a killed reset, it would hide the pod network
   # Removes mirrors, a proxy and private registries that are no longer in the inventory.
   purge:
     - pattern: /etc/containerd/certs.d/*/hosts.toml
@@ -87,9 +92,17 @@ __container_runtime_settings:
       restart_on: >-
         {{ ['/etc/containerd/config.toml', '/etc/containerd/proxy.env', '/etc/systemd/system/containerd.service.d/proxy.conf']
            + ['/run/quorum/trust-changed'] + container_runtime_files | map(attribute='path') | list }}
-    - name: kubelet
+    - &kubelet
+      name: kubelet
       enabled: true
       state: "{{ 'started' if container_runtime_is_node | bool else omit }}"
+# A node with an unmanaged runtime gets only the files of crictl and the kubelet.
+__container_runtime_is_unmanaged: "{{ quorum_host.unmanaged_runtime | default(false) }}"
+__container_runtime_crictl_file: *crictl
+__container_runtime_client_settings:
+  files: "{{ [__container_runtime_crictl_file] + quorum_host.mount_guards | selectattr('path', 'search', 'kubelet') | list }}"
+  absent: *bypass
+  services: [*kubelet]
 __container_runtime_backend: >-
   {{ quorum_runtime.backend | combine({'mirrors': container_runtime_mirrors, 'sandbox_image': container_runtime_sandbox_image}) }}
 __container_runtime_pulls:
@@ -99,3 +112,5 @@ __container_runtime_pulls:
 __container_runtime_probes:
   cri_socket: "{{ container_runtime_socket }}"
   image: "{{ container_runtime_sandbox_image }}"
+__container_runtime_swap_timeout:
+  timeout: "{{ host_rollout_timeout | default(180) }}"

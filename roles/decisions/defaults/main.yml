@@ -99,6 +99,7 @@ kube_firewall_api_clients:
 kube_time_sync: true
 kube_runtimes: {}
 kube_node_kubelet_config: {}
+kube_adopt_containerd: false
 kube_containerd_config: {}
 kube_container_runtime: containerd
 kube_docker_config: {}
@@ -268,6 +269,7 @@ quorum_settings:
   kube_time_sync: "{{ True if 'kube_time_sync' in __quorum_own_variables else kube_time_sync }}"
   kube_runtimes: "{{ {} if 'kube_runtimes' in __quorum_own_variables else kube_runtimes }}"
   kube_node_kubelet_config: "{{ {} if 'kube_node_kubelet_config' in __quorum_own_variables else kube_node_kubelet_config }}"
+  kube_adopt_containerd: "{{ False if 'kube_adopt_containerd' in __quorum_own_variables else kube_adopt_containerd }}"
   kube_container_runtime: "{{ 'containerd' if 'kube_container_runtime' in __quorum_own_variables else kube_container_runtime }}"
   kube_docker_config: "{{ {} if 'kube_docker_config' in __quorum_own_variables else kube_docker_config }}"
   kube_cri_dockerd_version: "{{ '0.3.25' if 'kube_cri_dockerd_version' in __quorum_own_variables else kube_cri_dockerd_version }}"

@@ -29,6 +29,10 @@ __quorum_runtimes:
     socket: unix:///run/containerd/containerd.sock
     keeps_containerd: false
     backend: {}
+  crio:
+    socket: unix:///var/run/crio/crio.sock
+    keeps_containerd: true
+    backend: {}
   docker:
     socket: unix:///var/run/cri-dockerd.sock
     keeps_containerd: true  # a reset never removes Docker Engine, which needs it

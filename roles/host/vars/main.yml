@@ -1,6 +1,8 @@
 ---
-__host_keeps_runtime: "{{ quorum_host.rollout.keeps_runtime | default(false) }}"
-__host_runtime_settings: "{{ [] if __host_keeps_runtime else [__container_runtime_settings] }}"
+__host_keeps_runtime: "{{ quorum_host.rollout.keeps_runtime | default(false) or __container_runtime_is_unmanaged }}"
+__host_runtime_settings: >-
+  {{ [__container_runtime_client_settings] if __container_runtime_is_unmanaged
+     else [] if __host_keeps_runtime else [__container_runtime_settings] }}
 __host_probes: "{{ quorum_host.rollout.probes | default({}) }}"
 __host_step:
   step: "{{ host_rollout }}"

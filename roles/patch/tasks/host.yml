@@ -41,11 +41,20 @@
 
 - name: Host | Update, reboot and verify the host
   block:
+    - name: Host | Hand containerd over
+      ansible.builtin.include_role:
+        name: quorum.kubernetes.container_runtime
+        tasks_from: swap
+      vars:
+        __container_runtime_step: apply
+      when: quorum_host.adopts_runtime | default(false)
+
     - name: Host | Install the updates
       quorum.kubernetes.host_patch:
         step: update
         pins: "{{ patch_pins }}"
         containerd_version: "{{ __patch_containerd_version }}"
+        keep_runtime: "{{ quorum_host.unmanaged_runtime | default(false) }}"
         reboot: "{{ patch_reboot }}"
         controller_boot_id: "{{ __patch_controller_boot_id }}"
         probes: "{{ __patch_probes }}"

@@ -5,10 +5,19 @@
     tasks_from: settings
     public: true
 
+- name: Plan | Prepare the hand-over of containerd
+  ansible.builtin.include_role:
+    name: quorum.kubernetes.container_runtime
+    tasks_from: swap
+  vars:
+    __container_runtime_step: prepare
+  when: quorum_host.adopts_runtime | default(false)
+
 - name: Plan | Find and download the updates
   quorum.kubernetes.host_patch:
     step: plan
     containerd_version: "{{ __patch_containerd_version }}"
+    keep_runtime: "{{ quorum_host.unmanaged_runtime | default(false) }}"
     # An incomplete repository setting must not stop OS updates. to_json makes all of it undefined.
     repositories: "{{ __kube_packages_node_repositories | to_json | from_json | default([]) if quorum_host.is_node else [] }}"
     pins: "{{ patch_pins }}"
@@ -24,7 +33,7 @@
       name: "{{ inventory_hostname }}"
       node: "{{ quorum_host.node_name if quorum_host.is_node else '' }}"
       roles: "{{ quorum_host.roles }}"
-      pending: "{{ __patch_found.pending }}"
+      pending: "{{ __patch_found.pending | combine({'updates': __patch_found.pending.updates + __patch_swap}) }}"
 
 - name: Plan | Order the hosts and preview their drains
   quorum.kubernetes.kube_patch_plan:

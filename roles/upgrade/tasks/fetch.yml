@@ -1,4 +1,12 @@
 ---
+- name: Fetch | Prepare the hand-over of containerd
+  ansible.builtin.include_role:
+    name: quorum.kubernetes.container_runtime
+    tasks_from: swap
+  vars:
+    __container_runtime_step: prepare
+  when: quorum_host.adopts_runtime | default(false)
+
 - name: Fetch | Install kubeadm and download the other packages
   ansible.builtin.include_role:
     name: quorum.kubernetes.kube_packages

@@ -1,4 +1,13 @@
 ---
+- name: Kubelet | Hand containerd over
+  ansible.builtin.include_role:
+    name: quorum.kubernetes.container_runtime
+    tasks_from: swap
+  vars:
+    __container_runtime_step: apply
+    container_runtime_sandbox_image: "{{ upgrade_sandbox_image }}"
+  when: quorum_host.adopts_runtime | default(false)
+
 - name: Kubelet | Install the new version
   ansible.builtin.include_role:
     name: quorum.kubernetes.kube_packages

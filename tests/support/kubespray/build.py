@@ -3,22 +3,26 @@
 """Build a cluster with kubespray's layout from the lab's binaries and images.
 
 It imitates kubespray 46dbdd399 with flannel, iptables, encrypted Secrets and the certificate renewal timer, and without
-NodeLocal DNSCache and the DNS autoscaler.
+NodeLocal DNSCache and the DNS autoscaler. `etcd_files.is_release_2_28` selects an older variant.
 """
 
 from __future__ import annotations
 
 import shlex
 from concurrent.futures import ThreadPoolExecutor
+from dataclasses import replace
 from pathlib import Path
 
-from lab import nginx, packages
+from lab import images, mirror, nginx, packages
 from lab.debian import DEBIAN_12, architecture
-from lab.sources import release_of
+from lab.oci import Registry
+from lab.servers import REGISTRY
+from lab.sources import CONTAINERD, release_of
 from tests.support.hosts import remote
 from tests.support.hosts.inventory import Host, Inventory
 from tests.support.kubespray import etcd_files, flannel, kubeadm_files
 
+_OLD_CONTAINERD = "2.0.5"
 _TIMEOUT = 420.0  # seconds for one step
 _MODES = {
     "kubelet-config.yaml": "600",
@@ -32,6 +36,11 @@ _MODES = {
 def build(inventory: Inventory) -> None:
     """Build it on the fresh Debian 12 hosts of a lab inventory. etcd runs on the group etcd, or on control planes."""
     nginx.publish()
+    if etcd_files.is_release_2_28(inventory):
+        release = release_of(inventory.variable("kube_version"))
+        etcd = replace(images.etcd(release, release.etcd), repository="coreos/etcd", tag=f"v{release.etcd}")
+        images.publish([etcd], Registry("127.0.0.1", REGISTRY.ensure()), architecture())
+        mirror.add_containerd(_OLD_CONTAINERD)
     prepare(inventory)
     first, *others = inventory.kubernetes_hosts
     _run(inventory, {first: "init"})
@@ -51,19 +60,26 @@ def prepare(inventory: Inventory) -> None:
         steps = [["put", path, _MODES.get(Path(path).name, "640"), text.rstrip()] for path, text in files.items()]
         steps += [["prepare_host"], ["prepare_node"]] if host in inventory.kubernetes_hosts else [["prepare_host"]]
         certificates = ["*"] if host in inventory.etcd_hosts else ["ca.pem", f"node-{host.name}[.-]*"]
-        steps.append(["install_etcd_certificates", archive, *certificates])
+        steps += [["install_etcd_certificates", archive, *certificates]] if _members(inventory) else []
         scripts[host] = "\n".join(map(shlex.join, steps))
     _run(inventory, scripts)
-    _run(inventory, dict.fromkeys(inventory.etcd_hosts, "start_etcd"))
+    _run(inventory, dict.fromkeys(_members(inventory), "start_etcd"))
+
+
+def _members(inventory: Inventory) -> list[Host]:
+    return [] if etcd_files.is_release_2_28(inventory) else inventory.etcd_hosts
 
 
 def _files(inventory: Inventory, host: Host, credentials: kubeadm_files.Credentials) -> dict[str, str]:
     release = release_of(inventory.variable("kube_version"))
-    files = {"/etc/etcd.env": etcd_files.environment(inventory, host)} if host in inventory.etcd_hosts else {}
+    files = {"/etc/etcd.env": etcd_files.environment(inventory, host)} if host in _members(inventory) else {}
     if host not in inventory.kubernetes_hosts:
         return files
     files |= kubeadm_files.files(inventory, host, credentials)
-    files["/etc/containerd/config.toml"] = _template("containerd.toml", pause=release.pause)
+    config = _template("containerd.toml", pause=release.pause)
+    files["/etc/containerd/config.toml"] = (
+        config if _members(inventory) else config.replace("version = 4", "version = 3")
+    )
     if host == inventory.control_planes[0]:
         coredns = _template("coredns.yml", address=kubeadm_files.DNS_ADDRESS, version=release.coredns)
         files["/tmp/releases/coredns.yml"] = coredns
@@ -89,7 +105,8 @@ def _settings(inventory: Inventory, host: Host) -> str:
     repository = variable("kube_package_repository").format(minor=release.minor)
     urls = {one.name: f"{repository}{arch}/{one.filename(arch)}" for one in packages.kubernetes_packages(release)}
     pool = f"{variable('kube_containerd_repository')['url']}/dists/{DEBIAN_12.codename}/pool/stable/{arch}"
-    urls["containerd"] = f"{pool}/{packages.containerd_package(DEBIAN_12).filename(arch)}"
+    containerd = _OLD_CONTAINERD if etcd_files.is_release_2_28(inventory) else CONTAINERD
+    urls["containerd"] = f"{pool}/{packages.containerd_package(DEBIAN_12, containerd).filename(arch)}"
     values = {
         "HOST": host.name,
         "ADDRESS": host.address,

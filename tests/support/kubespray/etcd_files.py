@@ -73,3 +73,21 @@ def sans(inventory: Inventory) -> str:
     names += ["etcd.kube-system.svc.cluster.local", "etcd.kube-system.svc", "etcd.kube-system", "etcd"]
     addresses = [*(host.address for host in inventory.etcd_hosts), "127.0.0.1", "::1"]
     return ",".join([*(f"DNS:{name}" for name in names), *(f"IP:{address}" for address in addresses)])
+
+
+def is_release_2_28(inventory: Inventory) -> bool:
+    """Kubernetes 1.32 selects kubespray 2.28, with `etcd_deployment_type: kubeadm`."""
+    return str(inventory.variable("kube_version")).startswith("1.32.")
+
+
+def local(version: str) -> dict[str, object]:
+    """The section etcd.local of that deployment type."""
+    names = ["etcd.kube-system.svc.cluster.local", "etcd.kube-system.svc", "etcd.kube-system", "etcd"]
+    flags = {**TUNING, "metrics": "basic", "log-level": "info", "max-request-bytes": "1572864"}
+    return {
+        "imageRepository": "registry.k8s.io/coreos",  # stands in for quay.io/coreos
+        "imageTag": f"v{version}",
+        "extraArgs": [{"name": name, "value": value} for name, value in flags.items()],
+        "serverCertSANs": names,
+        "peerCertSANs": list(names),
+    }

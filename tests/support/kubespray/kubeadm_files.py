@@ -121,7 +121,7 @@ def _cluster(inventory: Inventory, host: Host) -> Document:
         certificatesDir=PKI,
         networking={"dnsDomain": DOMAIN, "serviceSubnet": SERVICE_CIDR, "podSubnet": POD_CIDR},
         dns={"disabled": True, "imageRepository": "registry.k8s.io/coredns", "imageTag": f"v{release.coredns}"},
-        etcd={"external": etcd},
+        etcd={"local": etcd_files.local(release.etcd)} if etcd_files.is_release_2_28(inventory) else {"external": etcd},
         apiServer={**api_server, "certSANs": sans},
         controllerManager=_component(_CONTROLLER_MANAGER_FLAGS, {}),
         scheduler=_component(f"config={_SCHEDULER_FILE}", {"kubescheduler-config": _SCHEDULER_FILE}),

@@ -26,27 +26,19 @@ from tests.support.clients.pods import SERVICE_NAME, NetworkPods
 from tests.support.hosts import remote
 from tests.support.hosts.inventory import Inventory, part, read_inventory
 from tests.support.hosts.nodes import Lab
-from tests.support.inspection import snapshot
 from tests.support.kubespray import build, settings
 from tests.support.kubespray import inventory as kubespray_inventory
-from tests.support.runs.playbook import Outcome, PlaybookRun
-from tests.support.sites.patching import PatchSite
-from tests.support.sites.restoring import RestoreSite, passphrase
+from tests.support.runs.playbook import PlaybookRun
+from tests.support.sites.adopted import AdoptedSite
+from tests.support.sites.restoring import passphrase
 from tests.support.waiting import wait_until
 
 NEW_WORKER = "w2"
 _SECRETS, _OLD_SECRET = "/api/v1/namespaces/default/secrets", "before-adoption"
 _SECRET_DATA = {"password": "c2VjcmV0"}
-#: Prefixes of the lab's variables that describe the site. All others must come from adopt.yml.
-_SITE = (
-    *("kube_package_", "kube_containerd_repository", "kube_containerd_key_", "kube_registry_mirrors"),
-    *("kube_etcd_archive_", "kube_etcd_version", "kube_ignore_preflight_errors", "kube_swap_off", "node_sysctls"),
-    "ansible_control_path_dir",
-)
-_MORE_FILES = "/usr/local/bin /etc/etcd.env /etc/ssl/etcd /etc/nginx /etc/resolv.conf /etc/sysctl.conf /var/lib/quorum"
 
 
-class KubespraySite(PatchSite, RestoreSite):
+class KubespraySite(AdoptedSite):
     """It uses kubespray's inventory until `use_new_inventory` is called."""
 
     def __init__(self, lab: Lab, whole: Inventory, folder: Path) -> None:
@@ -79,30 +71,11 @@ class KubespraySite(PatchSite, RestoreSite):
     def start(self, playbook: str, *arguments: str, more: Mapping[str, str] = MappingProxyType({})) -> PlaybookRun:
         """Add the site's etcd archive to runs with kubespray's inventory, which does not name it."""
         if self.inventory.path.parent == self.old_directory:
-            arguments += (f"--extra-vars={json.dumps(self._lab_variables('kube_etcd_archive_', 'kube_etcd_version'))}",)
+            arguments += (f"--extra-vars={json.dumps(self.lab_variables('kube_etcd_archive_', 'kube_etcd_version'))}",)
         return super().start(playbook, *arguments, more=more)
 
     def use_old_inventory(self) -> None:
         self.inventory = read_inventory(self.old_directory / "inventory.ini")
-
-    def use_new_inventory(self) -> None:
-        """Use the directory that `adopt.yml --check` wrote, and add the site's settings that it does not have."""
-        variables = self.new_directory / "group_vars/all"
-        described = yaml.safe_load((variables / "cluster.yml").read_bytes())
-        site = {name: value for name, value in self._lab_variables(*_SITE).items() if name not in described}
-        write_file(variables / "site.yml", yaml.safe_dump(site))
-        self.inventory = read_inventory(self.new_directory / "hosts.yml")
-
-    def _lab_variables(self, *prefixes: str) -> dict[str, object]:
-        variables = yaml.safe_load((self._whole.path.parent / "group_vars/all/lab.yml").read_bytes())
-        return {name: value for name, value in variables.items() if name.startswith(prefixes)}
-
-    def set_version(self, kubernetes: str) -> None:
-        """Fill the mirror with this version, and edit kube_version in the new inventory."""
-        self.lab.offer(kubernetes)
-        path = self.new_directory / "group_vars/all/cluster.yml"
-        write_file(path, yaml.safe_dump({**yaml.safe_load(path.read_bytes()), "kube_version": kubernetes}))
-        self.use_new_inventory()
 
     def add_worker(self) -> None:
         """Add the spare host to the new inventory, with nothing but its connection variables."""
@@ -111,24 +84,10 @@ class KubespraySite(PatchSite, RestoreSite):
         workers = groups.get("kube_node") or groups["all"]["children"]["kube_node"]
         workers["hosts"][NEW_WORKER] = {
             "ansible_host": self.host(NEW_WORKER).address,
-            **self._lab_variables("ansible_"),
+            **self.lab_variables("ansible_"),
         }
         write_file(path, yaml.safe_dump(groups, sort_keys=False))
         self.use_new_inventory()
-
-    def run_read_only(self, playbook: str, *arguments: str) -> tuple[Outcome, str]:
-        """Like `run`, and assert that no managed file changed and no daemon restarted."""
-        script = snapshot.SCRIPT.replace(snapshot.FOLDERS, f"{snapshot.FOLDERS} {_MORE_FILES}")
-
-        def take() -> snapshot.Snapshot:
-            return {host: snapshot.parse(text) for host, text in self.on_all(script).items()}
-
-        before = take()
-        result = self.run(playbook, *arguments)
-        # A backup installs etcdutl on a control plane that has none.
-        allowed = ("cp1: /usr/local/bin/etcdutl: absent",) if playbook == "backup.yml" else ()
-        assert [line for line in snapshot.differences(before, take()) if not line.startswith(allowed)] == []
-        return result
 
     def lost(self, reader: str) -> dict[str, tuple[str, str | None]]:
         """The original settings that differ now, with their old and new values."""

@@ -15,6 +15,7 @@ from pathlib import Path
 from typing import Any
 
 from bench.builds import by_script, flannel_manifest
+from lab.sources import release_of
 from tests.support.hosts import remote
 from tests.support.hosts.inventory import Host, Inventory, node_ip, part, read_inventory
 
@@ -46,7 +47,7 @@ def settings(inventory: Inventory) -> str:
         "CONTAINERD_URL": variable("kube_containerd_repository")["url"],
         "CONTAINERD_KEY_URL": variable("kube_containerd_key_url"),
         "RESTRICT_OOM_SCORE_ADJ": json.dumps(runtime.get("restrict_oom_score_adj", False)),
-        "SANDBOX_IMAGE": SANDBOX_IMAGE,
+        "SANDBOX_IMAGE": f"registry.k8s.io/pause:{release_of(variable('kube_version')).pause}",
         "MIRRORED": " ".join(mirrors),
         "MIRROR": next((urls[0] for urls in mirrors.values()), ""),
         "KUBELET_PATCH": json.dumps(variable("kube_kubelet_config", {})),

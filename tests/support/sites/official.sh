@@ -8,14 +8,8 @@
 set -eu
 export DEBIAN_FRONTEND=noninteractive KUBECONFIG=/etc/kubernetes/admin.conf
 
-# The pages "Installing kubeadm" and "Container Runtimes", and Docker's "Install Docker Engine on Debian".
-prepare() {
-  apt-get update -q >/dev/null
-  apt-get install -q -y ca-certificates curl gpg >/dev/null
-  mkdir -p -m 755 /etc/apt/keyrings
-  curl -fsSL "$PACKAGE_KEY_URL" | gpg --dearmor -o /etc/apt/keyrings/kubernetes-apt-keyring.gpg
-  echo "deb [signed-by=/etc/apt/keyrings/kubernetes-apt-keyring.gpg] $PACKAGE_REPOSITORY /" \
-    >/etc/apt/sources.list.d/kubernetes.list
+# Docker's "Install Docker Engine on Debian".
+install_containerd_io() {
   curl -fsSL "$CONTAINERD_KEY_URL" -o /etc/apt/keyrings/docker.asc
   cat >/etc/apt/sources.list.d/docker.sources <<SOURCES
 Types: deb
@@ -26,7 +20,37 @@ Architectures: $(dpkg --print-architecture)
 Signed-By: /etc/apt/keyrings/docker.asc
 SOURCES
   apt-get update -q >/dev/null
-  apt-get install -q -y containerd.io kubelet kubeadm kubectl >/dev/null
+  apt-get install -q -y containerd.io >/dev/null
+}
+
+install_distribution() {
+  apt-get install -q -y --no-install-recommends containerd >/dev/null
+}
+
+# containerd's "Getting started". The binaries come out of the lab's packages.
+install_tarball() {
+  cd "$(mktemp -d)"
+  apt-get download -q runc >/dev/null
+  curl -fsS "$TARBALL_PACKAGE" -o containerd.deb
+  for package in ./*.deb; do dpkg-deb --extract "$package" .; done
+  install usr/bin/containerd* usr/bin/ctr /usr/local/bin
+  install usr/sbin/runc /usr/local/sbin
+  mkdir -p /usr/local/lib/systemd/system /etc/containerd
+  sed 's|/usr/bin|/usr/local/bin|' usr/lib/systemd/system/containerd.service >/usr/local/lib/systemd/system/containerd.service
+  systemctl enable --quiet containerd
+}
+
+# The pages "Installing kubeadm" and "Container Runtimes".
+prepare() {  # the source of containerd, its data directory
+  apt-get update -q >/dev/null
+  apt-get install -q -y ca-certificates curl gpg >/dev/null
+  mkdir -p -m 755 /etc/apt/keyrings
+  curl -fsSL "$PACKAGE_KEY_URL" | gpg --dearmor -o /etc/apt/keyrings/kubernetes-apt-keyring.gpg
+  echo "deb [signed-by=/etc/apt/keyrings/kubernetes-apt-keyring.gpg] $PACKAGE_REPOSITORY /" \
+    >/etc/apt/sources.list.d/kubernetes.list
+  "install_${1:-containerd_io}"
+  apt-get update -q >/dev/null
+  apt-get install -q -y kubelet kubeadm kubectl >/dev/null
   apt-mark hold kubelet kubeadm kubectl >/dev/null
   printf 'overlay\nbr_netfilter\n' >/etc/modules-load.d/k8s.conf
   printf 'net.ipv4.ip_forward = 1\n' >/etc/sysctl.d/k8s.conf
@@ -34,8 +58,9 @@ SOURCES
   swapoff -a || true
   containerd config default | sed -e 's/SystemdCgroup = false/SystemdCgroup = true/' \
     -e "s/restrict_oom_score_adj = .*/restrict_oom_score_adj = $RESTRICT_OOM_SCORE_ADJ/" \
-    -e "s|config_path = ''|config_path = '/etc/containerd/certs.d'|" \
-    -e "s|sandbox = .*|sandbox = '$SANDBOX_IMAGE'|" >/etc/containerd/config.toml
+    -e "s|^root = .*|root = '${2:-/var/lib/containerd}'|" \
+    -e "s|config_path = ['\"]\{2\}|config_path = '/etc/containerd/certs.d'|" \
+    -e "s|\(sandbox\(_image\)\?\) = .*|\1 = '$SANDBOX_IMAGE'|" >/etc/containerd/config.toml
   for registry in $MIRRORED; do
     mkdir -p "/etc/containerd/certs.d/$registry"
     printf '[host."%s"]\n' "$MIRROR" >"/etc/containerd/certs.d/$registry/hosts.toml"
@@ -52,7 +77,7 @@ init() {
     echo "$1" >/root/kubeadm-config.yaml
     set -- --config=/root/kubeadm-config.yaml
   else
-    set -- --pod-network-cidr="$POD_SUBNET" --patches=/root/patches
+    set -- --pod-network-cidr="$POD_SUBNET" --patches=/root/patches --kubernetes-version="$(kubeadm version -o short)" ${HA:-}
   fi
   kubeadm init "$@" --ignore-preflight-errors="$IGNORED"
   [ $# -eq 1 ] || kubeadm certs renew all >/dev/null # as administrators do once a year
@@ -65,6 +90,18 @@ init() {
 
 join() {
   $1 --ignore-preflight-errors="$IGNORED" --patches=/root/patches
+}
+
+# The page "Creating Highly Available Clusters with kubeadm" leaves the load balancer to the reader.
+load_balancer() {  # the addresses of the control planes
+  apt-get update -q >/dev/null
+  apt-get install -q -y --no-install-recommends haproxy >/dev/null
+  {
+    printf '%s\n' 'listen api' 'bind :6443' 'mode tcp' 'timeout connect 2s' 'timeout client 1h' 'timeout server 1h' \
+      'retries 3' 'option redispatch 1' 'option httpchk GET /readyz' 'timeout check 5s'
+    for address; do echo "server $address $address:6443 check check-ssl verify none inter 1s fall 2"; done
+  } >/etc/haproxy/haproxy.cfg
+  systemctl restart haproxy
 }
 
 # The page "Set up a High Availability etcd Cluster with kubeadm": a kubelet without a cluster runs etcd as a static pod.

@@ -55,7 +55,9 @@ def test_the_packages_get_the_settings(tmp_path):
     assert machine.disk.read(paths.KUBELET_FLAGS) == 'KUBELET_KUBEADM_ARGS="--node-ip=10.0.0.4 --v=2"\n'
     assert machine.disk.names(layout.BINARIES) == ["containerd-shim-runc-v2", "runc"]
     assert state(tmp_path)["usr/local/bin/runc"] == "/usr/sbin/runc"
-    assert machine.disk.read(layout.ARCHIVE + layout.KUBELET_CONFIG) == node_texts("w1")[layout.KUBELET_CONFIG]
+    assert (
+        machine.disk.read("/var/backups/kubespray" + layout.KUBELET_CONFIG) == node_texts("w1")[layout.KUBELET_CONFIG]
+    )
 
 
 @pytest.mark.parametrize(("failures", "code", "step"), [(1, "E2970", ""), (2, "E2971", "node")])

@@ -214,7 +214,7 @@ def refused(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFac
     site = Site(tmp_path_factory.mktemp("refused"))
     site.playbook = request.param
     site.write("inventory.ini", INVENTORY.replace("[kube_node]", "[kube_nodes]"))
-    stored = "".join(f"{name}: kubernetes\n" for name in CONFIRMATIONS)
+    stored = "".join(f"{name}: kubernetes\n" for name in CONFIRMATIONS) + "adopt_inventory: true\n"
     site.write("group_vars/all/cluster.yml", f'kube_version: "1.37.1"\nkube_pod_subnet: 10.96.0.0/11\n{stored}')
     assert site.run() == 2
     return site
@@ -222,7 +222,7 @@ def refused(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFac
 
 def test_every_playbook_refuses_a_wrong_inventory_first(refused: Site) -> None:
     """A misspelt group stops all of them, a wrong setting only those that apply or list settings."""
-    letter = "E" if refused.playbook.stem in ("cluster", "upgrade", "bundle", "downloads") else "W"
+    letter = "E" if refused.playbook.stem in ("adopt", "cluster", "upgrade", "bundle", "downloads") else "W"
     codes = [line.split()[0] for line in refused.lines if line.split()[1] not in CONFIRMATIONS]
     assert codes == ["E0116", f"{letter}0303"]
     assert not refused.trace.exists()

@@ -144,5 +144,5 @@ def test_the_warning_says_if_the_version_is_not_running_yet(make, is_future):
 
 def test_the_intermediate_image_is_listed_only_where_it_is_used():
     assert images.upgrade_images(world().inventory) == ["registry.k8s.io/etcd:3.6.11-0"]
-    for made in (external_etcd(), *(world().set("kube_version", one) for one in ("1.34.2", "1.36.3", "1.38.0"))):
+    for made in (external_etcd(), *(world().set("kube_version", one) for one in ("1.33.4", "1.36.3", "1.38.0"))):
         assert images.upgrade_images(made.inventory) == []

@@ -246,7 +246,7 @@ def deployed(made: World | None = None, version: str = "1.37.1", etcd: str = "3.
         facts["kubeadm"].update(state="complete", role=role, ca_sha256=CA, node_name=inventory.node_name(host))
         facts["versions"] = {"kubeadm": version, "kubelet": version, "containerd": "2.3.7"}
         facts["ports"] = {"10250": {"process": "kubelet", "pid": 1, "unit": "kubelet.service"}}
-        facts["theirs"] = {"managed": True, "networks": ["10-flannel.conflist"]}
+        facts["theirs"] = {"managed": True, "containerd_managed": True, "networks": ["10-flannel.conflist"]}
         facts["configuration"] = running(written, role, facts["addresses"][0]["address"])
         facts["configuration"]["servers"] = {"admin.conf" if role == "control_plane" else "kubelet.conf": server}
         facts["addresses"].append({"interface": "cni0", "address": "10.244.1.1", "prefix": 24, "mtu": 1450})

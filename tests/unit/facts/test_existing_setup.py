@@ -61,6 +61,8 @@ virtual_server 10.0.0.100 443 {
 def test_nothing_is_found_on_a_new_host(tmp_path: Path) -> None:
     empty = {"managed": False, "distribution": "", "networks": [], "haproxy": {}, "keepalived": {}, "containerd": []}
     empty |= {"network_managers": [], "cloud_init_names": [], "containerd_directories": {}}
+    empty |= {f"containerd_{name}": False for name in ("managed", "repository", "swapping")}
+    empty |= {"containerd_snapshotter": "", "containerd_cgroupfs": True}
     assert to_json(existing_setup.read(Host(tmp_path).disk)) == {**empty, "containerd_edits": {}}
 
 

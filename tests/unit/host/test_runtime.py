@@ -72,5 +72,6 @@ def test_the_socket_of_containerd_is_only_a_default() -> None:
     assert files_with(r"containerd\.sock|CONTAINERD\.(socket|cri_socket|crictl)") == {
         *("_host/runtime.py", "roles/decisions/vars/main.yml", "roles/container_runtime/defaults/main.yml"),
         *("_host/options.py", "plugins/modules/container_images.py", "_kubeadm/documents.py"),
+        *("_adoption/survey.py", "_adoption/containerd.py"),  # the kubelet's default; only containerd is handed over
         *("plugins/modules/host_bundle.py", "plugins/modules/host_reset.py"),  # bundles support no other runtime
     }

@@ -4,6 +4,7 @@
 
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils._adoption import layout
+from ansible_collections.quorum.kubernetes.plugins.module_utils._facts.model import ExistingSetup
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._kubespray import report
 from ansible_collections.quorum.kubernetes.tests.unit.adoption.hosts import (
     ADDRESSES,
@@ -28,11 +29,11 @@ def test_a_run_resumes_during_the_change_of_etcd():
 
 
 def test_there_is_work_until_the_last_host_is_cleaned():
-    done = changed(cluster(), *ADDRESSES, pending=[])
+    done = changed(cluster(), *ADDRESSES, pending=[], setup=ExistingSetup(managed=True))
     assert not done.has_work
     last = changed(done, "w2", begun=True)
     assert last.has_work
-    assert [name for name, hosts in last.groups().items() if hosts] == ["hosts"]
+    assert [name for name, hosts in last.groups().items() if hosts] == ["hosts", "second_backup"]
 
 
 @pytest.mark.parametrize(("address", "is_widened"), [("192.0.2.1", True), ("127.0.0.1", False), ("0.0.0.0", False)])

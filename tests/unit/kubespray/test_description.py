@@ -85,7 +85,7 @@ def test_each_kubelet_gets_exactly_its_settings(fields):
     assert "address" not in found.variables["kube_kubelet_config"]
     for name, host in base.hosts.items():
         merged = merge(found.variables["kube_kubelet_config"], found.host_variables[name]["kube_node_kubelet_config"])
-        assert merged == node_settings.kubelet(host, base.api.stored.cluster["networking"])
+        assert merged == node_settings.kubelet(host, base.api.stored.cluster["networking"], base.version)
         assert (merged["address"], merged["clusterDNS"]) == (ADDRESSES[name], ["169.254.25.10"])
         assert ("evictionHard" in merged) == (merged.get("mergeDefaultEvictionSettings") is False)
 

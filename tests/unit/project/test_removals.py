@@ -58,6 +58,11 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
         "plugin_utils/_bundle/workspace.py Workspace.move: shutil.move",
         "plugin_utils/_bundle/writer.py pack: unlink",
     ),
+    "The pods of a drained node, the fixed paths of its old containerd after they were saved, and that record.": (
+        "module_utils/_adoption/containerd.py Swap._discard: clear",
+        "module_utils/_adoption/containerd.py Swap._replace: remove",
+        "module_utils/_adoption/containerd.py Swap._stop: remove",
+    ),
     "Fixed paths of kubespray on a host that is being adopted, after a backup; and a new inventory's own files.": (
         "module_utils/_adoption/leftovers.py remove: clear, empty, os.chown, remove",
         "module_utils/_adoption/member.py to_service: remove",

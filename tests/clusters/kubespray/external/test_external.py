@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""kubespray's etcd on a host of its own becomes this collection's external etcd."""
+"""The short form for the other etcd deployments: on a host of its own, or as kubeadm's static pod."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from tests.support.kubespray.site import KubespraySite
 
 
 def test_the_cluster_is_adopted(site: KubespraySite, figure: Figure) -> None:
-    figure(f"adoption with external etcd took {site.succeed('adopt.yml').seconds:.0f} s")
+    figure(f"adoption took {site.succeed('adopt.yml').seconds:.0f} s")
     assert site.versions() == site.expected_versions()
     site.assert_secrets_are_encrypted()
 

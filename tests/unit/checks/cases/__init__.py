@@ -55,6 +55,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.cases import (
     restore,
     rotation,
     running_nodes,
+    runtime_ownership,
     secrets,
     security,
     sources,
@@ -134,6 +135,7 @@ FILES = (
     encryption,
     security,
     running_nodes,
+    runtime_ownership,
     unapplied,
     stacked_etcd,
 )

@@ -51,7 +51,7 @@ WRONG = [
         "E0816",
         value("kube_kubelet_extra_args", args("pod-infra-container-image")),
         "kube_kubelet_extra_args",
-        "does not exist in this version",
+        "was removed in Kubernetes 1.35",
     ),
     Case(
         "E0816",

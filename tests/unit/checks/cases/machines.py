@@ -18,7 +18,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import (
     repaired,
     value,
 )
-from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import external_etcd, upgrading
+from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import external_etcd
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import NOW, World, behind_a_vip, deployed, world
 
 WRONG = [
@@ -32,7 +32,6 @@ WRONG = [
     Case("W0216", fact("w2", "hostname", "w1"), "w1 and w2", "both have the host name 'w1'", fix=repaired),
     Case("W0217", fact("w2", "machine_id", "id-of-w1"), "w1 and w2", "both have the machine ID", fix=repaired),
     Case("W0217", fact("w2", "machine_id", "id-of-w1"), "w1 and w2", "/var/lib/dbus/machine-id", fix=repaired),
-    Case("E0512", fact("w1", "versions", "containerd", "1.7.28"), "w1 containerd", "is too old", upgrading),
     Case(
         "E0604",
         both(

@@ -13,6 +13,13 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import extern
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, world
 
 WRONG = [
+    Case(
+        "E0533",
+        lambda made: made.set("kube_version", "1.31.4").set("kube_hardening", "cis").on(date(2025, 1, 1)),
+        "kube_hardening",
+        "1.32",
+        fix=value("kube_version", "1.35.4"),
+    ),
     Case("E0502", value("kube_version", "1.x"), "kube_version", "'1.x'"),
     Case("E0502", value("kube_version", "1.37"), "kube_version", "X.Y.Z"),
     Case("E0502", value("kube_version", 1.37), "kube_version", "X.Y.Z"),

@@ -170,7 +170,10 @@ WRONG = [
     ),
     Case(
         "E1050",
-        fact("w1", "theirs", "containerd", ["runtimes.nvidia", "mirrors.docker.io"]),
+        both(
+            fact("w1", "theirs", "containerd", ["runtimes.nvidia", "mirrors.docker.io"]),
+            fact("w1", "packages", {"containerd.io": {"version": "2.3.7-1", "status": "ii"}}),
+        ),
         "w1 kube_containerd_config",
         "would remove: runtimes.nvidia, mirrors.docker.io",
         by_hand,
@@ -217,14 +220,6 @@ WRONG = [
         "kube_network_plugin",
         "installed with the namespace kube-system",
         by_hand,
-    ),
-    Case(
-        "E1054",
-        fact("w1", "packages", {"containerd": {"version": "1.6.20~ds1-1+deb12u1", "status": "ii"}}),
-        "w1 containerd",
-        "1.6.20 is the package from debian",
-        by_hand,
-        fix=fact("w1", "packages", {}),
     ),
     Case(
         "W1057",

@@ -98,7 +98,7 @@ WRONG = [
     ),
     Case(
         "W0509",
-        etcd_runs("3.5.24"),
+        lambda made: made.facts["cp1"]["cluster"]["etcd"]["members"][0].update(version="3.5.24"),  # the others have 3.6
         "etcd member cp1",
         "first upgrade to 3.5.32 or later",
         lambda: upgrading("1.36.7"),
