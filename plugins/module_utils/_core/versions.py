@@ -220,7 +220,8 @@ def containerd_accepted(kubernetes: Version, containerd: Version) -> bool:
 
 def containerd_route(current: Version, target: Version) -> list[str]:
     """The release lines between two versions. Upstream supports steps to the next minor and to the next LTS release."""
-    lines, step = [], current._replace(patch=0)
+    lines: list[str] = []
+    step = current._replace(patch=0)
     while True:
         next_lts = dict(zip(CONTAINERD_LTS, CONTAINERD_LTS[1:])).get(step)
         next_minor = Version(2, 0, 0) if step.line == "1.7" else step._replace(minor=step.minor + 1)
