@@ -172,7 +172,7 @@ def _finished_or_refused(operation: Operation, reference: Run, run: Run) -> Iter
     if run.case in ("tags=plan", "tags=inventory", "tags=list"):  # these ask for a report instead
         if run.changes:
             yield f"change in a preview: {run.changes[0]}"
-    elif run.status in (0, 4) and not is_done:
+    elif run.status in (0, 4) and not (is_done or _postpones_cluster_settings(operation, run)):
         yield f"status {run.status} although not done: no {operation.goal}"
     elif run.status == 0 and skipped and operation.playbook not in _ON_NAMED_HOSTS:
         yield f"status 0 without a host: {', '.join(sorted(skipped))}"
@@ -182,3 +182,8 @@ def _finished_or_refused(operation: Operation, reference: Run, run: Run) -> Iter
         yield "fails without a fault"
     elif run.status == 2 and run.changes and all(call.step < run.changes[0].step for call in run.faults):
         yield f"refused after a change: {run.changes[0]}"
+
+
+def _postpones_cluster_settings(operation: Operation, run: Run) -> bool:
+    """With --limit on workers, cluster.yml applies their own settings, and warns that the cluster's must wait."""
+    return operation.goal == "kubeadm_config" and run.case == "limit=w1" and "W1016" in run.output
