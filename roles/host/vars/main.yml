@@ -1,7 +1,7 @@
 ---
-__host_keeps_runtime: "{{ quorum_host.rollout.keeps_runtime | default(false) or __container_runtime_is_unmanaged }}"
+__host_keeps_runtime: "{{ quorum_host.rollout.keeps_runtime | default(false) or quorum_host.unmanaged_runtime | default(false) }}"
 __host_runtime_settings: >-
-  {{ [__container_runtime_client_settings] if __container_runtime_is_unmanaged
+  {{ [__container_runtime_client_settings] if quorum_host.unmanaged_runtime | default(false)
      else [] if __host_keeps_runtime else [__container_runtime_settings] }}
 __host_probes: "{{ quorum_host.rollout.probes | default({}) }}"
 __host_step:

@@ -23,16 +23,13 @@ __kube_packages_node_repositories: >-
        'key_url': kube_packages_containerd_key_url | replace('{os}', __kube_packages_os_id),
        'key_fingerprint': [kube_packages_containerd_key_fingerprint] | flatten | join(',')}] }}
 
-# The package and the repository of containerd, if the node has an unmanaged runtime.
-__kube_packages_omitted: "{{ ['containerd.io', 'containerd'] if quorum_host.unmanaged_runtime | default(false) else [] }}"
-__kube_packages_held: >-
-  {{ ['containerd.io', 'kubeadm', 'kubelet', 'kubectl', 'kubernetes-cni', 'cri-tools'] | reject('in', __kube_packages_omitted) }}
+__kube_packages_held: [containerd.io, kubeadm, kubelet, kubectl, kubernetes-cni, cri-tools]
 __kube_packages_node_packages: >-
   {{ [{'name': 'containerd.io', 'version': kube_packages_containerd_version},
       {'name': 'kubeadm', 'version': __kube_packages_version ~ '-*'},
       {'name': 'kubelet', 'version': __kube_packages_version ~ '-*'},
       {'name': 'kubectl', 'version': __kube_packages_version ~ '-*'}]
-     | rejectattr('name', 'in', __kube_packages_omitted)
+     | rejectattr('name', 'in', ['containerd.io'] if quorum_host.unmanaged_runtime | default(false) else [])
      | map('combine', {'allow_downgrade': kube_packages_allow_downgrade | bool}) | list
      + [{'name': 'kubernetes-cni'}, {'name': 'cri-tools'}] }}
 __kube_packages_distribution: >-
@@ -42,11 +39,12 @@ __kube_packages_distribution: >-
 __kube_packages_selected: "{{ kube_packages_only or __kube_packages_held }}"
 # Check mode does not transfer a bundle, so the host would try to download the repositories' keys.
 __kube_packages_desired: >-
+  {% set omitted = ['containerd.io', 'containerd'] if quorum_host.unmanaged_runtime | default(false) else [] -%}
   {{ {'repositories': [] if ansible_check_mode and __host_bundle.changes | default([])
-                      else __kube_packages_node_repositories | rejectattr('name', 'in', __kube_packages_omitted) | list,
+                      else __kube_packages_node_repositories | rejectattr('name', 'in', omitted) | list,
       'packages': __kube_packages_node_packages | selectattr('name', 'in', __kube_packages_selected) | list + __kube_packages_distribution,
       'fetch': __kube_packages_node_packages | rejectattr('name', 'in', __kube_packages_selected) if kube_packages_fetch | bool else [],
-      'hold': __kube_packages_held}
+      'hold': __kube_packages_held | reject('in', omitted) | list}
      if kube_packages_node | bool else {'packages': __kube_packages_distribution} }}
 __kube_packages_timeouts:
   lock_timeout: "{{ kube_packages_lock_timeout }}"

@@ -33,7 +33,7 @@
       name: "{{ inventory_hostname }}"
       node: "{{ quorum_host.node_name if quorum_host.is_node else '' }}"
       roles: "{{ quorum_host.roles }}"
-      pending: "{{ __patch_found.pending | combine({'updates': __patch_found.pending.updates + __patch_swap}) }}"
+      pending: "{{ __patch_found.pending | combine({'updates': __patch_swap}, list_merge='append') }}"
 
 - name: Plan | Order the hosts and preview their drains
   quorum.kubernetes.kube_patch_plan:

@@ -112,7 +112,8 @@ def test_a_bundle_that_is_replaced_after_preflight_is_not_transferred(path):
     rebuild(path)
     action = object.__new__(host_bundle.ActionModule)
     action._task = SimpleNamespace(args={"needs": needs})
-    assert action.perform({})["code"] == "E2463"
+    with pytest.raises(QuorumError, match="E2463"):
+        action.perform({})
     assert "offer" not in action._task.args
 
 

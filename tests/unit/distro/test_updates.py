@@ -33,4 +33,4 @@ def test_a_downgrade_or_a_missing_version_is_refused(pattern: str) -> None:
 
 
 def test_the_held_packages_are_those_of_the_role() -> None:
-    assert str(list(updates.HELD)) in load(ROOT / "roles/kube_packages/vars/main.yml")["__kube_packages_held"]
+    assert list(updates.HELD) == load(ROOT / "roles/kube_packages/vars/main.yml")["__kube_packages_held"]

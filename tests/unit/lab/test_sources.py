@@ -10,7 +10,7 @@ from fnmatch import fnmatchcase
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.variables import default_of
 
-from lab import addons, sources
+from lab import addons, prebuilt, sources
 from lab.build import parse_go_version
 from lab.errors import LabError
 from lab.sources import RELEASES, Component, release_of
@@ -21,7 +21,7 @@ COMPONENTS = [
         component
         for release in RELEASES.values()
         for component in sources.components(release)
-        if component.packages != (".",)
+        if component.packages != (".",) and component.version not in prebuilt.PACKAGES
     ),
     *(
         sources.etcd(replace(RELEASE, etcd=version))
