@@ -39,7 +39,7 @@
 
 - name: Store the plan for all roles
   ansible.builtin.set_fact:  # noqa: var-naming[no-role-prefix] - all roles share it
-    quorum_plan: "{{ __preflight_plan.plan | mandatory(__preflight_skipped) }}"
+    quorum_plan: "{{ __preflight_plan.plan | mandatory(__preflight_no_plan) }}"
   run_once: true
 
 # add_host is faster than group_by, which would run once for each host. quorum_host holds the host's part of the plan,
@@ -48,7 +48,7 @@
   ansible.builtin.add_host:
     name: "{{ item }}"
     groups: >-
-      {{ ['quorum_unreachable'] if item in quorum_plan.unreachable | mandatory(__preflight_skipped) else quorum_plan.hosts[item].groups }}
+      {{ ['quorum_unreachable'] if item in quorum_plan.unreachable | mandatory(__preflight_no_plan) else quorum_plan.hosts[item].groups }}
     quorum_host: "{{ quorum_plan.hosts[item] }}"
   loop: "{{ ansible_play_hosts }}"
   changed_when: false

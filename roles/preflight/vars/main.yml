@@ -25,4 +25,4 @@ __preflight_control_planes: "{{ quorum_plan.hosts | dict2items | selectattr('val
 # A host that the current plan skips may still be in the groups of an earlier plan.
 __preflight_tolerated: "{{ __preflight_skipped | default(quorum_plan.unreachable) | default([]) }}"
 __preflight_unreachable: "{{ ansible_play_hosts_all | difference(ansible_play_hosts + __preflight_tolerated) | sort }}"
-__preflight_skipped: "E0923 --start-at-task has skipped the preflight checks. Fix: run the whole playbook"
+__preflight_no_plan: "E0923 --start-at-task has skipped the preflight checks. Fix: run the whole playbook"

@@ -48,7 +48,7 @@ CALL = {"quorum.kubernetes.kube_drain": {"node": "{{ inventory_hostname }}"}}
 @pytest.fixture(scope="module")
 def collection(tmp_path_factory):
     root = tmp_path_factory.mktemp("collections") / "ansible_collections/quorum/kubernetes"
-    for name in ("plugins", "meta"):
+    for name in ("plugins", "meta", "roles"):
         shutil.copytree(ROOT / name, root / name)
     (root / "playbooks").mkdir()
     (root / "plugins/modules/kube_drain.py").write_text(MODULE)
@@ -115,6 +115,13 @@ def test_a_lost_delegate_is_named(run):
 def test_a_users_play_keeps_the_error_handling_of_ansible(run, tmp_path):
     status, output, marks = run({"hosts": "a,lost", "tasks": [mark("first"), mark("second")]}, directory=tmp_path)
     assert (status, marks) == (4, {"a first", "a second"}), output
+
+
+@pytest.mark.parametrize(("hosts", "is_refused"), [("a,b", False), ("a,lost", True)])
+def test_the_check_in_copies_of_older_playbooks_still_works(run, tmp_path, hosts, is_refused):
+    check = {"import_role": {"name": "quorum.kubernetes.preflight", "tasks_from": "together"}}
+    _status, output, marks = run({"hosts": hosts, "tasks": [mark("first"), check, mark("second")]}, directory=tmp_path)
+    assert ("E2124 lost " in output, "a second" not in marks) == (is_refused, is_refused), output
 
 
 def test_the_deadline_counts_progress(run, tmp_path):
