@@ -60,7 +60,6 @@ route:
   type: str
 """
 
-from ansible.module_utils.basic import AnsibleModule
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 
 from ..module_utils._adoption.containerd import Swap
@@ -72,6 +71,7 @@ from ..module_utils._core.module import Result, finish
 from ..module_utils._core.runner import SubprocessRunner
 from ..module_utils._distro.package_manager import TRANSACTION_TIMEOUT
 from ..module_utils._host import options
+from ..module_utils._host_setup.setup import RedactingModule
 
 
 def run(swap: Swap, step: str, command: LongCommand, check_mode: bool) -> Result:
@@ -87,7 +87,7 @@ def run(swap: Swap, step: str, command: LongCommand, check_mode: bool) -> Result
 
 
 def main() -> None:
-    module = AnsibleModule(
+    module = RedactingModule(
         argument_spec={
             "step": {"type": "str", "choices": ["prepare", "apply"], "required": True},
             "version": {"type": "str", "required": True},

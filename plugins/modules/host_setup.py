@@ -149,27 +149,18 @@ rollout:
 
 import contextlib
 
-from ansible.module_utils.basic import AnsibleModule
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 
 from ..module_utils._core.errors import QuorumError
 from ..module_utils._core.long_command import LongCommand
 from ..module_utils._core.module import Json, Result, finish
 from ..module_utils._core.runner import Runner, SubprocessRunner
-from ..module_utils._host import files, options
+from ..module_utils._host import options
 from ..module_utils._host.kernel import KernelView
-from ..module_utils._host_setup.setup import Setup, Steps
+from ..module_utils._host_setup.setup import RedactingModule, Setup, Steps
 from ..module_utils._runtime.registry_access import Access
 
 PREVIOUS_RUN_TIMEOUT = 900
-
-
-class Module(AnsibleModule):  # type: ignore[misc]  # Ansible ships no types
-    """An AnsibleModule that redacts its syslog messages, because Ansible's own masking misses a token in a URL."""
-
-    def log(self, msg: str, log_args: object = None) -> None:
-        """Log the redacted message. Drop `log_args`, which holds the same values unredacted."""
-        super().log(files.redact(msg))
 
 
 def set_up(params: Json, check_mode: bool, runner: Runner, kernel: KernelView, command: LongCommand) -> Result:
@@ -204,7 +195,7 @@ def set_up(params: Json, check_mode: bool, runner: Runner, kernel: KernelView, c
 def main() -> None:
     url = {"type": "str", "default": "", "no_log": True}  # a proxy URL may contain a password
     proxy = {"http_proxy": url, "https_proxy": url, "no_proxy": {"type": "str", "default": ""}}
-    module = Module(
+    module = RedactingModule(
         argument_spec={
             "packages": {"type": "dict", "default": {}},
             "configurations": options.DICT_LIST,

@@ -12,12 +12,15 @@ from dataclasses import replace
 from functools import partial
 from typing import TypedDict
 
+from ansible.module_utils.basic import AnsibleModule
+
 from .._core.errors import QuorumError
 from .._core.runner import Runner
 from .._distro import package_backends
 from .._distro.package_manager import Package, PackageManager, install, missing
 from .._host import files
 from .._host.configuration import HostConfig, configure
+from .._host.files import redact
 from .._host.kernel import KernelView
 from .._host.options import BackendOptions, ConfigurationOptions, ImageOptions, PackageOptions
 from .._host.runtime import CONTAINERD
@@ -211,3 +214,11 @@ class Setup:
         # The installed containerd may reject a configuration that is meant for the version to be installed.
         validates = not (check_mode and self._to_install)
         return HostConfig(self._runner, self._kernel, check_mode, validates, haproxy.around_reload)
+
+
+class RedactingModule(AnsibleModule):  # type: ignore[misc]  # Ansible ships no types
+    """Redacts its syslog messages, because Ansible's own masking misses a token in a URL."""
+
+    def log(self, msg: str, log_args: object = None) -> None:
+        """Log the redacted message. Drop `log_args`, which holds the same values unredacted."""
+        super().log(redact(msg))

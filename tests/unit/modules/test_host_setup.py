@@ -14,7 +14,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils._core.long_comma
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
 from ansible_collections.quorum.kubernetes.plugins.module_utils._distro import apt_manager
 from ansible_collections.quorum.kubernetes.plugins.module_utils._host.kernel import KernelView
-from ansible_collections.quorum.kubernetes.plugins.modules import host_setup
+from ansible_collections.quorum.kubernetes.plugins.modules import containerd_swap, host_setup
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
 from ansible_collections.quorum.kubernetes.tests.unit.host.test_configuration import GROUP, OWNER
 
@@ -115,6 +115,16 @@ def test_syslog_has_no_proxy_credentials(url, tmp_path, monkeypatch):
     with patch_module_args(overrides), pytest.raises(SystemExit):
         host_setup.main()
     assert str(tmp_path) in logged[0]
+    assert "hunter" not in logged[0]
+
+
+def test_syslog_has_no_token_from_the_setup_of_a_containerd_swap(monkeypatch):
+    logged = []
+    monkeypatch.setattr(syslog, "syslog", lambda _level, line: logged.append(line))
+    setup = {"unknown": ["https://hunter2@mirror.example"] * 2}  # is logged, and then refused
+    with patch_module_args({"step": "prepare", "version": "2.3.*", "setup": setup}), pytest.raises(SystemExit):
+        containerd_swap.main()
+    assert "mirror.example" in logged[0]
     assert "hunter" not in logged[0]
 
 
