@@ -187,7 +187,7 @@ class Steps:
     def store(self) -> list[str]:
         cluster = {**self._desired.cluster, kubeconfigs.ENDPOINT: self._params["endpoint"]}
         desired, tag = replace(self._desired, cluster=cluster), self._params["etcd_image_tag"]
-        control_plane.store(self._machine, member.pinned(desired, tag) if tag else desired)
+        control_plane.store(self._machine, drift.with_etcd_tag(desired, tag) if tag else desired)
         return ["store kubeadm's configuration"]
 
     def release(self) -> list[str]:

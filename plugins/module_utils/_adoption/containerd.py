@@ -19,6 +19,7 @@ from .._core import paths, versions
 from .._core.errors import QuorumError
 from .._distro import package_backends, system
 from .._distro.package_manager import Package, install
+from .._etcd.membership import prepare_pod_stop
 from .._host import tcp
 from .._host.configuration import HostConfig, configure
 from .._host.kernel import KernelView
@@ -28,7 +29,7 @@ from .._host_setup import checkpoint, probes, rollout, runtime_handlers
 from .._host_setup.setup import Steps
 from .._kubeadm import drift, pod_manifest
 from .._runtime import images, sandboxes
-from . import layout, member
+from . import layout
 from .machine import Machine
 from .transaction import Transaction, write
 
@@ -79,10 +80,11 @@ class Swap:
     def prepare(self) -> str:
         """Check that the old packages can be removed, and download the new ones. Return the route as text."""
         self._uninstall(self._conflicts(), dry_run=True)
-        patterns = route(self._version(), self._pattern)
+        current = self._version()
+        patterns = route(current, self._pattern)
         for pattern in patterns:
             install(self.packages, self._options(pattern, only_fetch=True), self._proxy)
-        return f"containerd {self._version()} -> {CONTAINERD.package} {' -> '.join(patterns)}"
+        return f"containerd {current} -> {CONTAINERD.package} {' -> '.join(patterns)}"
 
     def apply(self) -> None:
         """Swap, and verify that every probe that passed before passes again. Otherwise roll back."""
@@ -146,9 +148,10 @@ class Swap:
 
     def _protect_quorum(self) -> None:
         """A member that is down already can be stopped at any time."""
-        urls = pod_manifest.flags(self._disk.read(paths.manifest(drift.ETCD))).get("advertise-client-urls")
+        flags = pod_manifest.flags(self._disk.read(paths.manifest(drift.ETCD)))
+        urls = flags.get("advertise-client-urls")
         if urls and not tcp.connect((url := urlsplit(urls.split(",")[0])).hostname or "", url.port or 0, 5):
-            member.prepare_pod_stop(self._machine)
+            prepare_pod_stop(flags, self._machine.timeout)
 
     def _stop(self) -> None:
         """The API server finishes its requests while etcd still runs. containerd may be down already."""

@@ -9,7 +9,6 @@ from __future__ import annotations
 
 import contextlib
 import os
-from dataclasses import replace
 
 from .._core import paths
 from .._core.disk import Disk
@@ -18,9 +17,8 @@ from .._core.waiter import wait_until
 from .._etcd import data_guard
 from .._etcd.client import Credentials, HttpGateway
 from .._etcd.members import ClusterView, disagreements
-from .._etcd.membership import Membership
+from .._etcd.membership import Membership, prepare_pod_stop
 from .._kubeadm import drift, pod_manifest
-from .._kubeadm.documents import merge
 from . import layout
 from .machine import Machine
 from .transaction import original, write
@@ -60,14 +58,6 @@ class Member:
         return len(self._cluster.follow(self._peer_url).view.members)
 
 
-def prepare_pod_stop(machine: Machine) -> None:
-    """Wait until etcd can do without this host's static pod, and move the leadership away."""
-    flags = pod_manifest.flags(machine.disk.read(data_guard.MANIFEST))
-    cluster = Membership(HttpGateway(Credentials()), flags["advertise-client-urls"].split(","), machine.timeout)
-    cluster.wait_until_restart_is_safe(flags["name"])
-    cluster.follow(flags["name"])
-
-
 def copy_authority(disk: Disk, directory: str, with_key: bool) -> None:
     """Copy etcd's CA to where new certificates are issued, so that old and new members trust each other."""
     write(disk, f"{directory}/ca.crt", disk.read(layout.ETCD_CA))
@@ -75,14 +65,10 @@ def copy_authority(disk: Disk, directory: str, with_key: bool) -> None:
         write(disk, f"{directory}/ca.key", disk.read(layout.ETCD_CA_KEY), 0o600)
 
 
-def pinned(desired: drift.Configuration, image_tag: str) -> drift.Configuration:
-    return replace(desired, cluster=merge(desired.cluster, {"etcd": {"local": {"imageTag": image_tag}}}))
-
-
 def regenerate(machine: Machine, desired: drift.Configuration, image_tag: str) -> None:
     """Give a member that kubespray deployed with kubeadm the new paths and image."""
-    prepare_pod_stop(machine)
-    machine.kubeadm.change(drift.ETCD, pinned(desired, image_tag))
+    prepare_pod_stop(pod_manifest.flags(machine.disk.read(data_guard.MANIFEST)), machine.timeout)
+    machine.kubeadm.change(drift.ETCD, drift.with_etcd_tag(desired, image_tag))
 
 
 def to_static_pod(machine: Machine, desired: drift.Configuration, image_tag: str) -> None:
@@ -91,7 +77,7 @@ def to_static_pod(machine: Machine, desired: drift.Configuration, image_tag: str
     for name in _CERTIFICATES:
         machine.kubeadm.run_phase(["certs", name], desired)
     data_guard.protect(disk)
-    manifest = machine.kubeadm.manifest(drift.ETCD, pinned(desired, image_tag))
+    manifest = machine.kubeadm.manifest(drift.ETCD, drift.with_etcd_tag(desired, image_tag))
     is_alone = member.prepare_stop() == 1
     removed = (layout.ETCD_UNIT, layout.ETCD_ENVIRONMENT)
     with machine.changing(layout.ETCD, [*removed, data_guard.MANIFEST], roll_back):

@@ -108,8 +108,8 @@ class HttpGateway:
             parsed = json.loads(response.read())
         if not isinstance(parsed, dict):
             raise unreachable(endpoint, "the response is not a JSON object")
-        if path == STATUS and str(parsed.get("version")).startswith("3.5."):
-            parsed.setdefault("dbSizeQuota", self._quota(endpoint))
+        if path == STATUS and "dbSizeQuota" not in parsed and str(parsed.get("version")).startswith("3.5."):
+            parsed["dbSizeQuota"] = self._quota(endpoint)
         return parsed
 
     def _quota(self, endpoint: str) -> int:

@@ -9,7 +9,7 @@ of its keys: its ID, its name or a peer URL.
 from __future__ import annotations
 
 import time
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import partial
 from typing import Callable, TypeVar
@@ -275,3 +275,11 @@ def _transfer_problems(view: ClusterView, member: Member) -> list[str]:
     if leader is None or leader.member_id == member.member_id:
         return [f"etcd leadership has not moved from {member.label} to another member"]
     return []
+
+
+def prepare_pod_stop(flags: Mapping[str, str], timeout: float) -> None:
+    """Wait until etcd can do without this host's static pod, which has these flags, and move the leadership away."""
+    name, endpoints = flags.get("name", ""), flags.get("advertise-client-urls", "").split(",")
+    membership = Membership(etcd_client.HttpGateway(etcd_client.Credentials()), endpoints, timeout)
+    membership.wait_until_restart_is_safe(name)
+    membership.follow(name)

@@ -19,7 +19,7 @@ def parse(value: object) -> int:
 
 
 def fits(size: int, quota: int) -> bool:
-    """Whether a database leaves space for writes. True for 0, because etcd 3.5 does not report its quota."""
+    """Whether a database leaves space for writes. True for 0, which means that the quota is unknown."""
     return quota <= 0 or 100 * size <= MAX_PERCENT * quota
 
 

@@ -83,7 +83,7 @@ def _headroom(view: ClusterView) -> int:
 
 
 def _quota(status: EndpointStatus) -> int:
-    """etcd 3.5 does not report its quota, so the next multiple of the default is assumed. Negative is unlimited."""
+    """If the quota is unknown, the next multiple of the default is assumed. Negative is unlimited."""
     if status.db_size_quota < 0:
         return 2 * status.db_size + quota.DEFAULT
     return status.db_size_quota or (status.db_size // quota.DEFAULT + 1) * quota.DEFAULT

@@ -39,8 +39,13 @@ _VIRTUAL_IPS = re.compile(r"virtual_ipaddress\s*{([^}]*)}")
 def read(disk: Disk) -> ExistingSetup:
     containerd_config = disk.read(CONTAINERD.config)
     settings = containerd_edits.settings(containerd_config)
+    family = os_family.of_host(disk)
+
+    def is_managed_repository(name: str) -> bool:
+        return HEADER in disk.read(family.repository_file(name)).splitlines()
+
     return ExistingSetup(
-        managed=HEADER in disk.read(os_family.of_host(disk).repository_file("kubernetes")).splitlines(),
+        managed=is_managed_repository("kubernetes"),
         distribution=distribution(disk),
         # The container runtime reads only files with these extensions, and uses the first.
         networks=[name for name in disk.names(CNI_DIRECTORY) if name.endswith((".conf", ".conflist", ".json"))],
@@ -53,7 +58,7 @@ def read(disk: Disk) -> ExistingSetup:
         containerd_directories=directories.to_preserve(disk),
         containerd_snapshotter=str(settings.get(containerd_edits.SNAPSHOTTER, "")),
         containerd_managed=containerd_edits.is_managed(containerd_config),
-        containerd_repository=HEADER in disk.read(os_family.of_host(disk).repository_file("containerd")).splitlines(),
+        containerd_repository=is_managed_repository("containerd"),
         containerd_cgroupfs=settings.get(containerd_edits.SYSTEMD_CGROUP) is not True,
         containerd_swapping=disk.exists(CONTAINERD_SWAP),
     )

@@ -481,3 +481,7 @@ def value_at(data: object, path: Sequence[str]) -> Any:
     for key in path:
         data = data.get(key) if isinstance(data, Mapping) else None
     return data
+
+
+def with_etcd_tag(config: Configuration, tag: str) -> Configuration:
+    return replace(config, cluster=merge(config.cluster, {"etcd": {"local": {"imageTag": tag}}}))

@@ -86,7 +86,7 @@ def with_running_etcd(desired: Configuration, manifest: str) -> Configuration:
     tag = pod_manifest.first_image(manifest).partition("@")[0].rpartition("/")[2].partition(":")[2]
     if not tag or drift.value_at(desired.cluster, ("etcd", "local", "imageTag")):
         return desired
-    return replace(desired, cluster=documents.merge(desired.cluster, {"etcd": {"local": {"imageTag": tag}}}))
+    return drift.with_etcd_tag(desired, tag)
 
 
 class Host:

@@ -19,7 +19,7 @@ from .releases import target, untested
 _CILIUM_TESTED_WITH = {15: "1.29", 16: "1.30", 17: "1.32", 18: "1.33", 19: "1.35", 20: "1.36"}
 # The minor version of the Kubernetes client libraries in each Calico minor version. They also support the next one.
 _CALICO_CLIENT = {32: 35}
-# From Calico's page "System requirements".
+# The newest Kubernetes minor version tested with each Calico minor version. 3.27 and 3.28 are unverified.
 _CALICO_TESTED_WITH = {27: "1.29", 28: "1.30", 29: "1.32"}
 
 

@@ -12,6 +12,7 @@ from ...module_utils._adoption import layout
 from ...module_utils._adoption.survey import ClusterSurvey, Survey
 from ...module_utils._api import collection_version
 from ...module_utils._core import versions
+from ...module_utils._distro import kubespray
 from ...module_utils._facts.model import HostFacts
 from ...module_utils._host.runtime import CONTAINERD, by_socket
 from ...module_utils._kubeadm.drift import EXTERNAL_ETCD, Configuration, value_at
@@ -97,7 +98,7 @@ class Cluster:
     def unmanaged_runtime(self, host: Survey) -> runtime_ownership.Unmanaged | None:
         facts = HostFacts(
             state=COMPLETE,
-            kubespray="managed" if host.is_kubesprays else "",
+            kubespray=kubespray.MANAGED if host.is_kubesprays else "",
             versions={CONTAINERD.name: host.containerd_version},
             package_states=host.packages,
             existing_setup=host.setup,

@@ -5,6 +5,8 @@ from unittest.mock import Mock
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.disk import Disk
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd import client
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd import membership as etcd_membership
 from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm.drift import Configuration
 from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm.journal import Journal
 from ansible_collections.quorum.kubernetes.plugins.modules import kubeadm_etcd_version as module
@@ -26,8 +28,8 @@ def disk(tmp_path):
 @pytest.fixture
 def membership(monkeypatch):
     made = Mock()
-    monkeypatch.setattr(module, "Membership", Mock(return_value=made))
-    monkeypatch.setattr(module, "HttpGateway", Mock())
+    monkeypatch.setattr(etcd_membership, "Membership", Mock(return_value=made))
+    monkeypatch.setattr(client, "HttpGateway", Mock())
     return made
 
 
