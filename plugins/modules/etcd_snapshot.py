@@ -38,7 +38,7 @@ options:
     type: int
     default: 0
   etcdutl:
-    description: Path of etcdutl, version 3.6 or later.
+    description: Path of etcdutl. With version 3.5, only the revision is compared.
     type: path
     default: /usr/local/bin/etcdutl
   api_server_manifest:

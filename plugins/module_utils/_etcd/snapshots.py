@@ -235,7 +235,9 @@ def trial_restore(
         restored, data_hash = etcdutl.status(database), etcdutl.hash(database)
     finally:
         shutil.rmtree(scratch, ignore_errors=True)
-    pairs = [("revision", status.revision, restored.revision), ("number of keys", status.keys, restored.keys)]
+    pairs = [("revision", status.revision, restored.revision)]
+    if status.version or data_hash:  # etcdutl 3.5 also counts the member records, which a restore replaces
+        pairs.append(("number of keys", status.keys, restored.keys))
     if live and data_hash and live.compacted == data_hash.compacted:
         pairs.append(("hash", live.value, data_hash.value))
     for subject, expected, actual in pairs:
