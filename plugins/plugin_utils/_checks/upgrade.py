@@ -110,7 +110,7 @@ def _too_old(context: Context, current: versions.Version, desired: versions.Vers
         problem = f"is older than {versions.SUPPORTED[0]}, the oldest version that upgrade.yml starts from"
         return Finding("E0503", "cluster", str(current), problem, manual_route(current))
     if versions.is_before(str(desired), PHASES_SINCE):
-        problem = "is no upgrade target, because its kubeadm would replace add-ons that other tools manage"
+        problem = "cannot be installed by an upgrade, because its kubeadm would overwrite unmanaged add-ons"
         fix = advise(SetVariable("kube_version", versions.example(PHASES_SINCE)))
         return about(context.inventory, "E0503", "kube_version", problem, fix)
     return None

@@ -53,10 +53,11 @@ def _summary(cluster: Cluster) -> Iterator[str]:
 def _urgent(cluster: Cluster, today: date) -> Iterator[str]:
     days = min((host.days_valid for host in cluster.hosts.values() if host.days_valid is not None), default=None)
     if days is not None and days < _URGENT_DAYS:
-        yield f"A certificate {'has expired' if days < 0 else f'expires in {days} days'}: run renew_certs.yml"
+        when = "has expired" if days < 0 else f"expires in {days} days"
+        yield f"A certificate {when}: run renew_certs.yml with the new inventory"
     line, etcd = cluster.version.rpartition(".")[0], versions.parse(cluster.etcd_version)
     if line in versions.RELEASES and (end := versions.RELEASES[line].end_of_life) < today:
-        yield f"Kubernetes {line} has had no security fixes since {end}: run upgrade.yml"
+        yield f"Kubernetes {line} reached end of life on {end}: after the adoption, run upgrade.yml"
     if etcd and etcd < versions.ETCD_SECURITY_FLOORS.get(etcd.line, etcd):
         yield f"etcd {etcd} has vulnerabilities that {versions.ETCD_SECURITY_FLOORS[etcd.line]} fixes"
     if etcd and etcd.line == "3.5" and versions.below_etcd_floor(etcd, "3.6"):
@@ -107,7 +108,7 @@ def notes(cluster: Cluster) -> list[str]:
 def _unmanaged(cluster: Cluster) -> Iterator[str]:
     managed = ("kube-proxy",) if cluster.is_kubesprays else ("kube-proxy", "coredns")
     if workloads := [name for name in dict.fromkeys((*cluster.api.cni, *cluster.api.workloads)) if name not in managed]:
-        yield f"You upgrade {_list(workloads)}"
+        yield f"You upgrade {', '.join(workloads)}"
     runtimes = {name: cluster.unmanaged_runtime(host) for name, host in cluster.nodes.items()}
     for runtime in filter(None, dict.fromkeys(runtimes.values())):
         yield f"{_list(name for name in runtimes if runtimes[name] == runtime)}: {runtime} (docs/containerd.md)"

@@ -29,6 +29,7 @@ _RESULTS = {
     "api_server_info": {"ready": True, "etcd_endpoints": []},
     "cluster_backup": {"path": "/var/backups/kubernetes/backup.tar"},
     "cluster_restore": {"snapshot": "snapshot.db", "manifest": _MANIFEST, "bump_revision": 1, "managed_files": ["a"]},
+    "containerd_swap": {"route": "containerd -> containerd.io"},
     "etcd_certificates": {"ca": "PEM", "has_ca_key": True, "requests": [], "certificates": _CERTIFICATES},
     "host_patch": {"pending": {}, "reboot": True},
     "kube_health": {"missing": [], "nodes": []},
@@ -84,6 +85,8 @@ class Hosts:
 
     def _kubeadm_info(self, host, _arguments):
         found = facts.gather(self.cluster, self.cluster[host]).to_json()
+        if self.operation.state == "unmanaged":
+            found["packages"]["containerd"] = {"status": "ii", "version": found["versions"]["containerd"]}
         return {"host": {**found, "epoch": time.time(), "asked": time.time()}}
 
     def _check_info(self, host, _arguments):

@@ -55,6 +55,9 @@ OPERATIONS = {
     "restore-stored": Operation("restore", "", _BACKUP, {"kube_confirm_restore": _NAME}, layouts=_STACKED),
     "rotate": Operation("rotate", "kube_rotation.cleanup", {"kube_rotate": "ca,etcd-ca", "kube_confirm_rotate": _NAME}),
     "patch": Operation("patch", "host_patch.complete"),
+    "hand-over": Operation(
+        "patch", "containerd_swap.apply", {"kube_adopt_containerd": True}, state="unmanaged", layouts=_STACKED
+    ),
     "renew": Operation("renew_certs", "kubeadm_certs.renewed"),
     "defrag": _once("defrag", "etcd_defrag.disarm"),
     "drain-worker": _once("maintenance", "kube_drain.drained", {"kube_maintenance_hosts": "w1"}, expendable=("w1",)),

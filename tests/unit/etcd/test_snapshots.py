@@ -116,6 +116,13 @@ def test_unhashable_data_is_verified_by_revision_and_keys(tmp_path: Path) -> Non
             assert snapshots.trial_restore(utl, path, live)[1] is None
 
 
+def test_the_key_count_of_etcdutl_3_5_includes_the_members(tmp_path):
+    counts = (Result(0, f'{{"revision":9,"totalKey":{keys},"totalSize":1}}') for keys in (1728, 1726))
+    runner = FakeRunner().on("snapshot status", *counts).on("snapshot restore", Result(0))
+    utl = EtcdUtl(runner.on("hashkv", Result(1, "", 'Error: unknown command "hashkv"')), "etcdutl")
+    assert snapshots.trial_restore(utl, str(tmp_path / "snapshot.db"), None)[0].revision == 9
+
+
 def test_leftovers_of_a_killed_test_restore_are_removed(tmp_path: Path) -> None:
     left = tmp_path / f"{snapshots.TEST_RESTORE_PREFIX}killed" / "data" / "member"
     left.mkdir(parents=True)
