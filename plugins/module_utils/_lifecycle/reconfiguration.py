@@ -47,7 +47,7 @@ from .._kubeadm.control_plane_files import RELOAD, RESTART, WRITE, File
 from .._kubeadm.drift import Configuration
 from .._kubeadm.journal import Journal
 from .._pki import kubeconfigs
-from . import addon_images
+from . import addon_images, addon_manifests
 from .file_change import FileChange
 from .kube_proxy import KubeProxy
 
@@ -399,8 +399,9 @@ class Host:
         kubeadm is only used to print the ConfigMap. Running its phase would replace the DaemonSet and start a rollout.
         """
         kubeadm = ["kubeadm", "init", "phase", "addon", "kube-proxy", f"--config={self._command.config_path}"]
-        print_manifest = f"{shlex.join(kubeadm)} --print-manifest >{shlex.quote(self._disk.path(GENERATED_FILE))}"
-        texts = self._generate([["sh", "-c", print_manifest]], desired).split("\n---")  # no newline after the last ---
+        argv = ["env", f"KUBEADM_INIT_DRYRUN_DIR={self._disk.path(SCRATCH)}", *kubeadm, addon_manifests.option(desired)]
+        print_manifest = f"{shlex.join(argv)} >{shlex.quote(self._disk.path(GENERATED_FILE))}"
+        texts = addon_manifests.parse(self._generate([["sh", "-c", print_manifest]], desired))
         config_maps = Kubectl(self._runner).yaml_to_json(
             [text for text in texts if "\nkind: ConfigMap\n" in f"\n{text}"]
         )

@@ -6,7 +6,6 @@
 from __future__ import annotations
 
 import json
-import re
 from collections.abc import Sequence
 from dataclasses import replace
 from functools import partial
@@ -37,12 +36,11 @@ from .._kubeadm import (
 from .._kubeadm.cluster_objects import ADDONS, ADMIN_BINDING, ADMINS, BOOTSTRAP_TOKEN, CLUSTER_INFO, ClusterObject
 from .._kubeadm.documents import Document
 from .._kubeadm.drift import Configuration
+from . import addon_manifests
 
 KUBEADM_SECONDS = 300
 #: The group that the API server authorizes without RBAC.
 SUPERUSERS = "system:masters"
-# Before the kube-proxy DaemonSet, kubeadm prints no line break after the separator.
-_DOCUMENT_START = re.compile(r"^---", re.MULTILINE)
 
 
 class Repair:
@@ -168,11 +166,12 @@ class Repair:
         return dict(merged)
 
     def _restore_addon(self, phase: str, configuration: Configuration, objects: Sequence[ClusterObject]) -> None:
-        """Create an add-on's missing objects. --print-manifest keeps kubeadm from overwriting existing ones."""
+        """Create an add-on's missing objects. kubeadm only prints them, so that it overwrites no existing one."""
         cluster_config = documents.merge(configuration.cluster, {ADDONS[phase]: {"disabled": False}})
-        output = self._run_phase(phase, Configuration(cluster_config, proxy=configuration.proxy), "--print-manifest")
-        # kubeadm's log precedes the first document.
-        manifests = self._kubectl.yaml_to_json([text for text in _DOCUMENT_START.split(output)[1:] if text.strip()])
+        output = self._run_phase(
+            phase, Configuration(cluster_config, proxy=configuration.proxy), addon_manifests.option(configuration)
+        )
+        manifests = self._kubectl.yaml_to_json(addon_manifests.parse(output))
         by_name = {(one["kind"], one["metadata"]["name"]): one for one in manifests}
         for one in objects:
             if (one.kind, one.name) in by_name:
