@@ -36,6 +36,7 @@ def application_containers(site):
     pods = site.api.items(
         "/api/v1/pods?labelSelector=tier!%3Dcontrol-plane,k8s-app!%3Dkube-proxy&fieldSelector=status.phase%3DRunning"
     )
+    pods = [pod for pod in pods if not pod["metadata"]["name"].startswith("broken-")]  # in CrashLoopBackOff by design
     return {status["containerID"] for pod in pods for status in pod["status"]["containerStatuses"]}
 
 
