@@ -16,7 +16,7 @@ from tests.support.sites.outdated import DATA_DIRECTORY, OutdatedSite
 from tests.support.sites.restoring import passphrase
 
 HAND_OVER = "--extra-vars=kube_adopt_containerd=true"
-RUNTIME_FILES = "cat /etc/containerd/config.toml /etc/containerd/certs.d/*/*; dpkg -l 'containerd*' | grep ^.i; true"
+RUNTIME_FILES = "cat /etc/containerd/config.toml /etc/containerd/certs.d/*/*; dpkg -l 'containerd*' | grep ^.i | xargs"
 SERIAL = "openssl x509 -noout -serial -in /etc/kubernetes/pki/apiserver.crt"
 
 
