@@ -299,7 +299,7 @@ GATES: tuple[Gate, ...] = (
         "long",
         "the tables of settings match Kubernetes' source",
         (PYTHON, "-m", "tools.release"),
-        60,
+        120,
         expensive=True,
     ),
     # Its tests get their second attempts one by one.

@@ -81,8 +81,9 @@ func main() {
 		found.add(name, "kind", "="+name)
 	}
 	found.kind(reflect.TypeOf(kubeadm.Timeouts{}))
-	found.flags("kube-apiserver", apiserver.NewAPIServerCommand().Flags())
+	// The controller manager of 1.34 changes a gate's default, which it cannot do once another command has flags.
 	found.flags("kube-controller-manager", manager.NewControllerManagerCommand().Flags())
+	found.flags("kube-apiserver", apiserver.NewAPIServerCommand().Flags())
 	found.flags("kube-scheduler", scheduler.NewSchedulerCommand().Flags())
 	found.flags("kubelet", kubeletFlags())
 	for name, spec := range utilfeature.DefaultMutableFeatureGate.GetAll() {

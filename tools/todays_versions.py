@@ -13,7 +13,7 @@ from tools.collection_link import ROOT, ensure_link
 
 sys.path.insert(0, str(ensure_link()))
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils._core.releases import END_OF_LIFE, READ
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.releases import READ
 
 
 def main() -> int:
@@ -56,10 +56,7 @@ def not_run() -> str:
     """Return the untested Kubernetes versions, marking those known only from a release candidate."""
     tested = (KUBERNETES_BEFORE, DEFAULT_KUBERNETES, *oldest_and_newest())
     was_run = [version.rpartition(".")[0] for version in tested if "-" not in version]
-    others = {
-        line: f"{line} (known from {read})" if "-" in read else line
-        for line, read in (dict.fromkeys(END_OF_LIFE, "") | READ).items()
-    }
+    others = {line: f"{line} (known from {read})" if "-" in read else line for line, read in READ.items()}
     return ", ".join([*(text for line, text in others.items() if line not in was_run), "other patches"])
 
 

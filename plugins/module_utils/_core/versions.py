@@ -118,7 +118,7 @@ RELEASES: dict[str, Release] = {
 }
 
 SUPPORTED: tuple[str, ...] = tuple(RELEASES)
-"""The minor versions that the playbooks accept, the oldest first. Settings are validated for releases.READ."""
+"""The minor versions that the playbooks accept, the oldest first."""
 
 ETCD_LINES: tuple[str, ...] = tuple(dict.fromkeys(row.etcd.rpartition(".")[0] for row in _KUBEADM))
 """etcd release lines in order; etcd is upgraded one line at a time."""
@@ -192,8 +192,7 @@ def components_or_newest(version: Version | None) -> Components:
 
 def example(line: str) -> str:
     """An existing version of a supported release line, for use in messages."""
-    known = releases.READ.get(line) or str(RELEASES[line].components[-1].since)
-    return DEFAULT if DEFAULT.startswith(f"{line}.") else known.partition("-")[0]
+    return DEFAULT if DEFAULT.startswith(f"{line}.") else releases.READ[line].partition("-")[0]
 
 
 def etcd_version(tag: str) -> Version | None:

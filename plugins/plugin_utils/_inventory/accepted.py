@@ -130,5 +130,4 @@ def removed_in(section: str, name: str) -> str:
     """The minor release that removed a name, "" if none did."""
     from .kubernetes import CHANGES  # imported lazily because of its size
 
-    found = next((minor for minor, sections in CHANGES.items() if f"-{name}" in sections.get(section, "").split()), "")
-    return f"{found} or earlier" if found and f"1.{int(found[2:]) - 1}" not in CHANGES else found
+    return next((minor for minor, sections in CHANGES.items() if f"-{name}" in sections.get(section, "").split()), "")

@@ -314,99 +314,143 @@ volume-stats-agg-period:duration""",
         "kubeadm's feature gates": """
 ControlPlaneKubeletLocalMode EtcdLearnerMode PublicKeysECDSA RootlessControlPlane WaitForAllControlPlaneComponents""",
     },
-    "1.35": {
-        "ClusterConfiguration": "encryptionAlgorithm:=ECDSA-P256|ECDSA-P384|RSA-2048|RSA-3072|RSA-4096",
+    "1.32": {
         "CrashLoopBackOffConfig": "maxContainerRestartPeriod:duration?",
-        "EnvVarSource": "fileKeyRef:FileKeySelector",
-        "ExternalEtcd": "httpEndpoints:[]",
-        "FileKeySelector": "key optional:bool path volumeName",
         "KubeletConfiguration": """
 crashLoopBackOff:CrashLoopBackOffConfig
 enforceNodeAllocatable:[]=kube-reserved|kube-reserved-compressible|none|pods|system-reserved|system-reserved-compressible
-imagePullCredentialsVerificationPolicy:=AlwaysVerify|NeverVerify|NeverVerifyAllowlistedImages|NeverVerifyPreloadedImages
-mergeDefaultEvictionSettings:bool preloadedImagesVerificationAllowlist:[] singleProcessOOMKill:bool
-userNamespaces:UserNamespaces""",
-        "UserNamespaces": "idsPerPod:int",
-        "admission plugins": "MutatingAdmissionPolicy NodeDeclaredFeatureValidator PodTopologyLabels",
-        "alpha feature gates": """
-APIServingWithRoutine AllowUnsafeMalformedObjectDeletion CBORServingAndStorage CPUManagerPolicyAlphaOptions
-CSIVolumeHealth CloudControllerManagerWatchBasedRoutesReconciliation CloudControllerManagerWebhook ComponentFlagz
-ComponentStatusz ConstrainedImpersonation ContainerStopSignals CrossNamespaceVolumeDataSource
-CustomCPUCFSQuotaPeriod DRAConsumableCapacity DRADeviceBindingConditions DRADeviceTaintRules DRADeviceTaints
-DRAExtendedResource DRAPartitionableDevices EventedPLEG GangScheduling GenericWorkload HPAScaleToZero
-InPlacePodLevelResourcesVerticalScaling InPlacePodVerticalScalingExclusiveCPUs
-InPlacePodVerticalScalingExclusiveMemory InTreePluginPortworxUnregister KubeletInUserNamespace LoggingAlphaOptions
-MemoryQoS MutablePVNodeAffinity MutablePodResourcesForSuspendedJobs MutableSchedulingDirectivesForSuspendedJobs
-NodeDeclaredFeatures PodAndContainerStatsFromCRI PodLogsQuerySplitStreams QOSReserved
-ReduceDefaultCrashLoopBackOffDecay RelaxedServiceNameValidation ResourceHealthStatus
-RestartAllContainersOnContainerExits RuntimeClassInImageCriApi StorageCapacityScoring StorageVersionAPI
-StrictIPCIDRValidation TaintTolerationComparisonOperators TopologyManagerPolicyAlphaOptions
-UnknownVersionInteroperabilityProxy UserNamespacesHostNetworkSupport VolumeLimitScaling WindowsCPUAndMemoryAffinity""",
+singleProcessOOMKill:bool""",
+        "admission plugins": "MutatingAdmissionPolicy",
         "feature gates": """
--APIListChunking -AdmissionWebhookMatchConditions -AggregatedDiscoveryEndpoint -AllowServiceLBStatusOnNonLB
--AppArmor -AppArmorFields -CPUManager -CloudDualStackNodeIPs -ComponentSLIs -CronJobsScheduledAnnotation
--DRAControlPlaneController -DevicePluginCDIDevices -DisableCloudProviders -DisableKubeletCloudCredentialProviders
--EfficientWatchResumption -ElasticIndexedJob -HPAContainerMetrics -JobPodFailurePolicy -KMSv2 -KMSv2KDF
--KubeProxyDrainingTerminatingNodes -LegacyServiceAccountTokenCleanUp -LoadBalancerIPMode
--MinDomainsInPodTopologySpread -NewVolumeManagerReconstruction -NodeOutOfServiceVolumeDetach
--PDBUnhealthyPodEvictionPolicy -PersistentVolumeLastPhaseTransitionTime -PodDisruptionConditions -PodHostIPs
--PodIndexLabel -RemainingItemCount -ServerSideApply -ServerSideFieldValidation -SizeMemoryBackedVolumes
--StableLoadBalancerNodeSet -StatefulSetAutoDeletePVC -StatefulSetStartOrdinal -StrictCostEnforcementForVAP
--StrictCostEnforcementForWebhooks -UserNamespacesPodSecurityStandards -ValidatingAdmissionPolicy
--VolumeCapacityPriority -WatchBookmark -ZeroLimitedNominalConcurrencyShares APIServerTracing:true
-AggregatedDiscoveryRemoveBetaType:true AllowOverwriteTerminationGracePeriodSeconds:false
-AllowParsingUserUIDFromCertAuth AllowUnsafeMalformedObjectDeletion AnonymousAuthConfigurableEndpoints:true
-AnyVolumeDataSource:true AuthorizeNodeWithSelectors:true AuthorizePodWebsocketUpgradeCreatePermission
-AuthorizeWithSelectors:true BtreeWatchCache:true CBORServingAndStorage CPUManagerPolicyOptions:true
-CRDObservedGenerationTracking CRDValidationRatcheting:true CSIMigrationPortworx:true CSIServiceAccountTokenSecrets
-ChangeContainerStatusOnKubeletRestart ClearingNominatedNodeNameAfterBinding ClientsAllowCBOR ClientsPreferCBOR
-CloudControllerManagerWatchBasedRoutesReconciliation ComponentFlagz ComponentStatusz ConsistentListFromCache:true
-ConstrainedImpersonation ContainerRestartRules ContainerStopSignals CustomResourceFieldSelectors:true DRAAdminAccess
-DRAConsumableCapacity DRADeviceBindingConditions DRADeviceTaintRules DRADeviceTaints DRAExtendedResource
-DRAPartitionableDevices DRAPrioritizedList DRAResourceClaimDeviceStatus DRASchedulerFilterTimeout
-DeclarativeValidation DeclarativeValidationTakeover DeploymentReplicaSetTerminatingReplicas DetectCacheInconsistency
-DisableAllocatorDualWrite:true DisableCPUQuotaWithExclusiveCPUs DynamicResourceAllocation:true EnvFiles
-ExecProbeTimeout:true ExternalServiceAccountTokenSigner GangScheduling GenericWorkload GitRepoVolumeDriver
-HPAConfigurableTolerance HonorPVReclaimPolicy:true HostnameOverride ImageMaximumGCAge:true InOrderInformers
-InOrderInformersBatchProcess InPlacePodLevelResourcesVerticalScaling InPlacePodVerticalScaling:true
-InPlacePodVerticalScalingAllocatedStatus InPlacePodVerticalScalingExclusiveCPUs
-InPlacePodVerticalScalingExclusiveMemory JobBackoffLimitPerIndex:true JobManagedBy:true JobPodReplacementPolicy:true
-JobSuccessPolicy:true KubeletCgroupDriverFromCRI:true KubeletCrashLoopBackOffMax KubeletEnsureSecretPulledImages
-KubeletFineGrainedAuthz KubeletPSI KubeletPodResourcesListUseActivePods KubeletRegistrationGetOnExistsOnly
-KubeletServiceAccountTokenForCredentialProviders KubeletTracing:true ListFromCacheSnapshot
-MatchLabelKeysInPodAffinity:true MatchLabelKeysInPodTopologySpreadSelectorMerge MemoryManager:true
-MultiCIDRServiceAllocator:true MutableCSINodeAllocatableCount MutablePVNodeAffinity
-MutablePodResourcesForSuspendedJobs MutableSchedulingDirectivesForSuspendedJobs NFTablesProxyMode:true
-NodeDeclaredFeatures NodeInclusionPolicyInPodTopologySpread:true NodeSwap:true NominatedNodeNameForExpectation
-OpportunisticBatching OrderedNamespaceDeletion:true PodCertificateRequest PodLevelResources
-PodLifecycleSleepAction:true PodLifecycleSleepActionAllowZero:true PodLogsQuerySplitStreams
-PodObservedGenerationTracking:true PodTopologyLabelsAdmission PreferSameTrafficDistribution:true
-PreventStaticPodAPIReferences RecoverVolumeExpansionFailure:true RecursiveReadOnlyMounts:true
-ReduceDefaultCrashLoopBackOffDecay RelaxedDNSSearchValidation:true RelaxedEnvironmentVariableValidation:true
-RelaxedServiceNameValidation RemoteRequestHeaderUID ResilientWatchCacheInitialization:true
-RestartAllContainersOnContainerExits RetryGenerateName:true SELinuxChangePolicy SchedulerAsyncAPICalls
-SchedulerAsyncPreemption SchedulerPopFromBackoffQ SchedulerQueueingHints:true SeparateTaintEvictionController:true
-ServiceAccountNodeAudienceRestriction ServiceAccountTokenJTI:true ServiceAccountTokenNodeBinding:true
-ServiceAccountTokenNodeBindingValidation:true ServiceAccountTokenPodNodeInfo:true ServiceTrafficDistribution:true
-SidecarContainers:true SizeBasedListCostEstimate StatefulSetSemanticRevisionComparison StorageCapacityScoring
-StreamingCollectionEncodingToJSON:true StreamingCollectionEncodingToProtobuf:true StrictIPCIDRValidation
-StructuredAuthenticationConfiguration:true StructuredAuthenticationConfigurationEgressSelector
-StructuredAuthenticationConfigurationJWKSMetrics StructuredAuthorizationConfiguration:true
-SupplementalGroupsPolicy:true SystemdWatchdog:true TaintTolerationComparisonOperators
-TokenRequestServiceAccountUIDValidation TopologyAwareHints:true UserNamespacesHostNetworkSupport VolumeLimitScaling
-WatchFromStorageWithoutResourceVersion:false WinDSR:true WinOverlay:true WindowsCPUAndMemoryAffinity
+-CloudDualStackNodeIPs -DRAControlPlaneController -HPAContainerMetrics -KMSv2 -KMSv2KDF
+-LegacyServiceAccountTokenCleanUp -MinDomainsInPodTopologySpread -NewVolumeManagerReconstruction
+-NodeOutOfServiceVolumeDetach -PodHostIPs -ServerSideApply -ServerSideFieldValidation -StableLoadBalancerNodeSet
+-ValidatingAdmissionPolicy -ZeroLimitedNominalConcurrencyShares AllowOverwriteTerminationGracePeriodSeconds
+AllowServiceLBStatusOnNonLB:false AllowUnsafeMalformedObjectDeletion BtreeWatchCache CBORServingAndStorage
+ClientsAllowCBOR ClientsPreferCBOR ComponentFlagz ComponentSLIs:true ComponentStatusz
+CronJobsScheduledAnnotation:true CustomResourceFieldSelectors:true DRAAdminAccess DRAResourceClaimDeviceStatus
+ExternalServiceAccountTokenSigner InPlacePodVerticalScalingAllocatedStatus InPlacePodVerticalScalingExclusiveCPUs
+KubeletCrashLoopBackOffMax KubeletFineGrainedAuthz KubeletRegistrationGetOnExistsOnly LoadBalancerIPMode:true
+MemoryManager:true PodIndexLabel:true PodLevelResources PodLifecycleSleepActionAllowZero PodLogsQuerySplitStreams
+RelaxedDNSSearchValidation RemoteRequestHeaderUID RetryGenerateName:true SELinuxChangePolicy
+SchedulerAsyncPreemption ServiceAccountNodeAudienceRestriction ServiceAccountTokenJTI:true
+ServiceAccountTokenNodeBindingValidation:true ServiceAccountTokenPodNodeInfo:true SizeMemoryBackedVolumes:true
+StatefulSetAutoDeletePVC:true StrictCostEnforcementForVAP:true StrictCostEnforcementForWebhooks:true
+StructuredAuthorizationConfiguration:true SystemdWatchdog WindowsCPUAndMemoryAffinity WindowsGracefulNodeShutdown""",
+        "flags of kube-apiserver": "requestheader-uid-headers service-account-signing-endpoint",
+        "flags of kube-controller-manager": "concurrent-daemonset-syncs:int requestheader-uid-headers",
+        "flags of kube-scheduler": "requestheader-uid-headers",
+        "kubeadm's feature gates": "NodeLocalCRISocket",
+    },
+    "1.33": {
+        "KubeletConfiguration": """
+imagePullCredentialsVerificationPolicy:=AlwaysVerify|NeverVerify|NeverVerifyAllowlistedImages|NeverVerifyPreloadedImages
+mergeDefaultEvictionSettings:bool preloadedImagesVerificationAllowlist:[] userNamespaces:UserNamespaces""",
+        "UserNamespaces": "idsPerPod:int",
+        "admission plugins": "PodTopologyLabels",
+        "alpha feature gates": """
+APIServingWithRoutine AllowUnsafeMalformedObjectDeletion CBORServingAndStorage CPUCFSQuotaPeriod
+CPUManagerPolicyAlphaOptions CSIVolumeHealth CloudControllerManagerWebhook ComponentFlagz ComponentStatusz
+ContainerStopSignals CrossNamespaceVolumeDataSource DRAAdminAccess DRADeviceTaints DRAPartitionableDevices
+DRAPrioritizedList DeploymentReplicaSetTerminatingReplicas EventedPLEG ExternalServiceAccountTokenSigner
+HPAConfigurableTolerance HPAScaleToZero InPlacePodVerticalScalingExclusiveCPUs InTreePluginPortworxUnregister
+KubeletCrashLoopBackOffMax KubeletEnsureSecretPulledImages KubeletInUserNamespace KubeletPSI
+KubeletPodResourcesDynamicResources KubeletPodResourcesGet KubeletServiceAccountTokenForCredentialProviders
+ListFromCacheSnapshot LoggingAlphaOptions MaxUnavailableStatefulSet MemoryQoS MutableCSINodeAllocatableCount
+MutatingAdmissionPolicy PodAndContainerStatsFromCRI PodLevelResources PodLogsQuerySplitStreams
+PodObservedGenerationTracking PodTopologyLabelsAdmission PreferSameTrafficDistribution QOSReserved
+ReduceDefaultCrashLoopBackOffDecay ResourceHealthStatus RuntimeClassInImageCriAPI StorageCapacityScoring
+StorageVersionAPI StorageVersionMigrator StrictIPCIDRValidation TopologyManagerPolicyAlphaOptions
+UnknownVersionInteroperabilityProxy UserNamespacesPodSecurityStandards WindowsCPUAndMemoryAffinity
 WindowsGracefulNodeShutdown""",
+        "feature gates": """
+-APIListChunking -AdmissionWebhookMatchConditions -AggregatedDiscoveryEndpoint -AppArmor -AppArmorFields -CPUManager
+-DisableCloudProviders -DisableKubeletCloudCredentialProviders -EfficientWatchResumption -JobPodFailurePolicy
+-KubeProxyDrainingTerminatingNodes -PDBUnhealthyPodEvictionPolicy -PersistentVolumeLastPhaseTransitionTime
+-RemainingItemCount -VolumeCapacityPriority -WatchBookmark AggregatedDiscoveryRemoveBetaType
+AllowParsingUserUIDFromCertAuth AnyVolumeDataSource:true BtreeWatchCache:true CPUManagerPolicyOptions:true
+CRDValidationRatcheting:true CSIMigrationPortworx:true ContainerStopSignals DRADeviceTaints DRAPartitionableDevices
+DRAPrioritizedList DeclarativeValidation DeclarativeValidationTakeover DeploymentReplicaSetTerminatingReplicas
+DisableCPUQuotaWithExclusiveCPUs GitRepoVolumeDriver HPAConfigurableTolerance HonorPVReclaimPolicy:true
+InOrderInformers JobBackoffLimitPerIndex:true JobSuccessPolicy:true KubeletEnsureSecretPulledImages KubeletPSI
+KubeletServiceAccountTokenForCredentialProviders LegacySidecarContainers ListFromCacheSnapshot
+MatchLabelKeysInPodAffinity:true MutableCSINodeAllocatableCount NFTablesProxyMode:true
+NodeInclusionPolicyInPodTopologySpread:true PodObservedGenerationTracking PodTopologyLabelsAdmission
+PreferSameTrafficDistribution RecursiveReadOnlyMounts:true ReduceDefaultCrashLoopBackOffDecay
+SchedulerPopFromBackoffQ ServiceAccountTokenNodeBinding:true ServiceTrafficDistribution:true SidecarContainers:true
+StorageCapacityScoring StreamingCollectionEncodingToJSON StreamingCollectionEncodingToProtobuf
+StrictIPCIDRValidation TopologyAwareHints:true WatchFromStorageWithoutResourceVersion:false""",
         "flags of kube-apiserver": """
--cloud-config -cloud-provider coordinated-leadership-lease-duration:duration
-coordinated-leadership-renew-deadline:duration coordinated-leadership-retry-period:duration
-emulation-forward-compatible:bool min-compatibility-version requestheader-uid-headers
-runtime-config-emulation-forward-compatible:bool service-account-signing-endpoint""",
+-cloud-config -cloud-provider emulation-forward-compatible:bool runtime-config-emulation-forward-compatible:bool""",
+        "kubeadm's feature gates": "-EtcdLearnerMode",
+    },
+    "1.34": {
+        "ClusterConfiguration": "encryptionAlgorithm:=ECDSA-P256|ECDSA-P384|RSA-2048|RSA-3072|RSA-4096",
+        "EnvVarSource": "fileKeyRef:FileKeySelector",
+        "FileKeySelector": "key optional:bool path volumeName",
+        "alpha feature gates": """
+-DRAAdminAccess -DRAPrioritizedList -ExternalServiceAccountTokenSigner -KubeletPSI
+-KubeletPodResourcesDynamicResources -KubeletPodResourcesGet -KubeletServiceAccountTokenForCredentialProviders
+-ListFromCacheSnapshot -MutableCSINodeAllocatableCount -MutatingAdmissionPolicy -PodLevelResources
+-PodObservedGenerationTracking -PreferSameTrafficDistribution -WindowsGracefulNodeShutdown
+ClearingNominatedNodeNameAfterBinding ContainerRestartRules DRAConsumableCapacity DRADeviceBindingConditions
+DRAExtendedResource EnvFiles HostnameOverride InPlacePodVerticalScalingExclusiveMemory
+NominatedNodeNameForExpectation PodCertificateRequest RelaxedServiceNameValidation""",
+        "feature gates": """
+-DevicePluginCDIDevices -ElasticIndexedJob -LegacySidecarContainers -PodDisruptionConditions
+-StatefulSetStartOrdinal APIServerTracing:true AnonymousAuthConfigurableEndpoints:true
+AuthorizeNodeWithSelectors:true AuthorizeWithSelectors:true ClearingNominatedNodeNameAfterBinding
+ConsistentListFromCache:true ContainerRestartRules DRAConsumableCapacity DRADeviceBindingConditions
+DRAExtendedResource DRASchedulerFilterTimeout DetectCacheInconsistency EnvFiles HostnameOverride
+InPlacePodVerticalScalingExclusiveMemory JobPodReplacementPolicy:true KubeletCgroupDriverFromCRI:true
+KubeletPodResourcesListUseActivePods KubeletTracing:true MatchLabelKeysInPodTopologySpreadSelectorMerge
+MultiCIDRServiceAllocator:true NodeSwap:true NominatedNodeNameForExpectation OrderedNamespaceDeletion:true
+PodCertificateRequest PodLifecycleSleepAction:true PodLifecycleSleepActionAllowZero:true
+PreventStaticPodAPIReferences ProbeHostPodSecurityStandards:true RecoverVolumeExpansionFailure:true
+RelaxedDNSSearchValidation:true RelaxedEnvironmentVariableValidation:true RelaxedServiceNameValidation
+ResilientWatchCacheInitialization:true SchedulerAsyncAPICalls SchedulerQueueingHints:true
+SeparateTaintEvictionController:true SizeBasedListCostEstimate StatefulSetSemanticRevisionComparison
+StreamingCollectionEncodingToJSON:true StreamingCollectionEncodingToProtobuf:true
+StructuredAuthenticationConfiguration:true StructuredAuthenticationConfigurationEgressSelector
+TokenRequestServiceAccountUIDValidation WinDSR:true WinOverlay:true""",
+        "flags of kube-apiserver": """
+coordinated-leadership-lease-duration:duration coordinated-leadership-renew-deadline:duration
+coordinated-leadership-retry-period:duration""",
+        "flags of kubelet": "-cloud-config -register-schedulable",
+    },
+    "1.35": {
+        "ExternalEtcd": "httpEndpoints:[]",
+        "admission plugins": "NodeDeclaredFeatureValidator",
+        "alpha feature gates": """
+-CPUCFSQuotaPeriod -ClearingNominatedNodeNameAfterBinding -ContainerRestartRules
+-DeploymentReplicaSetTerminatingReplicas -EnvFiles -HPAConfigurableTolerance -HostnameOverride
+-KubeletCrashLoopBackOffMax -KubeletEnsureSecretPulledImages -MaxUnavailableStatefulSet
+-NominatedNodeNameForExpectation -PodCertificateRequest -PodTopologyLabelsAdmission -RuntimeClassInImageCriAPI
+-StorageVersionMigrator -UserNamespacesPodSecurityStandards CloudControllerManagerWatchBasedRoutesReconciliation
+ConstrainedImpersonation CustomCPUCFSQuotaPeriod DRADeviceTaintRules GangScheduling GenericWorkload
+InPlacePodLevelResourcesVerticalScaling MutablePVNodeAffinity MutablePodResourcesForSuspendedJobs
+MutableSchedulingDirectivesForSuspendedJobs NodeDeclaredFeatures RestartAllContainersOnContainerExits
+RuntimeClassInImageCriApi TaintTolerationComparisonOperators UserNamespacesHostNetworkSupport VolumeLimitScaling""",
+        "feature gates": """
+-AllowServiceLBStatusOnNonLB -ComponentSLIs -CronJobsScheduledAnnotation -LoadBalancerIPMode -PodIndexLabel
+-ProbeHostPodSecurityStandards -SizeMemoryBackedVolumes -StatefulSetAutoDeletePVC -StrictCostEnforcementForVAP
+-StrictCostEnforcementForWebhooks -UserNamespacesPodSecurityStandards AggregatedDiscoveryRemoveBetaType:true
+AllowOverwriteTerminationGracePeriodSeconds:false AuthorizePodWebsocketUpgradeCreatePermission
+CRDObservedGenerationTracking CSIServiceAccountTokenSecrets ChangeContainerStatusOnKubeletRestart
+CloudControllerManagerWatchBasedRoutesReconciliation ConstrainedImpersonation DRADeviceTaintRules
+DisableAllocatorDualWrite:true DynamicResourceAllocation:true ExecProbeTimeout:true GangScheduling GenericWorkload
+ImageMaximumGCAge:true InOrderInformersBatchProcess InPlacePodLevelResourcesVerticalScaling
+InPlacePodVerticalScaling:true JobManagedBy:true MutablePVNodeAffinity MutablePodResourcesForSuspendedJobs
+MutableSchedulingDirectivesForSuspendedJobs NodeDeclaredFeatures OpportunisticBatching
+PodObservedGenerationTracking:true PreferSameTrafficDistribution:true RestartAllContainersOnContainerExits
+StructuredAuthenticationConfigurationJWKSMetrics SupplementalGroupsPolicy:true SystemdWatchdog:true
+TaintTolerationComparisonOperators UserNamespacesHostNetworkSupport VolumeLimitScaling""",
+        "flags of kube-apiserver": "min-compatibility-version",
         "flags of kube-controller-manager": """
-concurrent-daemonset-syncs:int concurrent-device-taint-eviction-syncs:int controller-shutdown-timeout:duration
-min-compatibility-version requestheader-uid-headers""",
-        "flags of kube-scheduler": "min-compatibility-version requestheader-uid-headers",
-        "flags of kubelet": "-cloud-config -pod-infra-container-image -register-schedulable",
-        "kubeadm's feature gates": "-EtcdLearnerMode -WaitForAllControlPlaneComponents NodeLocalCRISocket",
+concurrent-device-taint-eviction-syncs:int controller-shutdown-timeout:duration min-compatibility-version""",
+        "flags of kube-scheduler": "min-compatibility-version",
+        "flags of kubelet": "-pod-infra-container-image",
+        "kubeadm's feature gates": "-WaitForAllControlPlaneComponents",
     },
     "1.36": {
         "KubeletConfiguration": "memoryReservationPolicy:=None|TieredReservation tlsCurvePreferences:[]int",
