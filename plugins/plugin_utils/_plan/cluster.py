@@ -330,10 +330,9 @@ class _Planner:
     def plan(self) -> Plan:
         inventory, facts, first = self.inventory, self.facts, self.facts.get(self.first_host)
         existing = existing_control_planes(inventory, facts)
-        # Only a build moves the endpoint, or gives a blank control plane its admin.conf.
-        endpoint = endpoint_move.current_endpoint(
-            [] if self.is_build else [facts[one] for one in existing], self.endpoint
-        )
+        # Only a build or an adoption moves the endpoint. Only a build gives a blank control plane its admin.conf.
+        may_move = self.is_build or inventory.deferred.get("operation") == "adopt"
+        endpoint = endpoint_move.current_endpoint([] if may_move else [facts[one] for one in existing], self.endpoint)
         admin_host = plan_endpoint.admin_host(inventory, facts if self.is_build else existing or facts)
         nodes = handover.nodes(inventory, facts.keys() - self.delegates)
         if self.is_build:  # other playbooks do not install and verify runtimes

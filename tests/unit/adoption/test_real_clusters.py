@@ -298,3 +298,10 @@ def test_an_interrupted_adoption_has_work_but_is_not_described_again():
     hosts = cluster_of(manual_cluster("1.31.4", "distribution", "plain")).hosts
     cluster = Cluster({**hosts, "w1": replace(hosts["w1"], setup=ExistingSetup(managed=True))})
     assert (cluster.has_work, cluster.is_untouched, cluster.is_finalized) == (True, False, False)
+
+
+@pytest.mark.parametrize(("operation", "expected"), [("adopt", "127.0.0.1:8443"), ("backup", "10.0.0.11:6443")])
+def test_an_adoption_stores_the_new_endpoint(operation, expected):
+    made = world.deployed(world.world(1, 1)).set("kube_api_on_localhost", True)
+    made.raw.deferred, made.purpose = {"operation": operation}, "maintain"
+    assert report.plan(made.context, report.Report((), ()))["endpoint"] == expected
