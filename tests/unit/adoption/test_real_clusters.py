@@ -304,4 +304,4 @@ def test_an_interrupted_adoption_has_work_but_is_not_described_again():
 def test_an_adoption_stores_the_new_endpoint(operation, expected):
     made = world.deployed(world.world(1, 1)).set("kube_api_on_localhost", True)
     made.raw.deferred, made.purpose = {"operation": operation}, "maintain"
-    assert report.plan(made.context, report.Report((), ()))["endpoint"] == expected
+    assert checks.plan(made.context, checks.Report((), ()))["endpoint"] == expected
