@@ -72,8 +72,12 @@ def nodes(site: Site) -> Settings:
 
 
 def kubelets(site: Site) -> Settings:
+    def effective(key, value):
+        """A threshold of 0% is off, like an omitted one."""
+        return {signal: limit for signal, limit in value.items() if limit != "0%"} if key == "evictionHard" else value
+
     return {
-        f"{host.name} {key}": _normalized(json.dumps(value, sort_keys=True))
+        f"{host.name} {key}": _normalized(json.dumps(effective(key, value), sort_keys=True))
         for host in site.inventory.kubernetes_hosts
         for key, value in site.api.get(f"/api/v1/nodes/{host.name}/proxy/configz")["kubeletconfig"].items()
     }
