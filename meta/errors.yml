@@ -333,7 +333,7 @@ Versions:
   E0504:
     title: The upgrade skips a minor version
     explanation: >-
-      kubeadm upgrades one minor version at a time. The message lists the steps. Any patch release will do for an intermediate version.
+      kubeadm upgrades one minor version at a time. With `kube_confirm_upgrade`, upgrade.yml takes all steps in one run.
   E0505:
     title: kube_version is older than the cluster
     explanation: >-
@@ -418,6 +418,16 @@ Versions:
   E0533:
     title: A feature needs a newer Kubernetes version
     explanation: Turn it on after the upgrade.
+  E0534:
+    title: A static pod refers to an API object
+    explanation: >-
+      From 1.34 on, the kubelet rejects a static pod that names a ServiceAccount, Secret, ConfigMap or PersistentVolumeClaim. Mount a
+      file from the host instead.
+  E0535:
+    title: The upgrade cannot reach kube_version
+    explanation: >-
+      An upgrade across several minor versions does not start while a later step would fail. If only the CNI plugin or the container
+      runtime is too old for a step, it stops before that one, with all nodes at the same version. Upgrade them, and run again.
 
 etcd settings:
   E0601:

@@ -74,6 +74,7 @@ plugin_routing:
     pod_security_info: *needs_lock
     kube_patch_plan: *needs_lock
     kube_upgrade_plan: *needs_lock
+    kube_upgrade_sources: *needs_lock
     # Private aliases, which give Ansible's own modules the same plugin.
     builtin_copy: {redirect: ansible.builtin.copy}
     builtin_fetch: {redirect: ansible.builtin.fetch}

@@ -40,6 +40,7 @@ LONG = {
     "air_gap": ("hosts that reach only each other are installed, restored and upgraded from bundles", 40),
     "take_over_kubespray_old": ("an imitation of kubespray 2.28 with kubeadm's etcd is adopted", 30),
     "outdated": ("a manually built 1.31 is adopted from a list of machines, and its containerd is handed over", 90),
+    "route": ("an adopted cluster crosses two minor versions with one command, which is killed and resumed", 45),
     "debian13": ("Debian 13 and 12 form a dual-stack cluster, move to a private registry, and are purged", 25),
     "rpm": ("stand-ins for Red Hat hosts are built, upgraded and reset with real dnf", 30),
     "addons": ("add-ons survive an upgrade, their removal keeps users' data, and a worker is cloned and promoted", 55),

@@ -1,6 +1,9 @@
 ---
 minor_changes:
-  - upgrade - for a jump of several minor versions, E0504 lists the steps, with one drain per worker where the version skew allows it.
+  - >-
+    upgrade - with ``kube_confirm_upgrade``, one run crosses several minor versions, and drains nodes only where the version skew
+    policy requires it. With ``kube_upgrade_from``, downloads.yml and bundle.yml cover all its steps.
+  - upgrade - refuse flags, feature gates and static pods that are in use, and that the new version rejects.
   - check - the report shows an upgrade trial and its age.
 bugfixes:
   - preflight - validate ``emulated-version`` in the flags of the control plane (E0522, W0523).

@@ -1,7 +1,8 @@
 ---
 # Running control planes and etcd members go one at a time, because the writes compete with etcd for disk I/O.
 - name: Transfer the bundle
-  hosts: "{{ __one_by_one + __pending | reject('in', __one_by_one) | list if 'quorum_bundle' in groups else [] }}"
+  hosts: >-
+    {{ __one_by_one + __pending | reject('in', __one_by_one) | list if 'quorum_bundle' in groups and __is_due | default(true) else [] }}
   gather_facts: false
   become: true
   any_errors_fatal: true

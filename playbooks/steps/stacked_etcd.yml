@@ -8,7 +8,7 @@
   serial: 1
   vars: &plan
     __plan: "{{ hostvars[(groups['quorum_planned'] | default(['localhost']))[0]].quorum_plan | default({}) }}"
-    __etcd: "{{ __plan.etcd_upgrade if __plan.upgrade.action | default('') in ['upgrade', 'commit'] else {} }}"
+    __etcd: "{{ __plan.etcd_upgrade if __plan.upgrade.action | default('') in ['upgrade', 'commit'] and __is_due | default(true) else {} }}"
     __has_intermediate: >-
       {{ __etcd.intermediate_hosts | map('extract', hostvars)
          | selectattr('__upgrade_etcd_pull.unavailable', 'defined') | list | length == 0 }}

@@ -7,6 +7,7 @@ from __future__ import annotations
 import signal
 from collections.abc import Iterator
 from contextlib import contextmanager
+from functools import partial
 from pathlib import Path
 from typing import ClassVar
 
@@ -17,6 +18,9 @@ from ..module_utils._core.module import Result
 from ..module_utils._distro.package_manager import Repository
 from ..plugin_utils._actions.controller_action import ControllerAction, read_inventory
 from ..plugin_utils._bundle import build, systems
+from ..plugin_utils._bundle.manifest import step_path
+from ..plugin_utils._inventory.model import Inventory
+from ..plugin_utils._plan import route
 from ..plugin_utils._plan.downloads import ARCHITECTURES
 from ..plugin_utils._sources import manifest_files, packages, play_variables, role_variables
 from ..plugin_utils._sources.ansible_types import TaskVars
@@ -51,19 +55,28 @@ class ActionModule(ControllerAction):
     def _build(self, task_vars: TaskVars) -> Result:
         if not self.arguments["path"]:
             raise QuorumError("E2448", "kube_bundle is not set", "run with -e kube_bundle=cluster.tar")
-        path, request = Path(self.arguments["path"]).resolve(), self._request(task_vars)
+        inventory = read_inventory(self, task_vars)
+        path, request = Path(self.arguments["path"]).resolve(), self._request(inventory, task_vars)
+        earlier = {
+            one.text("kube_version"): self._request(one, task_vars) for one in route.earlier_inventories(inventory)
+        }
         build.check(request, path)
+        for version, step in earlier.items():
+            build.check(step, step_path(path, version))
         _display.display(f"Systems: {', '.join(target.system.name for target in request.targets)}")
         if self._task.check_mode:
             return {"changed": True}
         with _unwind_on_signal():
-            digests = build.build(request, path, _display.display, _display.warning)
+            write = partial(build.build, report=_display.display, warn=_display.warning)
+            steps = {
+                version: f"sha256:{write(step, step_path(path, version)).file}" for version, step in earlier.items()
+            }
+            digests = write(request._replace(steps=steps), path)
         checksum = f"sha256:{digests.file}"
         _display.display(f"Carry this checksum separately from the bundle:\nkube_bundle_checksum: {checksum}")
         return {"changed": True, "checksum": checksum, "sha256": digests.manifest}
 
-    def _request(self, task_vars: TaskVars) -> build.Request:
-        inventory = read_inventory(self, task_vars)
+    def _request(self, inventory: Inventory, task_vars: TaskVars) -> build.Request:
         roles = role_variables.Roles(play_variables.of_task(self._task, task_vars), self._templar, self._loader)
         selected = systems.parse(inventory.strings("kube_bundle_systems"), inventory.text("kube_downloads_os_family"))
         targets = [

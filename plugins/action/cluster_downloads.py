@@ -5,8 +5,9 @@
 from __future__ import annotations
 
 import os
+from collections.abc import Callable
 from contextlib import suppress
-from typing import ClassVar
+from typing import ClassVar, TypeVar
 
 from ansible.utils.display import Display
 
@@ -18,11 +19,12 @@ from ..plugin_utils._actions import registries
 from ..plugin_utils._actions.controller_action import ControllerAction, read_inventory
 from ..plugin_utils._inventory.model import Inventory
 from ..plugin_utils._output import download_lists, output
-from ..plugin_utils._plan import downloads, images
+from ..plugin_utils._plan import downloads, images, route
 from ..plugin_utils._sources import manifest_files, packages, play_variables
 from ..plugin_utils._sources.ansible_types import TaskVars
 
 _display = Display()
+_Item = TypeVar("_Item")
 
 
 class ActionModule(ControllerAction):
@@ -31,12 +33,13 @@ class ActionModule(ControllerAction):
     def execute(self, task_vars: TaskVars) -> Result:
         """Print the lists, and write them to files for mirroring tools."""
         inventory = read_inventory(self, task_vars)
+        steps = [*route.earlier_inventories(inventory), inventory]
         all_downloads = download_lists.Downloads(
             packages.find(inventory, play_variables.of_task(self._task, task_vars), self._templar, self._loader),
             listed_images(inventory, manifest_files.contents(inventory)),
-            downloads.files(inventory),
-            images.lookup_hints(inventory),
-            downloads.optional_images(inventory),
+            _of_all(steps, downloads.files),
+            _of_all(steps, images.lookup_hints),
+            _of_all(steps, downloads.optional_images),
         )
         for line in download_lists.table(all_downloads):
             _display.display(line)
@@ -52,9 +55,14 @@ class ActionModule(ControllerAction):
         return {"changed": False}
 
 
+def _of_all(steps: list[Inventory], find: Callable[[Inventory], list[_Item]]) -> list[_Item]:
+    return list(dict.fromkeys(item for step in steps for item in find(step)))
+
+
 def listed_images(inventory: Inventory, manifests: list[str]) -> dict[Image, str]:
     """skopeo sync stops at a name that is not an image, so an uncertain one needs a digest, unless none is known."""
-    digests = with_digests(inventory, downloads.images(inventory, manifests))
+    steps = [*route.earlier_inventories(inventory), inventory]
+    digests = with_digests(inventory, _of_all(steps, lambda step: downloads.images(step, manifests)))
     unknown = [image for image in downloads.uncertain_images(inventory, manifests) if not digests[image]]
     omitted = unknown if any(digests.values()) else []
     for image in unknown:

@@ -5,14 +5,15 @@
 from __future__ import annotations
 
 import time
+from collections.abc import Sequence
 from typing import ClassVar, cast
 
 from ..module_utils._core.errors import QuorumError
 from ..module_utils._core.module import Json, Result
 from ..module_utils._facts.model import HostFacts
-from ..plugin_utils._actions import run_record
+from ..plugin_utils._actions import run_record, upgrade_route
 from ..plugin_utils._actions.controller_action import ControllerAction, read_inventory
-from ..plugin_utils._checks import report, scope
+from ..plugin_utils._checks import report, route, scope
 from ..plugin_utils._checks.context import BUILD, MAINTAIN, RESTORE, UPGRADE, Context
 from ..plugin_utils._output import output
 from ..plugin_utils._plan import cluster, identity, restore
@@ -61,9 +62,14 @@ class ActionModule(ControllerAction):
         # Hosts that are missing from the play count as skipped, unless --limit may have excluded them.
         skipped = frozenset(() if task_vars.get("ansible_limit") else inventory.hosts) - in_play
         context = Context(inventory, facts, purpose, time.time(), skipped, failure_reasons, frozenset(delegated))
-        check_report = report.check_hosts(context)
+        number = cast(int, task_vars.get(upgrade_route.ROUND, 0))
+        if upgrade_route.is_wanted(inventory, task_vars):
+            decision = route.decide(context, is_first=not number)
+        else:
+            decision = route.Decision(context, report.check_hosts(context))
+        context, check_report = decision.context, decision.report
         result = output.report_findings(
-            check_report, "the preflight checks", changed=run_record.has(run_record.CHANGED)
+            check_report, "the preflight checks", warnings=not number, changed=run_record.has(run_record.CHANGED)
         )
         if not result["failed"]:
             if is_own_play and not any(host in facts for host in inventory.control_planes):
@@ -75,12 +81,14 @@ class ActionModule(ControllerAction):
             if purpose == RESTORE:
                 result["restore"] = phases = restore.make(inventory, facts, plan)
                 result["plan"] = restore.with_groups(plan, phases)
+            if decision.steps:
+                result["route"] = upgrade_route.describe(inventory, decision, task_vars)
             if inventory.text("kube_bundle"):
-                return _with_bundle(context, result)
+                return _with_bundle(context, result, [str(step.version) for step in decision.steps[1:] if not number])
         return result
 
 
-def _with_bundle(context: Context, result: Json) -> Result:
+def _with_bundle(context: Context, result: Json, later_steps: Sequence[str] = ()) -> Result:
     from ..plugin_utils._bundle import needs  # other runs need not load it
 
     plan, hosts = result["plan"], [host for host in context.facts if host not in context.delegates]
@@ -88,7 +96,7 @@ def _with_bundle(context: Context, result: Json) -> Result:
     # Other playbooks run although a manifest file is missing.
     manifests = [] if context.maintains or is_restored else manifest_files.contents(context.inventory)
     demand = needs.Demand(context.inventory, context.facts, plan, context.playbook, hosts, manifests, is_restored)
-    found, warnings = demand.check()
+    found, warnings = demand.check(later_steps)
     for host in found:
         plan["hosts"][host]["groups"].append(needs.GROUP)
     return {**result, "bundle": found, "warnings": warnings}

@@ -7,7 +7,7 @@ from datetime import date
 from typing import ClassVar
 
 from ..module_utils._core.module import Result
-from ..plugin_utils._actions import output_paths, run_record
+from ..plugin_utils._actions import output_paths, run_record, upgrade_route
 from ..plugin_utils._actions.controller_action import ControllerAction
 from ..plugin_utils._checks import options, report, scope
 from ..plugin_utils._inventory.model import RawInventory
@@ -44,6 +44,8 @@ class ActionModule(ControllerAction):
             raw.outputs = output_paths.find(raw, self.arguments["operation"], variables_of, self._templar, self._loader)
         raw.unread, raw.deferred = source_problems, {}  # ignore findings deferred by an earlier playbook
         check_report = report.check_inventory(raw, date.today(), self.arguments["operation"])
+        if check_report.errors and upgrade_route.is_wanted(inventory_of(raw, date.today()), task_vars):
+            check_report = report.postpone_removed_settings(check_report)
         result = output.report_findings(check_report, "the inventory", warnings=self.arguments["warnings"])
         if not result["failed"]:
             result["deferred"] = check_report.deferred

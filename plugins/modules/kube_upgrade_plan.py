@@ -65,6 +65,11 @@ options:
     type: bool
     default: false
     version_added: 1.1.0
+  route:
+    description: Internal to C(upgrade.yml). Describes a step of an upgrade across several minor versions.
+    type: dict
+    default: {}
+    version_added: 1.1.0
 attributes:
   check_mode:
     support: full
@@ -129,6 +134,12 @@ from ..module_utils._lifecycle.upgrade import proxy_version
 NAMESPACE = "kube-system"
 
 
+class RouteStep(TypedDict, total=False):
+    last: str  # the version at which the route ends
+    keep_kubelets: list[str]
+    unfinished: list[str]  # hosts on which an interrupted run has begun this step
+
+
 class Params(TypedDict):
     version: str
     images: list[str]
@@ -139,6 +150,7 @@ class Params(TypedDict):
     trial: bool
     emulated: str
     downgrade: bool
+    route: RouteStep
     empty_dir: bool
     unmanaged: bool
     allow_downtime: bool
@@ -163,10 +175,17 @@ def plan(params: Params, kubectl: Kubectl, disk: Disk, more_lines: Sequence[str]
     pods, configured = kubectl.pods(NAMESPACE, "component"), configured_version(kubectl)
     components, emulating = upgrade_plan.running_tags(pods), trial_commit.emulating_nodes(pods, params["emulated"])
     proxy = proxy_version(kubectl, params["disabled_addons"])
-    planned = upgrade_plan.steps(params["hosts"], nodes, components, configured, target, proxy, emulating)
+    planned = overall = upgrade_plan.steps(params["hosts"], nodes, components, configured, target, proxy, emulating)
+    if route := params.get("route"):
+        overall = upgrade_plan.steps(params["hosts"], nodes, components, configured, upgrade_plan.Target(route["last"]))
+        kept = set(route["keep_kubelets"])
+        planned = [
+            upgrade_plan.keep_kubelet(one, one.host in route["unfinished"]) if one.host in kept else one
+            for one in planned
+        ]
     policy = Policy(params["empty_dir"], params["unmanaged"], params["allow_downtime"])
-    drained = {step.host: step.node for step in planned if step.drain}
-    workers = [step.node for step in planned if step.drain and step.kind == WORKER and not step.resumed]
+    drained = {step.host: step.node for step in overall if step.drain}
+    workers = [step.node for step in overall if step.drain and step.kind == WORKER and not step.resumed]
     together = [[node] for node in drained.values() if node not in workers]
     together += batches.split(workers, batches.zones_of(nodes), params["batch"])
     preview = preview_drains(kubectl, drained, policy, nodes, together)
@@ -178,8 +197,11 @@ def plan(params: Params, kubectl: Kubectl, disk: Disk, more_lines: Sequence[str]
         skipped["coredns"] = f"it is newer than {target.coredns}"
     workloads = [one for one in workloads if one["metadata"]["name"] not in skipped]
     notes = [f"{name} is not upgraded, because {reason}" for name, reason in skipped.items()]
-    notes += upgrade_plan.addon_changes(workloads, target)
-    lines = upgrade_plan.lines(planned, preview.pods, preview.blocked, notes, params["batch"])
+    if route:
+        lines = [*upgrade_plan.blocker_lines(preview.blocked), *notes]
+    else:
+        notes += upgrade_plan.addon_changes(workloads, target)
+        lines = upgrade_plan.lines(planned, preview.pods, preview.blocked, notes, params["batch"])
     return {
         "changed": False,
         "hosts": {step.host: {**asdict(step), "changes": list(step.changes)} for step in planned},
@@ -191,7 +213,7 @@ def plan(params: Params, kubectl: Kubectl, disk: Disk, more_lines: Sequence[str]
 
 def run(params: Params, connect: Callable[[str], Kubectl], disk: Disk) -> Result:
     """The plan and the removed APIs. `connect` takes an API server's URL, or "" for the kubeconfig's."""
-    kubectl, desired = connect(""), versions.parse(params["version"])
+    kubectl, desired = connect(""), versions.parse(params.get("route", {}).get("last", params["version"]))
     removed = removed_apis.report(kubectl.pods(NAMESPACE, "component"), desired, connect) if desired else []
     if params["trial"]:
         return {"changed": False, "hosts": {}, "lines": removed}
@@ -210,6 +232,7 @@ def main() -> None:
             "trial": {"type": "bool", "default": False},
             "emulated": {"type": "str", "default": ""},
             "downgrade": {"type": "bool", "default": False},
+            "route": {"type": "dict", "default": {}},
             "empty_dir": {"type": "bool", "default": True},
             "unmanaged": {"type": "bool", "default": False},
             "allow_downtime": {"type": "bool", "default": False},

@@ -221,6 +221,14 @@ host:
     join_hook_pending:
       description: Whether the C(after_join) hooks of this node failed or were interrupted.
       type: bool
+    upgrading_to:
+      description: The version of an upgrade that has begun on this node, and is not verified yet.
+      type: str
+      version_added: 1.1.0
+    static_pod_references:
+      description: The static pod manifests that refer to an API object, each with such a field.
+      type: dict
+      version_added: 1.1.0
     restoring:
       description: Whether a restore of this control plane is unfinished.
       type: bool

@@ -44,6 +44,11 @@ options:
     choices: [dns, proxy]
     default: []
     version_added: 1.1.0
+  keeps_kubelet:
+    description: Whether this control plane skips the kubelet of this version.
+    type: bool
+    default: false
+    version_added: 1.1.0
   timeout:
     description: Seconds after which kubeadm is stopped.
     type: int
@@ -128,6 +133,7 @@ class Params(CommonParams):
     version: str
     timeouts: dict[str, str]
     drained: bool
+    keeps_kubelet: bool
     disabled_addons: list[str]
 
 
@@ -245,7 +251,9 @@ def run(
         journal.end(part)  # a later rollback must not restore a file of the old version
     for attempt in range(1, ATTEMPTS + 1):
         remove_copies(disk, connect)
-        argv = kubeadm_upgrade.command(versions, params["version"], command.config_path)
+        argv = kubeadm_upgrade.command(
+            versions, params["version"], command.config_path, params.get("keeps_kubelet", False)
+        )
         with writeback.batched_sync(runner, disk, paths.KUBEADM_SCRATCH):  # kubeadm copies etcd's data there
             outcome = command.run(TITLE, argv, params["timeout"], config=text, meanwhile=upgrade_watcher(runner, disk))
         if outcome.ok:
@@ -272,6 +280,7 @@ def main() -> None:
         "version": {"type": "str", "required": True},
         "timeouts": {"type": "dict", "default": {}},
         "drained": {"type": "bool", "default": False},
+        "keeps_kubelet": {"type": "bool", "default": False},
         "disabled_addons": {"type": "list", "elements": "str", "choices": ["dns", "proxy"], "default": []},
     }
     module = AnsibleModule(argument_spec={**options, **common_options(timeout=1800)}, supports_check_mode=True)

@@ -150,3 +150,18 @@ def test_each_architecture_can_have_its_own_mirror(site, upstream):
     systems = Bundle("cluster.tar").manifest.systems
     sources = {system.architecture: one.source for system in systems for one in system.packages if one.name == "jq"}
     assert {architecture: source.split("/")[3] for architecture, source in sources.items()} == trees
+
+
+def test_a_route_gets_a_bundle_and_the_downloads_of_each_step(site, upstream):
+    for version in ("1.36.3", "1.37.3"):
+        for name in registries.kubeadm_images(sources.release_of(version)):
+            upstream.image(*name.split(":"))
+        nodes = upstream.debs(f"v{version[:4]}", *(f"{name} {version}-1 amd64" for name in NODE_PACKAGES))
+    variables = {"kube_upgrade_from": "1.35.12", "kube_package_repository": nodes.uris[0].replace("v1.37", "v{minor}")}
+    run(PLAYBOOK, *ARGUMENTS, "-e", json.dumps(variables))
+    step = Bundle("cluster.step-1.36.3.tar", Bundle("cluster.tar").manifest.steps["1.36.3"])
+    step.verify()
+    assert [one.version for one in step.manifest.systems[0].packages if one.name == "kubeadm"] == ["1.36.3-1"]
+    listed = run(PLAYBOOK, *ARGUMENTS[:2], "quorum.kubernetes.downloads", "-e", json.dumps(variables))
+    for version in ("1.36.3", "1.37.3"):
+        assert all(text in listed for text in (f"kube-apiserver:v{version}", f"{version}-*", f"/v{version[:4]}"))

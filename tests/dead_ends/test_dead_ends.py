@@ -9,7 +9,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils._core.advice imp
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._plan import state
 
 from tests.support.recovery import events, preflight, printed, sequences
-from tests.support.recovery.model import EXTERNAL, LAYOUTS, STACKED, initial
+from tests.support.recovery.model import EXTERNAL, LAYOUTS, STACKED, initial, outdated
 from tests.support.recovery.search import Search
 
 
@@ -42,6 +42,15 @@ def after(search, cluster, *sequence):
 @pytest.mark.parametrize("layout", LAYOUTS)
 def test_no_dead_end(search, layout):
     assert_no_dead_end(search, layout, search.states(layout, depth=3))
+
+
+@pytest.mark.parametrize("layout", LAYOUTS)
+def test_no_dead_end_in_a_route(search, layout):
+    states = {}
+    for first, start in search.outcomes(outdated(layout), events.ROUTE):
+        assert not after(search, start, events.ROUTE).problems(), first
+        states |= {one: (first, *rest) for one, rest in search.states(layout, 1, start).items()}
+    assert_no_dead_end(search, layout, states)
 
 
 @pytest.mark.parametrize("layout", LAYOUTS)

@@ -71,6 +71,17 @@ def versions(host):
     return host.sh("rpm -q --qf '%{VERSION} ' kubelet containerd.io").split()
 
 
+def test_the_repositories_of_a_route_are_tried_but_not_added(host, bare):
+    repository = {**node("1.36.3")["repositories"][0], "uris": [f"{URL}/{{minor}}/deb/"]}
+    steps = [
+        {"version": one, "packages": ["kubelet"], "containerd": [], "images": []}
+        for one in ("1.35.1", "1.36.3", "1.37.9")
+    ]
+    obstacles = succeed(host, "kube_upgrade_sources", steps=steps, repositories=[repository])["obstacles"]
+    assert [one.partition(":")[0] for one in obstacles] == ["E2416 step 1.35.1", "E2416 step 1.37.9"]
+    assert host.sh(STATE) == bare
+
+
 def test_a_wrong_fingerprint_changes_nothing(host, bare):
     result = host.module("host_packages", repositories=[docker(key_fingerprint="AB" * 20)])
     assert (result["code"], host.sh(STATE)) == ("E2412", bare)

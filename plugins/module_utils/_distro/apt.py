@@ -119,6 +119,7 @@ _FIXES = (
     ("Conflicting values set for option Signed-By", "remove the other entry of this repository from /etc/apt"),
     ("No space left on device", "free up disk space"),
     ("Failed to fetch", "correct the URL, or make it reachable from this host (network, DNS, proxy)"),
+    ("does not have a Release file", "correct the repository's URL, or add it to your mirror"),
     ("was not found", "choose a version that the repository has (apt-cache madison PACKAGE)"),
     ("Unable to locate package", "check the URL of the package repository"),
 )

@@ -150,6 +150,17 @@ class Apt:
             raise apt.apt_error("apt-cache policy", result)
         return apt_updates.parse_newer_versions(result.stdout)
 
+    def offered(self, repository: Repository, names: Sequence[str]) -> dict[str, list[str]]:
+        key_path = apt.key_path(repository.name)
+        key, _warnings = signing_keys.renew(repository, _read(key_path), True, self._now)
+        entry = {apt.sources_path(repository.name): apt.sources(repository)}
+        with apt_sandbox.indexes("") as indexes, apt_sandbox.sources(entry, {key_path: key}) as sources:
+            self._apt_get(["update", "--option=APT::Update::Error-Mode=any", *indexes, *sources])
+            directories = (option for option in (*indexes, *sources) if option.startswith("--option"))
+            listing = self._runner.run(["apt-cache", *directories, "madison", *names], timeout=60).stdout
+        rows = [[field.strip() for field in line.split("|")] for line in listing.splitlines()]
+        return {name: [row[1] for row in rows if row[0] == name] for name in names}
+
     def reboot_reason(self, disk: Disk) -> str:
         return apt_updates.reboot_reason(disk, platform.release())
 

@@ -140,6 +140,12 @@ class Dnf:
         versions = self._available([name], *options).get(name, [])
         return [version for version in versions if rpm.sort_key(version) > rpm.sort_key(current.version)]
 
+    def offered(self, repository: Repository, names: Sequence[str]) -> dict[str, list[str]]:
+        with tempfile.TemporaryDirectory(prefix="quorum-dnf-") as directory:
+            with open(f"{directory}/probe.repo", "w", encoding="utf-8") as file:  # a URL may contain a password
+                file.write(dnf.repository_text(dnf.adapt(repository)._replace(name="probe"), ()))
+            return self._available(names, f"--setopt=reposdir={directory}", f"--setopt=cachedir={directory}")
+
     def reboot_reason(self, disk: Disk) -> str:
         return rpm.reboot_reason(self._runner, disk, platform.release())
 

@@ -166,6 +166,9 @@ class PackageManager(Protocol):
     def newer_versions(self, name: str, repository: str) -> list[str]:
         """The versions in the index of a managed repository that are newer than the installed one, newest first."""
 
+    def offered(self, repository: Repository, names: Sequence[str]) -> Mapping[str, Sequence[str]]:
+        """The versions of these packages in a repository, which is not added to the host."""
+
     def reboot_reason(self, disk: Disk) -> str:
         """Why installed updates need a reboot, or "" if they do not."""
 

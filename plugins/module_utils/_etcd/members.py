@@ -21,6 +21,7 @@ MAX_LAG = 1000
 
 # How etcd prints an alarm among the errors of its status, for example "memberID:1234  alarm:NOSPACE".
 _ALARM = re.compile(r"(?:memberID:\s*(\d+)\s*)?alarm:\s*([A-Z]+)")
+DIFFERENT_LISTS = "the etcd members do not have the same member list"
 
 
 class MemberEntry(TypedDict, total=False):
@@ -312,7 +313,7 @@ def disagreements(cluster: ClusterView) -> list[str]:
             reported = ", ".join(sorted(value or "none" for value in values))
             reasons.append(f"the etcd members do not agree on the {field}: {reported}")
     if len({view.members for view in views if view.members is not None}) > 1:
-        reasons.append("the etcd members do not have the same member list")
+        reasons.append(DIFFERENT_LISTS)
     if "" in {view.leader for view in views}:
         reasons.append("an etcd member reports that there is no leader")
     highest_index = max(view.applied_index for view in views)

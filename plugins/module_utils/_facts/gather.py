@@ -43,6 +43,7 @@ from .._kubeadm import (
     disk_facts,
     host_state,
     kubelet_environment,
+    pod_manifest,
     resource_managers,
     trial,
 )
@@ -119,6 +120,8 @@ def host(runner: Runner, disk: Disk, options: Options) -> HostFacts:
             hostname=socket.gethostname(),
             join_hook_pending=disk.exists(paths.JOIN_HOOK_PENDING),
             restoring=disk.exists(paths.RESTORE_UNFINISHED),
+            upgrading_to=_upgrade_target(disk),
+            static_pod_references=_static_pod_references(disk),
             trial=trial.read(disk),
             kubespray=kubespray.state(disk),
             cluster_names=derived_config.cluster_names(disk),
@@ -234,6 +237,21 @@ def _vip_neighbor(runner: Runner, disk: Disk, vip: str) -> str:
     from .._network import neighbors  # only a new virtual IP needs to compile it
 
     return neighbors.owner(vip, network.addresses(runner))
+
+
+def _upgrade_target(disk: Disk) -> str:
+    if not disk.exists(paths.KUBELET_CHECKPOINT):
+        return ""
+    from .._lifecycle import upgrade_kubelet  # other hosts need not compile it
+
+    return saved.target if (saved := upgrade_kubelet.load(disk)) else ""
+
+
+def _static_pod_references(disk: Disk) -> dict[str, str]:
+    names = (name for name in disk.names(paths.MANIFESTS) if not name.startswith("."))
+    return {
+        name: found for name in names if (found := pod_manifest.api_reference(disk.read(f"{paths.MANIFESTS}/{name}")))
+    }
 
 
 def _images(runner: Runner, runtime: Runtime) -> list[str] | Unknown:

@@ -217,6 +217,8 @@ class HostFacts(KubeadmState):
     waited: bool = False  # the module waited for a running kubeadm, so these facts are newer than those of other hosts
     join_hook_pending: bool = False
     restoring: bool = False  # restore.yml has begun to change this control plane, and has not finished
+    upgrading_to: str = ""  # the version of an upgrade that kubeadm has begun here, until the node is verified
+    static_pod_references: Mapping[str, str] = field(default_factory=dict)  # see `pod_manifest.api_reference`
     trial: Trial | None = None
     kubespray: str = ""  # see `kubespray.state`
     failed: Mapping[str, str] = field(default_factory=dict)

@@ -12,6 +12,16 @@ DEFAULT_API_PORT = "6443"
 _COMMENT = re.compile(r"(?:^|\s)#.*")
 _FLAG = re.compile(r"(?<![\w-])--([\w-]+)=([^\s\"']+)")
 _IMAGE = re.compile(r"^[ -]*image:\s*[\"']?([^\s\"']+)", re.MULTILINE)
+_API_REFERENCE = re.compile(
+    r"""(?:^[ -]*|[{,]\s*)["']?(serviceAccount(?:Name|Token)?|(?:configMap|secret)(?:Key)?Ref|configMap|secretName"""
+    r"""|persistentVolumeClaim|imagePullSecrets|resourceClaims)["']?:(?! *(?:""|''|\[]|null))""",
+    re.MULTILINE,
+)
+
+
+def api_reference(manifest: str) -> str:
+    """The first field that refers to an API object, such as a ServiceAccount; "" if there is none."""
+    return found[1] if (found := _API_REFERENCE.search(_COMMENT.sub("", manifest))) else ""
 
 
 def _flag_pairs(manifest: str) -> list[tuple[str, str]]:

@@ -96,13 +96,15 @@ def reasons(versions: Versions, version: str) -> list[str]:
     return outdated
 
 
-def command(versions: Versions, version: str, config_path: str) -> list[str]:
+def command(versions: Versions, version: str, config_path: str, keeps_kubelet: bool = False) -> list[str]:
     """``upgrade apply`` on the first control plane, which also upgrades the cluster itself; otherwise ``upgrade node``.
 
     ``apply`` stores the new version in the cluster before it has finished. It therefore counts as finished only when a
-    control plane also runs the new kubelet, which is installed afterwards.
+    control plane also runs the new kubelet, which is installed afterwards. If the kubelets are kept, it is repeated on
+    a control plane that has begun, which is harmless.
     """
-    if versions.control_plane and not (versions.configured == version and version in versions.control_planes):
+    is_applied = version in versions.control_planes or (keeps_kubelet and version not in versions.manifests.values())
+    if versions.control_plane and not (versions.configured == version and is_applied):
         return ["kubeadm", "upgrade", APPLY, "--yes", f"--config={config_path}"]
     return ["kubeadm", "upgrade", NODE, f"--config={config_path}"]
 

@@ -12,14 +12,14 @@ from .._core import paths, versions
 from .._core.disk import Disk
 from .._kubeadm.journal import Journal
 
-CHECKPOINT = f"{paths.KUBEADM_SCRATCH}/quorum-kubelet.json"
+CHECKPOINT = paths.KUBELET_CHECKPOINT
 _CONFIGURATION = (paths.KUBELET_CONFIG, paths.KUBELET_INSTANCE_CONFIG, paths.KUBELET_FLAGS)
 # Their formats change between minor versions, and a kubelet exits if it cannot read one.
 _STATE = tuple(
     f"{paths.KUBELET}/{name}_state" for name in ("cpu_manager", "memory_manager", "allocated_pods", "actuated_pods")
 )
 # Only the kubeadm of that minor version deletes the flag (cmd/kubeadm/app/cmd/phases/upgrade/postupgrade.go).
-_REMOVED_FLAGS = {"pod-infra-container-image": versions.Version(1, 35, 0)}
+REMOVED_FLAGS = {"pod-infra-container-image": versions.Version(1, 35, 0)}
 
 
 class Checkpoint(NamedTuple):
@@ -64,7 +64,7 @@ def restore(disk: Disk, saved: Checkpoint) -> None:
 def remove_obsolete_flags(disk: Disk, target: str) -> None:
     """Delete the flags that a worker would keep if it skips a minor version."""
     version = versions.parse(target)
-    for flag, since in _REMOVED_FLAGS.items():
+    for flag, since in REMOVED_FLAGS.items():
         text, count = re.subn(rf' ?--{flag}=[^\s"]*', "", disk.read(paths.KUBELET_FLAGS))
         if count and version and version >= since:
             Journal(disk).write(paths.KUBELET_FLAGS, text)

@@ -56,6 +56,7 @@ class HostStep:
     drain: bool
     changes: tuple[str, ...]
     resumed: bool = False
+    keeps_kubelet: bool = False
 
 
 def tag(image: str) -> str:
@@ -133,6 +134,17 @@ def steps(
     ]
 
 
+def keep_kubelet(step: HostStep, is_unfinished: bool) -> HostStep:
+    """The step of a node that skips this kubelet version. One that an interrupted run has drained does not skip it."""
+    if "uncordon" in step.changes:
+        return step
+    changes = tuple(one for one in step.changes if not one.startswith("kubelet "))
+    has_work = is_unfinished or not step.changes or any(one.startswith(COMPONENTS) for one in changes)
+    if step.kind == CONTROL_PLANE and has_work:
+        return replace(step, drain=False, changes=changes, keeps_kubelet=True)
+    return HostStep(step.host, step.node, DONE, False, (), keeps_kubelet=True)
+
+
 def uncordoned(node: Node) -> Node:
     """The node as it will be once this run has removed the cordon that an interrupted run left."""
     if Cordon.of(node).purpose != RUN:
@@ -201,20 +213,24 @@ def lines(
     done = [step.host for step in planned if step.kind == DONE]
     width = max((len(step.host) for step in pending), default=0)
     blocked = [step.host for step in pending if blockers.get(step.host)]
-    output = [f"blocked: cannot drain {_names(blocked)}" if blocked else "ready to upgrade"] if pending else []
+    output = [f"blocked: cannot drain {host_list(blocked)}" if blocked else "ready to upgrade"] if pending else []
     rows = _rows(pending)
     output += [f"{name:<{width}}  {', '.join(row[0].changes) or 'kubeadm configuration'}" for name, row in rows.items()]
     for name, row in rows.items():
         if count := sum(len(pods.get(step.host, ())) for step in row if step.drain):
             output.append(f"{name:<{width}}  will be drained: {count} pod{'s' * (count != 1)} to evict")
-    reasons = [f"{host:<{width}}  drain is currently blocked by {one}" for host in blocked for one in blockers[host]]
-    output += progress.summarize(reasons, "blocked-drains", 30)
+    output += blocker_lines({host: blockers[host] for host in blocked}, width)
     if pending:
         duration = f"estimated duration: {estimated_minutes(pending, batch)} minutes"
         output += [f"{'cluster':<{width}}  {one}" for one in (*cluster_changes, duration)]
     if done:
-        output.append(f"Kubernetes is up to date on {_names(done)}")
+        output.append(f"Kubernetes is up to date on {host_list(done)}")
     return output
+
+
+def blocker_lines(blockers: Mapping[str, Sequence[Blocker]], width: int = 1) -> list[str]:
+    reasons = [f"{host:<{width}}  drain is currently blocked by {one}" for host in blockers for one in blockers[host]]
+    return progress.summarize(reasons, "blocked-drains", 30)
 
 
 def _rows(pending: Sequence[HostStep]) -> dict[str, list[HostStep]]:
@@ -228,9 +244,9 @@ def _rows(pending: Sequence[HostStep]) -> dict[str, list[HostStep]]:
         if len(group) <= MAX_LISTED:
             rows[step.host] = [step]
         elif step is group[0]:
-            rows[_names([one.host for one in group])] = group
+            rows[host_list([one.host for one in group])] = group
     return rows
 
 
-def _names(hosts: Sequence[str]) -> str:
+def host_list(hosts: Sequence[str]) -> str:
     return ", ".join(hosts) if len(hosts) <= MAX_LISTED else f"{', '.join(hosts[:3])} and {len(hosts) - 3} more"

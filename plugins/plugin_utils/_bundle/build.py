@@ -33,6 +33,7 @@ class Request(NamedTuple):
     targets: Sequence[Target]
     manifests: Sequence[str]
     cilium_values: Mapping[str, object]
+    steps: Mapping[str, str] = {}  # see `Manifest`
 
 
 def check(request: Request, path: Path) -> None:
@@ -114,4 +115,5 @@ def _collect(workspace: Workspace, request: Request) -> Manifest:
         files=added_files,
         controller=(collection, *wheels),
         members=writer.members(workspace.root),
+        steps=request.steps,
     )

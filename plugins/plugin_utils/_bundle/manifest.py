@@ -15,7 +15,8 @@ A reader ignores unknown keys. Raise FORMAT for any change that an older reader 
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
+from pathlib import Path
 
 FORMAT = 1
 MANIFEST = "manifest.json"
@@ -71,6 +72,7 @@ class Manifest:
     files: tuple[File, ...]
     controller: tuple[File, ...]
     members: Mapping[str, Member]  # by path, all but the first two
+    steps: Mapping[str, str] = field(default_factory=dict)  # of a route: the checksum of each earlier version's bundle
 
     def referenced_paths(self) -> Iterator[str]:
         yield from (file.path for file in (*self.files, *self.controller))
@@ -87,3 +89,8 @@ def blob_path(digest: str) -> str:
 
 def file_path(sha256: str) -> str:
     return f"files/{sha256}"
+
+
+def step_path(bundle: Path, kubernetes: str) -> Path:
+    """The bundle of an earlier step of a route lies beside that of the last one."""
+    return bundle.with_name(f"{bundle.stem}.step-{kubernetes}{bundle.suffix}")

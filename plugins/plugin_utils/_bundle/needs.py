@@ -9,6 +9,7 @@ import re
 from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass
 from functools import cached_property
+from pathlib import Path
 from urllib.parse import urlsplit
 
 from ...module_utils._core import versions
@@ -23,7 +24,7 @@ from .._inventory.model import Inventory
 from .._plan import container_runtime, downloads, state
 from .._plan.model import Plan
 from . import systems
-from .manifest import Manifest
+from .manifest import Manifest, step_path
 from .reader import Bundle
 
 GROUP = "quorum_bundle"
@@ -44,13 +45,14 @@ class Demand:
     manifests: Collection[str] = ()  # the contents of the user's
     after_restore: bool = False
 
-    def check(self) -> tuple[dict[str, Needs], list[str]]:
+    def check(self, later_steps: Collection[str] = ()) -> tuple[dict[str, Needs], list[str]]:
         """The needs of each host, and warnings. Raises QuorumError if the run depends on an unusable bundle."""
         if self.playbook not in SCOPES:
             return {}, []
         try:
-            bundle = self._verified_bundle()
-            self._require_match(bundle)
+            last = self._verified_bundle()
+            for version in (*later_steps, self._version):
+                self._require_match(bundle := _for_step(last, version), version, bool(later_steps))
         except QuorumError as error:
             if any(map(self._is_required, self.hosts)):
                 raise
@@ -81,7 +83,7 @@ class Demand:
     def _version(self) -> str:
         return self.plan["versions"]["kubernetes"]
 
-    def _require_match(self, bundle: Bundle) -> None:
+    def _require_match(self, bundle: Bundle, version: str, is_route: bool) -> None:
         if docker := [host for host in container_runtime.docker_nodes(self.inventory) if host in self.hosts]:
             problem = f"a bundle's images cannot be pinned in Docker Engine, the runtime of {', '.join(docker)}"
             raise QuorumError("E2455", problem, "use containerd, or a mirror instead of kube_bundle")
@@ -91,9 +93,9 @@ class Demand:
             problem = f"a bundle's images can only be imported into containerd, which {', '.join(others)} does not use"
             raise QuorumError("E2455", problem, "use containerd, or a mirror instead of kube_bundle")
         manifest, problems, settings = bundle.manifest, [], []
-        if manifest.kubernetes != self._version and SCOPES[self.playbook] == EVERYTHING and not self._recovers:
-            problems.append(f"is for Kubernetes {manifest.kubernetes}, but this run needs {self._version}")
-            settings.append(f"kube_version {self._version}")
+        if manifest.kubernetes != version and SCOPES[self.playbook] == EVERYTHING and not self._recovers:
+            problems.append(f"is for Kubernetes {manifest.kubernetes}, but this run needs {version}")
+            settings.append(f"kube_upgrade_from {self._cluster_version}" if is_route else f"kube_version {version}")
         offered = [system.name for system in manifest.systems]
         lacking: dict[str, list[str]] = {}
         for host in self.hosts:
@@ -203,3 +205,12 @@ class Demand:
         if causes and self.playbook in ("cluster", "upgrade"):
             problem = f"pods with imagePullPolicy Always do not start without a registry. It is {', '.join(causes)}"
             yield str(QuorumError("W2462", problem, "use IfNotPresent"))
+
+
+def _for_step(last: Bundle, version: str) -> Bundle:
+    """The verified bundle of this version if `last` names one, otherwise `last` itself."""
+    if version not in last.manifest.steps:
+        return last
+    bundle = Bundle(str(step_path(Path(last.path).resolve(), version)), last.manifest.steps[version])
+    bundle.verify()
+    return bundle

@@ -48,7 +48,8 @@ def members(root: Path) -> dict[str, Member]:
 
 def pack(root: Path, manifest: Manifest, archive: Path) -> Digests:
     """Move the members from `root` into the archive."""
-    content = json.dumps(records.to_json(manifest), indent=1).encode() + b"\n"
+    fields = {key: value for key, value in records.to_json(manifest).items() if value or key != "steps"}
+    content = json.dumps(fields, indent=1).encode() + b"\n"
     sha256 = hashlib.sha256(content).hexdigest()
     with _HashingWriter(archive) as stream:
         with tarfile.open(fileobj=stream, mode="w", format=tarfile.USTAR_FORMAT) as tar:

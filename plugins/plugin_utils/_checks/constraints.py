@@ -335,4 +335,4 @@ def check_listen_addresses(inventory: Inventory) -> Iterator[Finding]:
 
 
 INVENTORY_RULES = (Rule(_INVALID, check_component_settings), Rule("E0856", check_listen_addresses))
-HOST_RULES = (HostRule(_CONFLICT, check_host_kubelet_flags, runs_for={BUILD, UPGRADE}),)
+HOST_RULES = (HostRule(_CONFLICT, check_host_kubelet_flags, runs_for={BUILD, UPGRADE}, looks_ahead=True),)

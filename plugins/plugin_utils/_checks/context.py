@@ -44,6 +44,7 @@ class Context:
     lost: Mapping[str, str] = field(default_factory=dict)
     delegates: frozenset[str] = frozenset()
     repair_only: bool = False
+    in_route: bool = False  # kube_version is one step of an upgrade across several minor versions
 
     @property
     def operation(self) -> str:
@@ -150,6 +151,7 @@ class HostRule(Rule[Context]):
 
     runs_for: Collection[str]
     in_repair: bool = True
+    looks_ahead: bool = False  # it also runs for each later step of a route, with today's facts
 
     def runs_in(self, purpose: str, operation: str) -> bool:
         return purpose in self.runs_for or (operation not in ALL and operation in self.runs_for)

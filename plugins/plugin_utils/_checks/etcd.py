@@ -189,14 +189,14 @@ def check_removed_flags(inventory: Inventory) -> Iterator[Finding]:
     for variable, configured in _flags_by_variable(inventory):
         deployed = external_version(inventory) if inventory.etcd_hosts else stacked
         for name in configured:
-            line = _removed_in(name, deployed) if deployed else ""
+            line = removed_in(name, deployed) if deployed else ""
             if line:
                 problem = f"was removed in etcd {line}, so {deployed} would not start"
                 fix = "remove it, or use the name without experimental-"
                 yield about(inventory, "E0610", variable, problem, fix, observed=f"etcd flag '{name}'")
 
 
-def _removed_in(flag: str, deployed: versions.Version) -> str:
+def removed_in(flag: str, deployed: versions.Version) -> str:
     passed = (line for line in _REMOVED_FLAGS if versions.minor_number(line) <= deployed.minor)
     return next((line for line in passed if _REMOVED_FLAGS[line].fullmatch(flag)), "")
 

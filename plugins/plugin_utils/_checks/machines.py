@@ -308,7 +308,7 @@ HOST_RULES = (
     HostRule("E0810", check_control_plane_size, runs_for={BUILD, UPGRADE, RESTORE}),
     HostRule("E0813", check_reserved_memory, runs_for=ALL),
     HostRule("E0814", check_swap, runs_for={BUILD, UPGRADE, RESTORE}),
-    HostRule("E0817", check_cgroups, runs_for={BUILD, UPGRADE, RESTORE}),
+    HostRule("E0817", check_cgroups, runs_for={BUILD, UPGRADE, RESTORE}, looks_ahead=True),
     HostRule("E0862", check_cgroup_controllers, runs_for={BUILD, UPGRADE, RESTORE}),
     HostRule("E0892", check_kmsg, runs_for={BUILD, UPGRADE, RESTORE}),
     HostRule("W0863", check_forwarding_overrides, runs_for=ALL),

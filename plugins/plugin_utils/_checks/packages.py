@@ -51,6 +51,9 @@ def check_newer_kubernetes(context: Context) -> Iterator[Finding]:
             for name in _KUBERNETES_PACKAGES
             if (found := packages.installed(facts, name)) and found > planned
         }
+        if context.purpose == UPGRADE and desired == running and cluster.older_kubelet(inventory, facts):
+            # A route that ends early takes back the kubeadm of its next step.
+            newer = {name: one for name, one in newer.items() if name != "kubeadm" or one.line == desired.line}
         if not newer or context.plan["hosts"][host]["allow_downgrade"]:
             continue
         newest = max(newer.values())

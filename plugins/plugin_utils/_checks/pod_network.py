@@ -17,6 +17,7 @@ from .releases import target, untested
 
 # The newest Kubernetes minor version tested with each Cilium minor version (Cilium's page "Kubernetes Compatibility").
 _CILIUM_TESTED_WITH = {15: "1.29", 16: "1.30", 17: "1.32", 18: "1.33", 19: "1.35", 20: "1.36"}
+NEWEST_TESTED = max(map(versions.minor_number, _CILIUM_TESTED_WITH.values()))
 # The minor version of the Kubernetes client libraries in each Calico minor version. They also support the next one.
 _CALICO_CLIENT = {32: 35}
 # The newest Kubernetes minor version tested with each Calico minor version. 3.27 and 3.28 are unverified.

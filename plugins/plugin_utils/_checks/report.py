@@ -64,6 +64,7 @@ from . import (
     redaction,
     registries,
     releases,
+    removed_settings,
     renewal,
     restore,
     rotation,
@@ -123,6 +124,7 @@ INVENTORY_RULES: tuple[Rule[Inventory], ...] = (
     *users.INVENTORY_RULES,
     *renewal.INVENTORY_RULES,
     *rotation.INVENTORY_RULES,
+    *upgrade.INVENTORY_RULES,
     *trial.INVENTORY_RULES,
     *emulation.INVENTORY_RULES,
     *patching.INVENTORY_RULES,
@@ -154,6 +156,7 @@ HOST_RULES: tuple[HostRule, ...] = (
     *unfinished.HOST_RULES,
     *stale_keys.HOST_RULES,
     *upgrade.HOST_RULES,
+    *removed_settings.HOST_RULES,
     *trial.HOST_RULES,
     *emulation.HOST_RULES,
     *docker.HOST_RULES,
@@ -290,6 +293,13 @@ def _postpone(result: Report, inventory: Inventory) -> Report:
     if is_unusable or result.operation in kubespray.REPORT_AT_ONCE:
         return replace(result, note=kubespray.NOTE if result.errors else "")
     return replace(result, findings=(), postponed=result.findings, downgraded=(*result.downgraded, *result.errors))
+
+
+def postpone_removed_settings(result: Report) -> Report:
+    """Hold back errors about flags and feature gates, so that a route's plan names them with its other obstacles."""
+    if not result.errors or not {one.code for one in result.errors} <= {"E0610", "E0816", "E0830"}:
+        return result
+    return replace(result, findings=(), postponed=result.findings)
 
 
 def postponed(inventory: Inventory) -> Report:

@@ -8,6 +8,7 @@ from collections.abc import Iterator
 
 from ...module_utils._core import versions
 from ...module_utils._core.advice import Route, Run, SetVariable, advise
+from ...module_utils._etcd.members import DIFFERENT_LISTS
 from .._inventory.model import Inventory
 from .._plan.stacked_etcd import CONFIGURATION, TAG, VARIABLE, StackedEtcd
 from .._plan.upgrade import Action, action
@@ -27,7 +28,7 @@ def check_format(inventory: Inventory) -> Iterator[Finding]:
         )
 
 
-def _etcd(context: Context) -> StackedEtcd:
+def of(context: Context) -> StackedEtcd:
     return StackedEtcd(context.inventory, context.facts, context.first_control_plane(), context.delegates)
 
 
@@ -40,7 +41,7 @@ def check_version(context: Context) -> Iterator[Finding]:
         return  # the cluster cannot get the etcd of that version
     if action(context.inventory, context.facts) in (Action.ROLLBACK, Action.DOWNGRADE):
         return
-    etcd = _etcd(context)
+    etcd = of(context)
     found = list(_check_variable(context.inventory, etcd))
     if not etcd.is_external and (etcd.is_stored or not context.existing()):
         found += [*_check_applied(context, etcd), *_check_tag(context.inventory, etcd), *_check_defects(context, etcd)]
@@ -117,7 +118,7 @@ def _check_defects(context: Context, etcd: StackedEtcd) -> Iterator[Finding]:
 
 def check_upgrade_path(context: Context, kubernetes: versions.Version) -> Iterator[Finding]:
     """Check each member's path to the new version, by the rules of etcd's upgrade guides."""
-    etcd = _etcd(context)
+    etcd = of(context)
     steps = etcd.upgrade()
     desired, is_default = versions.etcd_version(steps["tag"]), steps["tag"] == etcd.default_tag
     if desired is None or etcd.is_external or steps["intermediate_hosts"]:
@@ -140,5 +141,38 @@ def check_upgrade_path(context: Context, kubernetes: versions.Version) -> Iterat
             yield Finding("E0508", f"etcd member {name}", str(running), problem, fix)
 
 
+def check_step_to_3_6(context: Context) -> Iterator[Finding]:
+    """etcd 3.6 reads the members from a record that 3.5 did not keep correct, and kubeadm 1.36 requires 3.6."""
+    etcd, first, kubernetes = of(context), context.first_control_plane(), context.inventory.text("kube_version")
+    status = first.cluster.etcd if first and first.cluster else None
+    if etcd.is_external or not status or context.action == Action.TRIAL:
+        return
+    tag = etcd.fixed_tag() or etcd.default_tag
+    if tag.lstrip("v").startswith("3.5."):
+        if not versions.is_before(kubernetes, "1.36") and versions.is_before(str(context.version), "1.36"):
+            problem = "is pinned, but does not start with the flags that kubeadm 1.36 writes"
+            yield Finding(
+                "E0508", "stacked etcd", tag, problem, f"remove {TAG} from {CONFIGURATION} and kubeadm-config"
+            )
+    elif {one.line for one in etcd.running.values()} == {"3.5"}:
+        has_learner = any(one["is_learner"] for one in status["members"])
+        if has_learner or DIFFERENT_LISTS in status["reasons"]:
+            problem = "must not be upgraded to 3.6 until all members are voters and agree on the member list"
+            yield Finding("E0508", "stacked etcd", "", problem, advise(Route(Run("check"), when="to see the members")))
+
+
+def check_route(context: Context) -> Iterator[Finding]:
+    """Check that a route's last step can use the pinned version, or the external members, which it does not upgrade."""
+    etcd, desired = of(context), target(context.inventory)
+    yield from _check_variable(context.inventory, etcd)
+    oldest = versions.components_or_newest(desired).external_etcd
+    if etcd.is_external and (running := min(etcd.running.values(), default=oldest)) < oldest:
+        problem = f"is older than {oldest}, the oldest etcd that Kubernetes {desired} supports"
+        yield Finding("E0508", "external etcd", str(running), problem, "upgrade it first (docs/etcd.md)")
+
+
 INVENTORY_RULES = (Rule("E0515", check_format),)
-HOST_RULES = (HostRule("W0528", check_version, runs_for={BUILD, UPGRADE}, in_repair=False),)
+HOST_RULES = (
+    HostRule("W0528", check_version, runs_for={BUILD, UPGRADE}, in_repair=False),
+    HostRule("E0508", check_step_to_3_6, runs_for={UPGRADE}, looks_ahead=True),
+)

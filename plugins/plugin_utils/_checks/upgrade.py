@@ -8,17 +8,34 @@ from collections.abc import Iterator
 
 from ...module_utils._api.nodes import NodeSummary
 from ...module_utils._core import versions
-from ...module_utils._core.advice import HostAction, Route, Run, SetVariable, Step, advise
+from ...module_utils._core.advice import HostAction, Route, Run, SetVariable, advise
 from ...module_utils._kubeadm import drift
 from ...module_utils._lifecycle.upgrade import PHASES_SINCE, managed_proxy_version
 from ...module_utils._lifecycle.upgrade_plan import has_outdated_addons
-from .._plan import predicates, repair, state, upgrade
+from .._inventory.model import Inventory
+from .._inventory.values import show
+from .._plan import predicates, repair, route, state, upgrade
 from .._plan.upgrade import Action
 from . import stacked_etcd, unfinished
-from .common import about
+from .common import Rule, about
 from .context import BUILD, UPGRADE, Context, HostRule
 from .findings import Finding
 from .releases import manual_route, target
+
+
+def check_route_versions(inventory: Inventory) -> Iterator[Finding]:
+    lines = set()
+    start = [(route.FROM, text) for text in [inventory.text(route.FROM)] if text]
+    for name, text in (*start, *((route.VIA, one) for one in inventory.strings(route.VIA))):
+        version = versions.parse(text)
+        if version is None:
+            problem, fix = "is not a version of the form X.Y.Z", f"use a version such as '{versions.DEFAULT}'"
+        elif (name, version.line) in lines:
+            problem, fix = f"is the second release of {version.line}", "keep one for each minor version"
+        else:
+            lines.add((name, version.line))
+            continue
+        yield about(inventory, "E0515", name, problem, fix, observed=show(text))
 
 
 def check_version_change(context: Context) -> Iterator[Finding]:
@@ -29,11 +46,15 @@ def check_version_change(context: Context) -> Iterator[Finding]:
     if context.action == Action.DOWNGRADE:
         return
     kubelets = state.kubelet_versions(context.inventory, context.facts)
-    # An upgrade that was interrupted early may have changed only kubeadm-config.
-    newest = max([*kubelets.values(), *([current] if context.purpose == BUILD else [])], default=current)
-    lagging = [f"{name} is at {found}" for name, found in predicates.lagging_nodes(kubelets, newest).items()]
+    newest = max([*kubelets.values(), current])
+    lagging = predicates.lagging_nodes(kubelets, newest)
+    if context.purpose == UPGRADE and (context.in_route or len(set(kubelets.values())) == 1):
+        lagging = {host: kubelets[host] for host in state.unfinished_control_planes(context.inventory, context.facts)}
     if lagging and not (context.purpose == UPGRADE and desired == newest):
+        hosts = ", ".join(f"{host} is at {one}" for host, one in lagging.items())
+        is_route = desired[:2] > newest[:2] and min(lagging.values())[:2] < newest[:2] and not context.in_route
         fix = advise(
+            *([Route(_confirmed_route(context), when=f"to continue to {desired}")] if is_route else []),
             Route(SetVariable("kube_version", str(newest)), Run("upgrade"), when="to finish it"),
             *unfinished.downgrade(context),
         )
@@ -41,7 +62,7 @@ def check_version_change(context: Context) -> Iterator[Finding]:
             context.inventory,
             "E0507",
             "kube_version",
-            f"cannot be applied during an unfinished upgrade: {', '.join(lagging)}",
+            f"cannot be applied during an unfinished upgrade: {hosts}",
             fix,
         )
     elif context.purpose == UPGRADE:
@@ -82,27 +103,17 @@ def _refuse_older(context: Context, current: versions.Version) -> Finding:
     )
 
 
-def _steps_across_minors(context: Context, current: versions.Version, desired: versions.Version) -> list[Step]:
-    """One upgrade per minor version. Workers skip it unless the next one would violate the version skew policy."""
-    inventory = context.inventory
-    lines = (f"{current.major}.{minor}" for minor in range(current.minor + 1, desired.minor))
-    path = [versions.example(line) if line in versions.SUPPORTED else f"{line}.PATCH" for line in lines]
-    servers = {"kube_control_plane": True, "etcd": inventory.etcd_hosts, "load_balancer": inventory.load_balancers}
-    limit = ",".join(group for group, hosts in servers.items() if hosts)
-    variables = {upgrade.TRIAL_VARIABLE: "false"} if inventory.flag(upgrade.TRIAL_VARIABLE) else {}
-    oldest = min(_kubelet_versions(context).values(), default=current)
-    steps: list[Step] = []
-    for minor, version in enumerate([str(current), *path], current.minor):
-        if versions.kubelet_problem(current._replace(minor=minor + 1), oldest):
-            steps += [SetVariable("kube_version", version), Run("upgrade", variables)]
-            oldest = current._replace(minor=minor)
-        elif minor > current.minor:
-            steps += [
-                SetVariable("kube_version", version),
-                Run("upgrade", variables, limit if inventory.workers else ""),
-            ]
-    last = Run("upgrade", dict.fromkeys(variables, "true"))
-    return [*steps, SetVariable("kube_version", str(desired)), last]
+def _confirmed_route(context: Context) -> Run:
+    variables = {upgrade.TRIAL_VARIABLE: "false"} if context.inventory.flag(upgrade.TRIAL_VARIABLE) else {}
+    return Run("upgrade", {**variables, upgrade.CONFIRMATION: context.inventory.text("kube_cluster_name")})
+
+
+def _ways_across_minors(context: Context, current: versions.Version, desired: versions.Version) -> str:
+    path = route.versions_after(context.inventory, current)
+    if len(path) != desired.minor - current.minor:
+        return f"upgrade to {current.major}.{current.minor + 1} first, or name a release of each minor in {route.VIA}"
+    one_step = Route(SetVariable("kube_version", str(path[0])), Run("upgrade"), when="for one step")
+    return advise(Route(_confirmed_route(context), when="for all steps, which --tags plan shows"), one_step)
 
 
 def _too_old(context: Context, current: versions.Version, desired: versions.Version) -> Finding | None:
@@ -125,7 +136,7 @@ def _check_upgrade(context: Context, current: versions.Version, desired: version
         if not context.inventory.flag(refusal.override):
             return
     if reason := versions.upgrade_problem(current, desired):
-        fix: str = advise(Route(*_steps_across_minors(context, current, desired)))
+        fix = _ways_across_minors(context, current, desired)
         yield about(context.inventory, "E0504", "kube_version", f"is not a valid upgrade from {current}: {reason}", fix)
         return
     for name, kubelet in _kubelet_versions(context).items():
@@ -145,6 +156,18 @@ def _check_upgrade(context: Context, current: versions.Version, desired: version
             problem = "has a kubeadm bug that restores etcd's data to the wrong directory if the etcd upgrade fails"
             fix = "use a later patch release, or have a backup ready: docs/upgrade.md explains how to restore the data"
             yield about(context.inventory, "W0516", "kube_version", problem, fix)
+
+
+def check_early_end(context: Context) -> Iterator[Finding]:
+    """Check that a route does not end at a version that a control plane has begun to leave."""
+    desired = target(context.inventory)
+    has_work = any(desired and one < desired for one in route.kubelets(context.inventory, context.facts).values())
+    for host in context.existing():
+        started = versions.parse(context.facts[host].upgrading_to)
+        if desired and started and desired == context.version and has_work and started[:2] > desired[:2]:
+            problem = f"cannot be applied, because {host} has begun the upgrade to {started}"
+            fix = advise(Route(SetVariable("kube_version", str(started)), Run("upgrade"), when="to finish it"))
+            yield about(context.inventory, "E0507", "kube_version", problem, fix)
 
 
 def check_nodes_ready(context: Context) -> Iterator[Finding]:
@@ -173,7 +196,7 @@ def _was_interrupted(context: Context, host: str, node: NodeSummary) -> bool:
         return bool(facts.trial and not facts.trial.applied)
     kubeadm, kubelet = (versions.parse((facts.versions or {}).get(name, "")) for name in ("kubeadm", "kubelet"))
     return bool(kubeadm and kubeadm >= desired) and (
-        node["unschedulable"] or kubelet != versions.parse(node["version"])
+        node["unschedulable"] or bool(facts.upgrading_to) or kubelet != versions.parse(node["version"])
     )
 
 
@@ -216,7 +239,9 @@ def check_addons(context: Context) -> Iterator[Finding]:
         )
 
 
+INVENTORY_RULES = (Rule("E0515", check_route_versions),)
 HOST_RULES = (
+    HostRule("E0507", check_early_end, runs_for={UPGRADE}),
     HostRule("W1057", check_addons, runs_for={BUILD}),
     HostRule("E0511", check_version_change, runs_for={BUILD, UPGRADE}),
     HostRule("E1010", check_nodes_ready, runs_for={UPGRADE}),

@@ -780,10 +780,22 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "Start a minor upgrade as a trial, which can be rolled back: the new control plane emulates the old one.",
         ),
         Variable(
+            "kube_upgrade_via",
+            "list",
+            [],
+            "Patch releases that an upgrade across several minor versions passes through, instead of the defaults.",
+        ),
+        Variable(
+            "kube_upgrade_from",
+            "str",
+            "",
+            "Version that the cluster runs, so that `downloads.yml` and `bundle.yml` cover every step from there.",
+        ),
+        Variable(
             "kube_confirm_upgrade",
             "str",
             "",
-            "Name of the cluster, to commit its trial or to downgrade it to an older patch release. Pass it with `-e`.",
+            "Name of the cluster, to cross several minor versions, commit a trial or downgrade. Pass it with `-e`.",
             needed_by=None,
         ),
         Variable(

@@ -89,7 +89,7 @@ def _coredns_image(inventory: Inventory, components: versions.Components) -> str
     return f"{registry}/{path}:{_nested_text(inventory, _CONFIGURATION, 'dns.imageTag') or components.coredns}"
 
 
-def _etcd_image(inventory: Inventory, tag: str) -> str:
+def etcd_image(inventory: Inventory, tag: str) -> str:
     registry = _nested_text(inventory, _CONFIGURATION, "etcd.local.imageRepository") or repository(inventory)
     return f"{registry}/etcd:{tag}"
 
@@ -104,7 +104,7 @@ def without_running(missing: Sequence[str], present: Sequence[str], keeps_sandbo
 def upgrade_images(inventory: Inventory) -> list[str]:
     """The images that control planes use only during an upgrade to kube_version, and only if they are available."""
     tag = stacked_etcd.intermediate_tag(inventory)
-    return [_etcd_image(inventory, tag)] if tag else []
+    return [etcd_image(inventory, tag)] if tag else []
 
 
 def required_images(inventory: Inventory, etcd_tag: str = "") -> Images:
@@ -128,7 +128,7 @@ def required_images(inventory: Inventory, etcd_tag: str = "") -> Images:
         f"{registry}/{name}:v{version}" for name in ("kube-apiserver", "kube-controller-manager", "kube-scheduler")
     ]
     if not inventory.etcd_hosts:
-        control_plane.append(_etcd_image(inventory, etcd_tag or stacked_etcd.pin(inventory).tag or components.etcd))
+        control_plane.append(etcd_image(inventory, etcd_tag or stacked_etcd.pin(inventory).tag or components.etcd))
     return {"control_plane": control_plane + common, "worker": common}
 
 

@@ -114,6 +114,15 @@ class StackedEtcd:
         is_overtaken = stored <= default and default.minor - stored.minor <= 1
         return "" if is_overtaken and self.stored_tag == versions.etcd_tag(stored) else self.stored_tag
 
+    def fixed_tag(self) -> str:
+        """The tag that no upgrade changes: a pass-through tag, or that of a custom image. Otherwise ""."""
+        if self.pin.tag:
+            return self.pin.tag if self.pin.variable == CONFIGURATION else ""
+        stored = versions.etcd_version(self.stored_tag)
+        return (
+            "" if stored and self.stored_tag == versions.etcd_tag(stored) and not self._repository else self.stored_tag
+        )
+
     def tag(self, upgrades: bool) -> str:
         """The tag that kubeadm uses in this run."""
         if not self.is_stored:

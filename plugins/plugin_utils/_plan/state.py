@@ -167,6 +167,24 @@ def upgrade_target(inventory: Inventory, facts: Facts) -> Version | None:
     return max(targets, default=current if half_upgraded(inventory, facts) else None)
 
 
+def unfinished_control_planes(inventory: Inventory, facts: Facts) -> list[str]:
+    """The control planes that have yet to reach the cluster's minor version, whether or not they keep their kubelet."""
+    current, kubelets = version(inventory, facts), kubelet_versions(inventory, facts)
+    return [
+        host
+        for host, kubelet in kubelets.items()
+        if current and kubelet[:2] < current[:2] and not _has_reached(facts[host], current)
+    ]
+
+
+def _has_reached(server: HostFacts, current: Version) -> bool:
+    if started := versions.parse(server.upgrading_to):
+        return started[:2] > current[:2]
+    if api_server := _api_server_version(server):
+        return api_server[:2] >= current[:2]
+    return (_installed(server, "kubeadm") or current)[:2] > current[:2]  # the next step has begun
+
+
 def half_upgraded(inventory: Inventory, facts: Facts) -> set[str]:
     """The nodes whose kubeadm is newer than their kubelet."""
     return {

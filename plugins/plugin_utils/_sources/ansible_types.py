@@ -27,6 +27,7 @@ class TaskVars(TypedDict, total=False):
 
     ansible_inventory_sources: list[str]
     ansible_limit: str
+    ansible_run_tags: list[str]
     ansible_play_hosts: list[str]
     ansible_play_hosts_all: list[str]
     groups: dict[str, list[str]]

@@ -19,7 +19,7 @@ from ...module_utils._host import baseline
 from .._bundle import systems
 from .._bundle.manifest import System
 from .._inventory.model import Inventory
-from .._plan import endpoint, load_balancer
+from .._plan import endpoint, load_balancer, route
 from .._plan import packages as plan_packages
 from .play_variables import VariablesOf
 from .role_variables import Roles
@@ -41,9 +41,11 @@ def find(inventory: Inventory, variables_of: VariablesOf, templar: Templar, load
     """The packages of all hosts. No facts are gathered, so a whole OS family is listed and `{codename}` is kept."""
     family = os_family.FAMILIES[inventory.text("kube_downloads_os_family")]
     roles = Roles(variables_of, templar, loader)
-    packages, repositories = _render(inventory, roles, family, dict.fromkeys(family.versions, "{codename}"))
+    codenames = dict.fromkeys(family.versions, "{codename}")
+    steps = [_render(one, roles, family, codenames) for one in (*route.earlier_inventories(inventory), inventory)]
+    packages = dict.fromkeys(package for found, _repositories in steps for package in found)
     sources: list[tuple[str, str]] = []
-    for repo in repositories:
+    for repo in (repo for _packages, found in steps for repo in found):
         sources.append((" ".join([*repo.uris, *repo.suites, *repo.components]), str(repo.key_url)))
         # The minor after the newest supported one may not exist yet.
         copies = signing_keys.fallback_urls(repo.key_url)
@@ -67,7 +69,9 @@ def _render(
     for host in _distinct_nodes(inventory):
         for system, codename in codenames.items():
             os = {"id": system, "codename": codename, "family": family.name}
-            render = roles.renderer("kube_packages", host, {"kube_packages_os": os})
+            render = roles.renderer(
+                "kube_packages", host, {"kube_packages_os": os, "kube_version": inventory.text("kube_version")}
+            )
             versions += _names_and_versions(render("__kube_packages_node_packages"))
             versions += _names_and_versions(render("__kube_packages_family")["packages"])
             for entry in render("__kube_packages_node_repositories"):

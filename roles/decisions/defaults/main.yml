@@ -145,6 +145,8 @@ kube_drain_policy: stop
 kube_upgrade_batch: '1'
 kube_upgrade_snapshot: true
 kube_upgrade_trial: false
+kube_upgrade_via: []
+kube_upgrade_from: ''
 kube_confirm_upgrade: ''
 kube_reboot: needed
 kube_reboot_timeout: 900
@@ -289,6 +291,8 @@ quorum_settings:
   kube_check_metrics: "{{ '' if 'kube_check_metrics' in __quorum_own_variables else kube_check_metrics }}"
   kube_allow_workload_downtime: "{{ False if 'kube_allow_workload_downtime' in __quorum_own_variables else kube_allow_workload_downtime }}"
   kube_upgrade_trial: "{{ False if 'kube_upgrade_trial' in __quorum_own_variables else kube_upgrade_trial }}"
+  kube_upgrade_via: "{{ [] if 'kube_upgrade_via' in __quorum_own_variables else kube_upgrade_via }}"
+  kube_upgrade_from: "{{ '' if 'kube_upgrade_from' in __quorum_own_variables else kube_upgrade_from }}"
   kube_confirm_upgrade: "{{ '' if 'kube_confirm_upgrade' in __quorum_own_variables else kube_confirm_upgrade }}"
   kube_reboot: "{{ 'needed' if 'kube_reboot' in __quorum_own_variables else kube_reboot }}"
   kube_reboot_timeout: "{{ 900 if 'kube_reboot_timeout' in __quorum_own_variables else kube_reboot_timeout }}"

@@ -149,3 +149,15 @@ argument_specs:
     short_description: Remove the record of a committed trial
     version_added: 1.1.0
     options: *options
+  route_sources:
+    short_description: Try the downloads of a route (internal)
+    version_added: 1.1.0
+    options: *options
+  route_gate:
+    short_description: Verify a step of a route (internal)
+    version_added: 1.1.0
+    options: *options
+  route_pause:
+    short_description: Report that a route ends early (internal)
+    version_added: 1.1.0
+    options: *options

@@ -26,6 +26,7 @@
         disabled_addons: "{{ hostvars[upgrade_speaker].__upgrade_plan.disabled_addons }}"
         timeouts: "{{ upgrade_timeouts }}"
         drained: "{{ upgrade_load_balancers | length > 0 }}"
+        keeps_kubelet: "{{ __upgrade_keeps_kubelet }}"
         timeout: "{{ upgrade_timeout }}"
       register: __upgrade_kubeadm
 
@@ -54,6 +55,7 @@
       vars:
         hooks_point: after_drain
         hooks_operation: upgrade
+      when: not __upgrade_keeps_kubelet
 
     - name: Control plane | Upgrade the kubelet
       ansible.builtin.include_tasks: kubelet.yml
@@ -74,6 +76,12 @@
       vars:
         hooks_point: before_uncordon
         hooks_operation: upgrade
+
+    # A node that keeps its kubelet has no cordon, so only these files tell the next run that it is unfinished.
+    - name: Control plane | Discard the files of the previous version
+      quorum.kubernetes.kubelet_checkpoint:
+        state: absent
+      when: __upgrade_keeps_kubelet and __upgrade_kubelet.missing is defined
   always:
     - name: Control plane | Uncordon the node
       quorum.kubernetes.kube_drain:

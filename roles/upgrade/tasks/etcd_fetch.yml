@@ -3,7 +3,7 @@
   quorum.kubernetes.kubeadm_etcd_version:
     tag: "{{ quorum_plan.etcd_upgrade.intermediate_tag }}"
     part: image
-    intermediate: true
+    intermediate: "{{ not __upgrade_route }}"  # a route does not continue without it
   register: __upgrade_etcd_pull
   when: __upgrade_etcd_intermediate | bool
 

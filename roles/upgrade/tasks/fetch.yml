@@ -5,7 +5,7 @@
     tasks_from: swap
   vars:
     __container_runtime_step: prepare
-  when: quorum_host.adopts_runtime | default(false)
+  when: quorum_host.adopts_runtime | default(false) and not __upgrade_keeps_kubelet
 
 - name: Fetch | Install kubeadm and download the other packages
   ansible.builtin.include_role:
@@ -16,8 +16,8 @@
     kube_packages_required: []
     kube_packages_more: []
     kube_packages_only: [kubeadm]
-    kube_packages_fetch: true
-    kube_packages_allow_downgrade: "{{ __upgrade_action == 'downgrade' }}"
+    kube_packages_fetch: "{{ not __upgrade_keeps_kubelet }}"
+    kube_packages_allow_downgrade: "{{ __upgrade_may_downgrade }}"
 
 - name: Fetch | Pull the images
   quorum.kubernetes.container_images:

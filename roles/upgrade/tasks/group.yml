@@ -17,7 +17,13 @@
     key: quorum_upgrade_kubeadm
   changed_when: false  # only changes the in-memory inventory
   when:
-    - __upgrade_step.kind == 'done'
+    - __upgrade_step.kind == 'done' and not __upgrade_step.keeps_kubelet | default(false)
     - quorum_host.kubeadm_version | default('') != ''
     - __upgrade_action in ['upgrade', 'downgrade']
     - quorum_host.kubeadm_version is version(upgrade_version, '!=' if __upgrade_action == 'downgrade' else '<')
+
+- name: Group | Forget the results of the previous step
+  ansible.builtin.set_fact:
+    __upgrade_kubeadm: {}
+  when: __upgrade_round | default(0) > 0
+  run_once: true

@@ -1,4 +1,5 @@
 ---
+# A control plane that keeps its kubelet gets only kubectl. Its kubelet restarts to try the configuration that kubeadm wrote.
 - name: Kubelet | Hand containerd over
   ansible.builtin.include_role:
     name: quorum.kubernetes.container_runtime
@@ -6,7 +7,7 @@
   vars:
     __container_runtime_step: apply
     container_runtime_sandbox_image: "{{ upgrade_sandbox_image }}"
-  when: quorum_host.adopts_runtime | default(false)
+  when: quorum_host.adopts_runtime | default(false) and not __upgrade_keeps_kubelet
 
 - name: Kubelet | Install the new version
   ansible.builtin.include_role:
@@ -16,6 +17,7 @@
     kube_packages_os: "{{ upgrade_os }}"
     kube_packages_required: []
     kube_packages_more: []
+    kube_packages_only: "{{ ['kubectl'] if __upgrade_keeps_kubelet else [] }}"
     kube_packages_allow_downgrade: "{{ __upgrade_action == 'downgrade' }}"
 
 # The new version may need a different pause image. That restarts containerd, so it is done while the node is drained.
@@ -26,6 +28,7 @@
     container_runtime_sandbox_image: "{{ upgrade_sandbox_image }}"
     container_runtime_images: []
     container_runtime_is_node: false  # the kubelet is restarted below
+  when: not __upgrade_keeps_kubelet
 
 - name: Kubelet | Restart the kubelet
   quorum.kubernetes.builtin_systemd_service:
@@ -39,7 +42,8 @@
     static_pods: "{{ __upgrade_is_control_plane }}"
     nodes_ready: ["{{ upgrade_node_name }}"]
     all_nodes: false
-    node_versions: "{{ {upgrade_node_name: upgrade_version} }}"
+    node_versions: "{{ {} if __upgrade_keeps_kubelet else {upgrade_node_name: upgrade_version} }}"
+    nodes_changed: "{{ [upgrade_node_name] if __upgrade_keeps_kubelet else [] }}"
     timeout: "{{ upgrade_gate_timeout }}"
   delegate_to: "{{ inventory_hostname if __upgrade_is_control_plane else upgrade_speaker }}"
   register: __upgrade_kubelet
@@ -53,3 +57,4 @@
 - name: Kubelet | Discard the files of the previous version
   quorum.kubernetes.kubelet_checkpoint:
     state: absent
+  when: not __upgrade_keeps_kubelet

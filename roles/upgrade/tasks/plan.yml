@@ -10,6 +10,7 @@
     trial: "{{ __upgrade_action == 'trial' }}"
     emulated: "{{ quorum_plan.upgrade.trial.emulated | default('') }}"
     downgrade: "{{ __upgrade_action == 'downgrade' }}"
+    route: "{{ __upgrade_route.step | default({}) }}"
     empty_dir: "{{ upgrade_empty_dir }}"
     unmanaged: "{{ upgrade_unmanaged }}"
     allow_downtime: "{{ upgrade_allow_downtime }}"
@@ -17,10 +18,17 @@
 
 - name: Plan | Show the upgrade plan
   ansible.builtin.debug:
-    msg: "{{ __upgrade_plan.lines }}"
-  when: __upgrade_plan.lines | length > 0
+    msg: "{{ __upgrade_lines }}"
+  when: __upgrade_lines | length > 0
 
 - name: Plan | Show the steps of stacked etcd
   ansible.builtin.debug:
     msg: "{{ quorum_plan.etcd_upgrade.lines }}"
-  when: __upgrade_action in ['upgrade', 'commit'] and quorum_plan.etcd_upgrade.lines | default([]) | length > 0
+  when: not __upgrade_route and __upgrade_action in ['upgrade', 'commit'] and quorum_plan.etcd_upgrade.lines | default([]) | length > 0
+
+- name: Plan | Refuse a route that a later step would stop
+  ansible.builtin.fail:
+    msg: >-
+      E0535 the route to {{ __upgrade_route.step.last }} is blocked, so the upgrade has not started.
+      Fix: resolve the errors in the plan above, and run again
+  when: __upgrade_obstacles | length > 0

@@ -20,8 +20,21 @@ __upgrade_kubelet_problem: >-
   Its log says: {{ __upgrade_kubelet_log.log | default('nothing', true) }}
 # A lost host has ended the run, and this node is the lost one or is half upgraded.
 __upgrade_is_interrupted: >-
-  {{ __upgrade_kubeadm is defined
+  {{ __upgrade_kubeadm | default({}) | length > 0
      and ansible_failed_result.code | default('') in (['E2981', 'E2124'] if __upgrade_kubeadm.changed | default(false) else ['E2981']) }}
 # The cordon makes the next run repeat a failed hook or rollback, and start with this node.
 __upgrade_may_uncordon: >-
   {{ __hooks_failure is not defined and __upgrade_rollback_failure is not defined and not __upgrade_is_interrupted }}
+# Empty unless this is a step of an upgrade across several minor versions.
+__upgrade_route: "{{ __preflight_plan.route | default({}) }}"
+__upgrade_obstacles: >-
+  {{ __upgrade_route.obstacles | default([])
+     + __upgrade_route.sources | default({}) | map('extract', hostvars, ['__upgrade_sources', 'obstacles']) | flatten | unique }}
+__upgrade_lines: >-
+  {{ ['step ' ~ (__upgrade_route.round + 1) ~ ': Kubernetes ' ~ upgrade_version] if __upgrade_route.round | default(0)
+     else __upgrade_route.lines | default([]) + __upgrade_plan.lines + __upgrade_obstacles }}
+__upgrade_keeps_kubelet: "{{ __upgrade_step.keeps_kubelet | default(false) }}"
+# A route that ends early may have installed the kubeadm of its next step. That step has not begun (E0507).
+__upgrade_may_downgrade: >-
+  {{ __upgrade_action == 'downgrade'
+     or (quorum_host.kubeadm_version | default('', true) | split('.'))[:2] > upgrade_version.split('.')[:2] }}

@@ -36,7 +36,7 @@ _RESULTS = {
     "kube_rotation_cluster": {"dependents": []},
     "kubeadm_certificate_key": {"certificate_key": "key", "key": "key"},
     "kubeadm_token": {"token": "token", "ca_cert_hash": world.CA},
-    "kubeadm_upgrade": {"previous_kubelet": model.OLD},
+    "kube_upgrade_sources": {"obstacles": []},
     "kubelet_certificate": {"certificate": "PEM"},
     "restore_keys": {"ca": "PEM", "token_key_ids": [], "rotated": ["ca"]},
     "restore_kubelet": {"unsigned": "PEM", "certificate": "PEM"},
@@ -64,6 +64,9 @@ class Hosts:
             cluster = cluster.wipe(*self.names)
         elif operation.state == "growing":
             cluster = cluster.wipe("cp3")
+        elif operation.state == "older":
+            cluster = cluster.change(*cluster.data.nodes, kubeadm=model.OLDER, images=model.OLDER, kubelet=model.OLDER)
+            cluster = cluster.write(version=model.OLDER, addons=model.OLDER)
         elif operation.state == "trial":
             trial = Trial(model.NEW, model.OLD.rpartition(".")[0], model.OLD, time.time(), applied=True)
             cluster = cluster.change(*(one.name for one in cluster.listed("cp")), trial=trial, emulates=True)
@@ -122,7 +125,15 @@ class Hosts:
 
     def _kube_upgrade_plan(self, _host, arguments):
         steps = {name: {"kind": _node_kind(name), "drain": True, "resumed": False} for name in arguments["hosts"]}
+        for name in steps.keys() & arguments.get("route", {}).get("keep_kubelets", ()):
+            steps[name].update(keeps_kubelet=True, drain=False, kind=steps[name]["kind"].replace("worker", "done"))
         return {"hosts": steps, "lines": [], "disabled_addons": []}
+
+    def _kubeadm_upgrade(self, host, arguments):
+        if arguments.get("keeps_kubelet"):  # only a route gathers facts again
+            version = arguments["version"]
+            self.cluster = self.cluster.change(host, kubeadm=version, images=version).write(version=version)
+        return {"previous_kubelet": model.OLD}
 
     def _kube_patch_plan(self, _host, arguments):
         steps = [

@@ -44,6 +44,7 @@ OPERATIONS = {
     "join": Operation("cluster", "kubeadm_join", state="growing", layouts=_STACKED),
     "reconfigure": Operation("cluster", "kubeadm_config", inventory=_SETTINGS, state="outdated"),
     "upgrade": Operation("upgrade", "kubeadm_upgrade", inventory=_NEW),
+    "route": Operation("upgrade", "kubeadm_upgrade", {"kube_confirm_upgrade": _NAME}, _NEW, "older", layouts=_STACKED),
     "trial": Operation("upgrade", "kubeadm_trial.present", inventory=_TRIAL),
     "rollback": Operation("upgrade", "kubeadm_trial.absent", state="trial", layouts=("external",)),
     "commit": Operation(

@@ -58,6 +58,7 @@ _CONFIRMED = Run("upgrade", {"kube_confirm_upgrade": "kubernetes"})
 TRIAL = Event("trial", [SetVariable("kube_version", NEW), Run("upgrade", {"kube_upgrade_trial": "true"})])
 ROLLBACK = Event("rollback", [SetVariable("kube_version", OLD), Run("upgrade")])
 COMMIT = Event("commit", [SetVariable("kube_version", NEW), _CONFIRMED])
+ROUTE = Event("route", COMMIT.steps)
 DOWNGRADE = Event("downgrade", [SetVariable("kube_version", OLD), _CONFIRMED])
 #: It only opens a search of its own: the lab does not build this version, and it would double the states.
 PATCH_UPGRADE = Event("patch upgrade", [SetVariable("kube_version", PATCH), Run("upgrade")])

@@ -18,9 +18,21 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils._rotation.host i
 from ansible_collections.quorum.kubernetes.tests.unit.checks import world
 
 from lab.topology import TOPOLOGIES
-from tests.support.recovery.model import EXTERNAL, NEW, OLD, PATCH, Cluster, Host, Inventory, former, initial, role_of
+from tests.support.recovery.model import (
+    EXTERNAL,
+    NEW,
+    OLD,
+    OLDER,
+    PATCH,
+    Cluster,
+    Host,
+    Inventory,
+    former,
+    initial,
+    role_of,
+)
 
-ETCD_VERSIONS = {OLD: "3.6.14", PATCH: "3.6.14", NEW: "3.7.0"}
+ETCD_VERSIONS = {OLDER: "3.6.14", OLD: "3.6.14", PATCH: "3.6.14", NEW: "3.7.0"}
 _KEY = "key-1"
 _GROUPS = {"cp": "kube_control_plane", "w": "kube_node"}
 _NO_LISTENERS = {"binds": [], "addresses": [], "drained": [], "keepalived_active": False}
@@ -88,6 +100,7 @@ def _on_disk(layout: str, host: Host) -> HostFacts:
         authorities=authorities.State(related=[_ca(keys) for keys in range(host.known_keys + 1)]),
         rotation=host.journal,
         trial=host.trial,
+        upgrading_to=host.upgrading_to,
         manifests=[f"{stages.API_SERVER}.yaml"] if host.role == "cp" and host.is_set_up and not host.is_stopped else [],
         restoring=host.is_restoring,
         encryption=secret_encryption.State(_KEY, encrypts=True) if host.can_decrypt else None,

@@ -15,6 +15,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils._rotation.stages
 from lab.topology import TOPOLOGIES
 
 OLD, PATCH, NEW = "1.36.3", "1.36.7", "1.37.3"
+OLDER = "1.35.12"  # where a route starts
 #: Lab topologies: stacked etcd, external etcd, and a single control plane. w2 is a spare machine.
 STACKED, EXTERNAL, SINGLE = LAYOUTS = ("five-nodes", "external-etcd", "workers")
 SPARE = "w2"
@@ -32,6 +33,7 @@ class Host(NamedTuple):
     kubeadm: str = ""
     images: str = ""  # of the static pods, apart from a trial
     kubelet: str = ""
+    upgrading_to: str = ""
     keys: int = 0  # the number of the rotation that generated its keys
     known_keys: int = 0  # the newest keys that it has had
     journal: Journal | None = None
@@ -206,3 +208,11 @@ def initial(layout: str) -> Cluster:
     members = frozenset(name for name in names if name.startswith("etcd" if layout == EXTERNAL else "cp"))
     cluster = Cluster(layout, machines, members, data, Inventory(names), Backup(data)).change(*names, is_set_up=True)
     return cluster.change(*data.nodes, kubeadm=OLD, images=OLD, kubelet=OLD)
+
+
+def outdated(layout: str) -> Cluster:
+    """The same cluster, two minor versions before the new one."""
+    cluster = initial(layout).write(version=OLDER, addons=OLDER).edit(version=OLDER)
+    return replace(cluster, backup=Backup(cluster.data)).change(
+        *cluster.data.nodes, kubeadm=OLDER, images=OLDER, kubelet=OLDER
+    )

@@ -56,8 +56,8 @@ class Simulation:
             self.outcome = Outcome([Message("", f"the run fails: {problem}")])
             raise _StoppedError
 
-    def _preflight(self, operation: str, *roles: str) -> Preflight:
-        result = preflight.run(self.state, operation, self._run.variables, roles)
+    def _preflight(self, operation: str, *roles: str, is_first: bool = True) -> Preflight:
+        result = preflight.run(self.state, operation, self._run.variables, roles, is_first)
         self.outcome = result.outcome
         if result.outcome.errors:
             raise _StoppedError
@@ -88,14 +88,14 @@ class Simulation:
             self._require(context.inventory.node_name(name) == self.state.data.node_name(name), f"{name} has no Node")
 
     def _cluster(self, operation: str = "build") -> None:
-        context, plan, _ = self._preflight(operation)
+        context, plan, *_ = self._preflight(operation)
         if not plan["restore_only"] and (version := plan["repair"]["version"]):
             flag = self.state[plan["first_control_plane"]].can_decrypt
             addons = version if plan["repair"]["upgrade_addons"] else self.state.data.addons
             self._reach(
                 "updated kubeadm-config", self.state.write(version=version, addons=addons, has_encryption_flag=flag)
             )
-            context, plan, _ = self._preflight(operation)
+            context, plan, *_ = self._preflight(operation)
         if not plan["restore_only"]:
             self._apply(context, plan)
         self._finalize(context)
@@ -162,7 +162,11 @@ class Simulation:
         self._reach(f"joined {name}", state if role == "etcd" else state.register(state[name]))
 
     def _upgrade(self) -> None:
-        context, *_ = self._preflight("upgrade")
+        context, *_, steps = self._preflight("upgrade")
+        while len(steps) > 1:
+            self._change_version(context, set(context.inventory.nodes) - set(steps[0].kubelets))
+            self.points = {f"{point} at {steps[0].version}": state for point, state in self.points.items()}
+            context, *_, steps = self._preflight("upgrade", is_first=False)
         {Action.TRIAL: self._try, Action.ROLLBACK: self._roll_back}.get(context.action, self._change_version)(context)
 
     def _try(self, context: Context) -> None:
@@ -178,17 +182,23 @@ class Simulation:
             self._require(not self.state[name].is_stopped, f"{name} has no manifests")
             self._reach(f"rolled back {name}", self.state.change(name, trial=None, emulates=False))
 
-    def _change_version(self, context: Context) -> None:
+    def _change_version(self, context: Context, kept=()) -> None:
         servers = context.inventory.control_planes if context.action == Action.COMMIT else ()
         self._require(self.state.has_endpoint, "the API endpoint is down")
-        version, names = self.state.inventory.version, [name for name, _ in context.found(context.inventory.nodes)]
+        version = context.inventory.text("kube_version")
+        hosts = (self.state[name] for name, _ in context.found(context.inventory.nodes))
+        names = [
+            one.name
+            for one in hosts
+            if one.name not in kept or (one.role == "cp" and (one.images != version or one.upgrading_to == version))
+        ]
         for name in servers:
             trial = replace(context.trial, committed=True, applied=self.state[name].emulates)
             self._reach(f"recorded the commit on {name}", self.state.change(name, trial=trial))
         for name in names:
             self._require(self.state[name].is_set_up, f"{name} has no container runtime")
             self._reach(f"installed kubeadm on {name}", self.state.change(name, kubeadm=version))
-        for name in (name for name in names if self._needs_upgrade(name)):
+        for name in (name for name in names if self._needs_upgrade(name, version)):
             if self.state[name].role == "cp":
                 self._restart(name)
                 self._require(
@@ -206,12 +216,16 @@ class Simulation:
                     one.images == version for one in state.hosts if one.role == "cp" and one.name in state.data.nodes
                 )
                 state = state.write(version=version, addons=version if is_last else state.data.addons)
-            self._reach(f"run kubeadm on {name}", state)
-            self._reach(f"upgraded {name}", state.change(name, kubelet=version))
+                minors = [int(state[one].images.split(".")[1]) for one in state.api_servers]
+                assert max(minors) - min(minors) <= 1, "the API servers violate the version skew policy"
+            kubelet = state[name].kubelet
+            self._reach(f"run kubeadm on {name}", state.change(name, upgrading_to=version * (kubelet != version)))
+            kubelet = kubelet if name in kept else version
+            self._reach(f"upgraded {name}", state.change(name, kubelet=kubelet, upgrading_to=""))
         self.state = self.state.change(*servers, trial=None)
         self._finalize(context)
 
-    def _needs_upgrade(self, name: str) -> bool:
+    def _needs_upgrade(self, name: str, version: str) -> bool:
         state, host = self.state, self.state[name]
         found = upgrade.Versions({}, host.kubelet)
         if host.role == "cp":
@@ -219,7 +233,7 @@ class Simulation:
             found = upgrade.Versions(
                 {stages.API_SERVER: host.images}, host.kubelet, state.data.version, kubelets, state.data.addons
             )
-        return bool(upgrade.reasons(found, state.inventory.version))
+        return bool(upgrade.reasons(found, version))
 
     def _rotate(self) -> None:
         context, *_ = self._preflight("rotate")
@@ -266,7 +280,7 @@ class Simulation:
         self._reach("taken a backup", replace(self.state, backup=Backup(self.state.data, self.state.keys)))
 
     def _restore(self) -> None:
-        context, cluster_plan, _ = self._preflight("restore")
+        context, cluster_plan, *_ = self._preflight("restore")
         self._restore_plan = plan = restore_plan.make(context.inventory, context.facts, cluster_plan)
         state, phases = self.state, plan["phases"]
         backup = (initial(state.layout) if self._run.variables["kube_restore_backup"] == FIRST_BACKUP else state).backup

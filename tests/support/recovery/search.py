@@ -46,7 +46,7 @@ class Search:
             if run.outcome.errors:
                 break
         yield event.name, cluster
-        for point in filter(_KILL_POINTS.fullmatch, killed):
+        for point in filter(_KILL_POINTS.match, killed):
             yield f"{event.name}, killed when it has {point}", killed[point]
 
     def states(self, layout: str, depth: int, start: Cluster | None = None) -> dict[Cluster, tuple[str, ...]]:

@@ -23,9 +23,9 @@ def path(tmp_path):
     return Path(make_bundle(tmp_path, behind_a_vip().inventory.text("kube_version"), ["a payload"]).path)
 
 
-def check(made, path, playbook="cluster", manifests=(), **plan):
+def check(made, path, playbook="cluster", manifests=(), later=(), **plan):
     context = made.set("kube_bundle", str(path)).context
-    return Demand(context.inventory, context.facts, made.plan() | plan, playbook, context.facts, manifests).check()
+    return Demand(context.inventory, context.facts, made.plan() | plan, playbook, context.facts, manifests).check(later)
 
 
 def test_each_host_needs_only_what_its_roles_use(path):
@@ -76,6 +76,18 @@ def test_a_damaged_bundle_stops_only_runs_that_depend_on_it(path):
 
 def checksum(path):
     return f"sha256:{hashlib.sha256(path.read_bytes()).hexdigest()}"
+
+
+def test_each_step_of_a_route_uses_its_own_verified_bundle(path):
+    step = path.rename(path.with_name("1.38.0.step-1.37.1.tar"))
+    last = make_bundle(path.parent, "1.38.0", steps={"1.37.1": checksum(step)}).path
+    assert check(deployed(), last, "upgrade", later=["1.38.0"])[0]["cp1"]["path"] == str(step)
+    with pytest.raises(QuorumError, match=r"E2455 .*needs 1.38.0"):
+        check(deployed(), step, "upgrade", later=["1.38.0"])
+    rebuild(path)
+    path.rename(step)
+    with pytest.raises(QuorumError, match="E2463"):
+        check(deployed(), last, "upgrade", later=["1.38.0"])
 
 
 def rebuild(path):

@@ -57,8 +57,9 @@ def test_no_expression_bypasses_quorum_settings() -> None:
         for name in re.findall(r"(?<![.\w])kube_\w+", re.sub(r"'[^']*'", "", expression))
         if name in own_variables.ADDED_LATER
     ]
-    # Play keywords need it before there are settings. They see only extra variables.
-    assert set(bypasses) == {("playbooks/backup.yml", "kube_backup_from_member")}, "write quorum_settings.NAME"
+    # Play keywords and imports need these before there are settings. They see only extra variables.
+    early = {("playbooks/backup.yml", "kube_backup_from_member"), ("playbooks/upgrade.yml", "kube_confirm_upgrade")}
+    assert set(bypasses) == early, "write quorum_settings.NAME"
 
 
 def test_an_invalid_list_does_not_stop_a_backup() -> None:

@@ -37,7 +37,7 @@ def control(name, version, *fields):
     return "\n".join(lines) + "\n"
 
 
-def make_bundle(directory, version, files=(), packages=(), images=()):
+def make_bundle(directory, version, files=(), packages=(), images=(), **more):
     """Files are their contents, packages the arguments of `control`, and images pairs of name and content."""
     root, index = directory / "staging", "packages/debian-12-amd64/Packages"
     contents, debs = {manifest.file_path(sha(text)): text for text in files} | {index: ""}, []
@@ -55,7 +55,9 @@ def make_bundle(directory, version, files=(), packages=(), images=()):
     listed = tuple(manifest.File(text, "", "", manifest.file_path(sha(text))) for text in files)
     systems = (manifest.System("debian", "12", "amd64", tuple(debs), (index,)),)
     archive = directory / f"{version}.tar"
-    writer.pack(root, manifest.Manifest(1, "1.1.0", version, systems, oci, listed, (), writer.members(root)), archive)
+    writer.pack(
+        root, manifest.Manifest(1, "1.1.0", version, systems, oci, listed, (), writer.members(root), **more), archive
+    )
     return Bundle(str(archive))
 
 

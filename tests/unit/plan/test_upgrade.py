@@ -5,10 +5,10 @@
 from dataclasses import replace
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils._core.advice import SetVariable, routes_of
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.advice import routes_of
 from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm.trial import Trial
 from ansible_collections.quorum.kubernetes.plugins.module_utils._rotation.stages import Journal
-from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks import report
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks import report, route
 from ansible_collections.quorum.kubernetes.tests.unit.checks import world
 from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import changed, node_versions
 from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import upgrading
@@ -32,7 +32,7 @@ def upgraded(version):
 
 def decide(cluster, version, variables=None, operation="upgrade"):
     """The error codes of a run, and its plan."""
-    context, _plan, outcome = preflight.run(cluster.edit(version=version), operation, variables or {}, ())
+    context, _plan, outcome, _steps = preflight.run(cluster.edit(version=version), operation, variables or {}, ())
     return [one.code for one in outcome.errors], report.plan(context, report.Report((), ()))
 
 
@@ -133,16 +133,11 @@ def test_each_step_across_minor_versions_is_accepted(layout, kubelet, desired, d
 
     current, drains = "1.35.12", []
     (refusal,) = site().check().errors
-    for step in routes_of(refusal.fix)[0].steps:
-        if isinstance(step, SetVariable):
-            desired = step.value
-            continue
-        made = site()
-        hosts = [host for group in (step.limit or "all").split(",") for host in made.raw.groups[group]]
-        assert made.facts.keys() - hosts <= {"w1"}
-        made.facts = {host: made.facts[host] for host in hosts}
-        assert not made.check().errors, step
-        current = desired
-        if "w1" in hosts:
+    ((name, value),) = routes_of(refusal.fix)[0].steps[0].variables.items()
+    while current != desired:
+        decision = route.decide(site().set(name, value).context, is_first=(current, drains) == ("1.35.12", []))
+        assert not (decision.report.errors or decision.obstacles)
+        current = str(decision.steps[0].version)
+        if "w1" in decision.steps[0].kubelets:
             kubelet, drains = current, [*drains, current.rpartition(".")[0]]
     assert drains == drained_at

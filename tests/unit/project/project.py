@@ -50,6 +50,7 @@ def plays(playbook: Path) -> list[dict[str, Any]]:
     found: list[dict[str, Any]] = []
     for play in load(playbook):
         imported = play.get(IMPORT)
+        imported = imported and re.sub(r"{{ '(\w+)' if .* }}", r"\1", imported)  # the first choice includes the other
         found += plays(playbook.parent / imported) if imported else [play]
     return found
 

@@ -193,6 +193,7 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
         "module_utils/_etcd/snapshots.py remove_legacy_leftovers: shutil.rmtree",
     ),
     "In a directory that this run made, or one that is this collection's by its name.": (
+        "module_utils/_distro/dnf_manager.py Dnf.offered: open",
         "module_utils/_etcd/survivor.py copy: shutil.copytree, shutil.rmtree",
         "module_utils/_etcd/survivor.py _serve: open",
         "modules/member_backup.py write: remove_leftovers",
@@ -384,6 +385,7 @@ IN_TASKS: dict[str, tuple[str, ...]] = {
         "restore/open.yml: Unpack | Install etcdutl, which restores the snapshot",
         "restore/secrets.yml: Secrets | Restore the private keys",
         "upgrade/kubelet.yml: Kubelet | Discard the files of the previous version",
+        "upgrade/control_plane.yml: Control plane | Discard the files of the previous version",
         "upgrade/snapshot.yml: Snapshot | Install etcdutl, which verifies the snapshot",
     ),
     "No file, but the lock of this run, or a member or node that was asked for by name.": (

@@ -43,6 +43,7 @@ MODULES = (
     "kubeadm_certs",
     "kubeadm_config",
     "kubeadm_upgrade",
+    "kubelet_checkpoint",
     "load_balancer_server",
     "new_kubelet",
 )

@@ -17,12 +17,19 @@ def test_cordoned_workers_go_first_and_workloads_are_always_checked(tmp_path, ki
     inventory = {
         "kube_node": {"hosts": {name: {"__upgrade_step": step} for name, step in steps.items()}},
         "quorum_first": {"hosts": {"cp1": {}}},
-        "quorum_planned": {"hosts": {"cp1": {"quorum_plan": {"upgrade_batch": "3"}}}},
+        "quorum_planned": {
+            "hosts": {
+                "cp1": {
+                    "quorum_plan": {"upgrade_batch": "3", "first_control_plane": "cp1"},
+                    "__upgrade_plan": {"hosts": steps},
+                }
+            }
+        },
     }
     show = {"ansible.builtin.debug": {"msg": "batch={{ ansible_play_batch | join(',') }}"}, "run_once": True}
     plays = [{"hosts": "kube_node", "gather_facts": False, "tasks": load(ROOT / "roles/upgrade/tasks/group.yml")}] + [
         {**play, "roles": [], "tasks": [show]}
-        for play in load(ROOT / "playbooks/upgrade.yml")
+        for play in (*load(ROOT / "playbooks/steps/upgrade_hosts.yml"), *load(ROOT / "playbooks/upgrade.yml"))
         if play["name"] in ("Upgrade the workers", "Check the workloads of earlier drains")
     ]
     done = run_plays(plays, inventory, tmp_path)

@@ -26,7 +26,7 @@ def traced(path, parent):
     for play in load(path):
         if IMPORT in play:
             if play[IMPORT] not in ("steps/inventory.yml", "steps/hosts.yml"):
-                yield from traced(path.parent / play[IMPORT], play)
+                yield from traced(path.parent / re.sub(r"{{.* else '(.+)' }}", r"\1", play[IMPORT]), play)
             continue
         tasks = []
         for task in play.get("tasks") or play["roles"]:

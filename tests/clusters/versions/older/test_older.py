@@ -7,9 +7,8 @@ from __future__ import annotations
 import json
 import re
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils._core.advice import Run, SetVariable
-
-from lab.sources import ETCD_PATCHED
+from lab import mirror
+from lab.sources import ETCD_PATCHED, release_of
 from tests.support.figures import Figure
 from tests.support.recovery import printed
 from tests.support.sites import stacked_etcd
@@ -27,22 +26,16 @@ def test_the_oldest_version_is_installed(site: VersionsSite) -> None:
     site.unchanged("cluster.yml")
 
 
-def test_the_printed_steps_cross_two_minors_with_one_drain(site: VersionsSite, figure: Figure) -> None:
+def test_the_printed_command_crosses_two_minors_and_upgrades_the_worker_once(
+    site: VersionsSite, figure: Figure
+) -> None:
     site.set_version(PATCH)
     site.refused("E0504", "upgrade.yml")
     refusal = next(one for one in printed.messages(site.last_log()) if one.code == "E0504" and one.routes)
-    drains = []
-    for step in refusal.routes[0].steps:
-        if isinstance(step, SetVariable):
-            site.set_version(step.value)
-            continue
-        assert isinstance(step, Run)
-        # The worker is drained only if its pods can move. Each run puts the taint back at its end.
-        site.api.request("PATCH", "/api/v1/nodes/cp1", {"spec": {"taints": []}}, content="application/merge-patch+json")
-        outcome = site.succeed(*str(step).split()[1:], minutes=20)
-        drains.append(len(re.findall(r"Drain the node\].*\n(?:(?!TASK).*\n)*?changed: \[w1\b", site.last_log())))
-        figure(f"{step}: {outcome.seconds:.0f} s")
-    assert drains == [0, 1]
+    mirror.ensure(release_of("before"))
+    (step,) = refusal.routes[0].steps
+    figure(f"{step}: {site.succeed(*str(step).split()[1:], minutes=30).seconds:.0f} s")
+    assert len(re.findall(r"Run kubeadm upgrade\].*\n(?:(?!TASK).*\n)*?changed: \[w1\b", site.last_log())) == 1
     site.assert_at(PATCH)
 
 

@@ -1,0 +1,75 @@
+---
+# Upgrades etcd and the nodes to one version, as upgrade_plan.yml has planned it.
+
+# Download in advance, so that no host waits for downloads while it is out of service. Control planes download one at a time,
+# because unpacking competes with etcd for disk I/O. Then all workers download in parallel.
+- name: Download packages and images
+  hosts: "{{ __control_planes + __workers + groups['quorum_upgrade_kubeadm'] | default([]) if __is_due | default(true) else [] }}"
+  gather_facts: false
+  become: true
+  any_errors_fatal: true
+  serial: "{{ [1] * __control_planes | length + ['100%'] }}"
+  vars: &pending
+    __plan: "{{ hostvars[(groups['quorum_planned'] | default(['localhost']))[0]].quorum_plan | default({}) }}"
+    __steps: "{{ hostvars[__plan.first_control_plane].__upgrade_plan.hosts | default({}) if __plan and __is_due | default(true) else {} }}"
+    __pending: "{{ __steps | dict2items | rejectattr('value.kind', 'eq', 'done') | items2dict }}"
+    __control_planes: "{{ groups['kube_control_plane'] | default([]) | select('in', __pending) }}"
+    __workers: "{{ groups['kube_node'] | default([]) | select('in', __pending) | reject('in', __control_planes) }}"
+  tasks:
+    - name: Download the packages and images of the new version
+      ansible.builtin.import_role:
+        name: quorum.kubernetes.upgrade
+        tasks_from: fetch
+
+- name: Take an etcd snapshot
+  hosts: "{{ groups['quorum_first'][:1] if __control_planes else [] }}"
+  vars: *pending
+  gather_facts: false
+  become: true
+  tasks:
+    - name: Take and verify the snapshot
+      ansible.builtin.import_role:
+        name: quorum.kubernetes.upgrade
+        tasks_from: snapshot
+
+- name: Upgrade stacked etcd
+  ansible.builtin.import_playbook: stacked_etcd.yml
+
+# One at a time: the API server and the etcd member restart, and the other control planes must stay healthy.
+- name: Upgrade the control planes
+  hosts: "{{ __control_planes }}"
+  vars: *pending
+  gather_facts: false
+  become: true
+  serial: 1
+  tasks:
+    - name: Upgrade this control plane
+      ansible.builtin.import_role:
+        name: quorum.kubernetes.upgrade
+        tasks_from: control_plane
+
+- name: Finish the committed trial
+  hosts: "{{ groups['kube_control_plane'] if __plan.upgrade.action | default('') == 'commit' and __is_due | default(true) else [] }}"
+  gather_facts: false
+  become: true
+  any_errors_fatal: true
+  vars: *pending
+  tasks:
+    - name: Remove the record of the trial
+      ansible.builtin.import_role:
+        name: quorum.kubernetes.upgrade
+        tasks_from: trial_finish
+
+# Workers are upgraded in batches, so that the pods of drained workers fit on the others. Those still cordoned go first.
+- name: Upgrade the workers
+  hosts: "{{ __batches | flatten }}"
+  gather_facts: false
+  become: true
+  serial: "{{ __batches | map('length') }}"
+  vars:
+    <<: *pending
+    __resumed: "{{ __workers | select('in', groups['quorum_upgrade_resumed'] | default([])) }}"
+    __batches: >-
+      {{ (__resumed + __workers) | unique(case_sensitive=true) | quorum.kubernetes.worker_batches(__plan, __resumed | length) }}
+  roles:
+    - role: quorum.kubernetes.upgrade

@@ -1,0 +1,96 @@
+#!/usr/bin/python
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Module quorum.kubernetes.kube_upgrade_sources."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: kube_upgrade_sources
+short_description: Try the packages and images of later upgrades
+version_added: 1.1.0
+author: quorum.kubernetes contributors (@quorum-kubernetes)
+description:
+  - Internal to C(upgrade.yml), and not part of the stable interface.
+extends_documentation_fragment:
+  - quorum.kubernetes.proxy
+options:
+  steps:
+    description: The C(version), C(packages), C(containerd) and C(images) of each upgrade.
+    type: list
+    elements: dict
+    required: true
+  repositories:
+    description: The repositories, as in M(quorum.kubernetes.host_packages). Their URLs may contain C({minor}).
+    type: list
+    elements: dict
+    required: true
+attributes:
+  check_mode:
+    support: partial
+    description: Can run in check mode without changing the host.
+    details: It does not try the images, which it otherwise pulls and removes again.
+  diff_mode:
+    support: none
+    description: Changes nothing.
+"""
+
+EXAMPLES = r"""
+- name: Try an image
+  quorum.kubernetes.kube_upgrade_sources:
+    steps: [{version: 1.37.3, packages: [], containerd: [], images: ["registry.k8s.io/kube-proxy:v1.37.3"]}]
+    repositories: []
+"""
+
+RETURN = r"""
+obstacles:
+  description: An error message for each source that failed.
+  returned: success
+  type: list
+  elements: str
+"""
+
+import os
+
+from ..module_utils._core.module import Json, Result, finish
+from ..module_utils._core.runner import SubprocessRunner
+from ..module_utils._distro import package_backends
+from ..module_utils._distro.package_manager import Repository
+from ..module_utils._host.files import redact
+from ..module_utils._host.kernel import KernelView
+from ..module_utils._host.proxy import environment
+from ..module_utils._host_setup.setup import RedactingModule
+from ..module_utils._kubeadm import disk_facts
+from ..module_utils._lifecycle import upgrade_sources
+
+
+def run(params: Json, check_mode: bool) -> Result:
+    runner, kernel, obstacles = SubprocessRunner(), KernelView(), []
+    repositories = {
+        one["name"]: Repository(**{"suites": ["/"], "components": [], **one}) for one in params["repositories"]
+    }
+    urls = [url for one in repositories.values() for url in (*one.uris, one.key_url)]
+    os.environ.update(environment(params["proxy"], urls))
+    for step in params["steps"]:
+        manager = package_backends.of_host(runner, kernel, check_mode=True, lock_timeout=300)
+        errors = list(upgrade_sources.package_errors(manager, repositories, step))
+        if not check_mode:
+            errors += upgrade_sources.image_errors(runner, disk_facts.runtime(kernel.disk).cri_socket, step["images"])
+        obstacles += [redact(f"{one.code} step {step['version']}: {one.problem}. Fix: {one.fix}.") for one in errors]
+    return {"changed": False, "obstacles": obstacles}
+
+
+def main() -> None:
+    module = RedactingModule(
+        argument_spec={
+            "steps": {"type": "list", "elements": "dict", "required": True},
+            "repositories": {"type": "list", "elements": "dict", "required": True},
+            "proxy": {"type": "dict", "default": {}, "no_log": True},  # a proxy URL may contain a password
+        },
+        supports_check_mode=True,
+    )
+    finish(module, lambda: run(module.params, module.check_mode))
+
+
+if __name__ == "__main__":
+    main()
