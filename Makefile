@@ -84,7 +84,7 @@ bench: venv  ## Compare cluster.yml with a hand-written parallel script, on iden
 	@.venv/bin/python -m bench
 
 bench-upgrade: venv  ## Compare API availability during upgrade.yml and during kubeadm's documented procedure
-	@.venv/bin/python -m bench.upgrade
+	@.venv/bin/python -m bench.upgrade $(OPTIONS)
 
 bench-validator: venv  ## Measure time and memory of inventory validation with 50 and 1,000 hosts
 	@.venv/bin/python -m bench.validator

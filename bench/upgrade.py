@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Compare API availability during upgrade.yml and during kubeadm's documented procedure, on identical nodes.
 
-python -m bench.upgrade [--topology ha] [--way upgrade.yml] [--way kubeadm]
+python -m bench.upgrade [--topology ha] [--way upgrade.yml] [--way kubeadm] [--versions 1.32.3 1.33.4 1.34.3]
 
 Without --topology it measures both ways on `ha`, then upgrade.yml on `local-lb` and `external-etcd`.
 """
@@ -16,9 +16,10 @@ import time
 from collections.abc import Callable
 from dataclasses import replace
 from functools import partial
+from itertools import product
 from pathlib import Path
 
-from lab.sources import DEFAULT_KUBERNETES, release_of
+from lab.sources import DEFAULT_KUBERNETES, Release, release_of
 from lab.topology import TOPOLOGIES
 from tests.support.clients.kube_api import KubeConfig, is_ready
 from tests.support.clients.watch import Watch
@@ -28,8 +29,6 @@ from tests.support.hosts.inventory import Host, node_ip, node_name, read_invento
 from tests.support.hosts.nodes import Lab
 from tests.support.sites.life import Life
 
-TARGET = release_of(DEFAULT_KUBERNETES)
-BEFORE = release_of("before")
 STEP = 1200.0  # seconds; the longest is a control plane's own upgrade
 OTHER_KINDS = ("local-lb", "external-etcd")
 REST = 60.0  # seconds of baseline measurement before the upgrade
@@ -37,12 +36,12 @@ REST = 60.0  # seconds of baseline measurement before the upgrade
 # https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-upgrade/
 INSTALL = "DEBIAN_FRONTEND=noninteractive apt-get install -q -y --allow-change-held-packages"
 KUBEADM = f"""
-sed -i 's#:/v{BEFORE.minor}/#:/v{TARGET.minor}/#' /etc/apt/sources.list.d/kubernetes.sources
+sed -i 's#:/v[0-9.]*/#:/v{{0.minor}}/#' /etc/apt/sources.list.d/kubernetes.sources
 apt-get update -q
-{INSTALL} 'kubeadm={TARGET.kubernetes}-*'
+{INSTALL} 'kubeadm={{0.kubernetes}}-*'
 """
 KUBELET = f"""
-{INSTALL} 'kubelet={TARGET.kubernetes}-*' 'kubectl={TARGET.kubernetes}-*'
+{INSTALL} 'kubelet={{0.kubernetes}}-*' 'kubectl={{0.kubernetes}}-*'
 systemctl daemon-reload
 systemctl restart kubelet
 """
@@ -51,22 +50,24 @@ AGAIN = 'again() { for try in 1 2 3 4 5; do "$@" && return 0; sleep 5; done; ret
 KUBECTL = "again kubectl --kubeconfig /etc/kubernetes/admin.conf"
 
 
-def by_playbook(life: Life) -> None:
+def by_playbook(life: Life, route: list[Release]) -> None:
     """Upgrade with upgrade.yml."""
-    outcome, errors = life.run("upgrade.yml", minutes=STEP / 60)
+    via = [release.kubernetes for release in route[:-1]]
+    variables = {"kube_confirm_upgrade": "kubernetes", "kube_upgrade_via": via} if via else {}
+    outcome, errors = life.run("upgrade.yml", "-e", json.dumps(variables), minutes=len(route) * STEP / 60)
     assert outcome.rc == 0, errors
 
 
-def by_kubeadm(life: Life) -> None:
+def by_kubeadm(life: Life, route: list[Release]) -> None:
     """Follow kubeadm's documentation, node by node. The load balancers rely on their health checks."""
     first, *others = life.inventory.control_planes
     ignored = ",".join(life.inventory.variable("kube_ignore_preflight_errors", []))
-    for host in [first, *others, *life.inventory.group("kube_node")]:
-        part = f"apply --yes v{TARGET.kubernetes}" if host == first else "node"
-        _do(host, KUBEADM)
+    for release, host in product(route, [first, *others, *life.inventory.group("kube_node")]):
+        part = f"apply --yes v{release.kubernetes}" if host == first else "node"
+        _do(host, KUBEADM.format(release))
         _do(host, f"again kubeadm upgrade {part} --ignore-preflight-errors={ignored}")
         _do(first, f"{KUBECTL} drain {node_name(host)} --ignore-daemonsets --delete-emptydir-data")
-        _do(host, KUBELET)
+        _do(host, KUBELET.format(release))
         _do(first, f"{KUBECTL} wait --for=condition=Ready --timeout=300s node/{node_name(host)}")
         _do(first, f"{KUBECTL} uncordon {node_name(host)}")
 
@@ -76,7 +77,7 @@ def _do(host: Host, script: str) -> None:
     remote.output(host, f"set -e\n{AGAIN}\n{script}", timeout=STEP)
 
 
-WAYS: dict[str, Callable[[Life], None]] = {"upgrade.yml": by_playbook, "kubeadm": by_kubeadm}
+WAYS: dict[str, Callable[[Life, list[Release]], None]] = {"upgrade.yml": by_playbook, "kubeadm": by_kubeadm}
 
 
 def build(life: Life) -> KubeConfig:
@@ -91,28 +92,29 @@ def build(life: Life) -> KubeConfig:
     return replace(life.config, server=f"https://{worker}:{port}")
 
 
-def measure(lab: Lab, way: str, folder: Path) -> str:
-    """Install the previous version, upgrade it, and report the clients' results before and during the upgrade."""
+def measure(lab: Lab, way: str, folder: Path, start: Release, *route: Release) -> str:
+    """Install the first version, upgrade it, and report the clients' results before and during the upgrade."""
     lab.renew()
-    lab.offer(BEFORE.kubernetes)
+    lab.offer(start.kubernetes)
     life = Life(lab, read_inventory(lab.inventory()), folder)
     life.set_control_planes(*life.every_control_plane)
     config = build(life)
-    life.set_version(TARGET.kubernetes)
+    for release in route:
+        life.set_version(release.kubernetes)
     with prioritize_servers(lab.containers(), partial(is_ready, config)) as first:
         with Watch(config) as watch:
             time.sleep(REST)
             rest = watch.seen()
         with Watch(config) as watch:
             begin = time.monotonic()
-            WAYS[way](life)
+            WAYS[way](life, list(route))
             seconds = time.monotonic() - begin
             life.wait_healthy()
             seen = watch.seen()
     assert life.versions() == life.expected_versions()
     longer = ", ".join(f"{kind} {gap:.2f} s" for kind, gap in seen.gaps_above(rest).items())
     return (
-        f"{way}: {BEFORE.kubernetes} to {TARGET.kubernetes} in {seconds:.0f} s: {seen}; "
+        f"{way}: {start.kubernetes} to {route[-1].kubernetes} in {seconds:.0f} s: {seen}; "
         f"longest gaps above those at rest: {longer}{'' if first else '; servers had no CPU priority'}"
     )
 
@@ -129,13 +131,16 @@ def main() -> None:
     parser = argparse.ArgumentParser(prog="python -m bench.upgrade", description=__doc__)
     parser.add_argument("--topology", choices=TOPOLOGIES)
     parser.add_argument("--way", action="append", choices=WAYS, help="both when none is named")
+    parser.add_argument(
+        "--versions", nargs="+", default=["before", DEFAULT_KUBERNETES], help="one of each minor version"
+    )
     chosen = parser.parse_args()
     root = Path(tempfile.mkdtemp(prefix="quorum-bench-"))
     print(f"logs: {root}", flush=True)
     for topology, way in runs(chosen.topology, chosen.way):
         lab, folder = Lab(topology, "bench-upgrade"), root / topology / way
         folder.mkdir(parents=True)
-        print(f"figure: {topology}, {measure(lab, way, folder)}", flush=True)
+        print(f"figure: {topology}, {measure(lab, way, folder, *map(release_of, chosen.versions))}", flush=True)
         lab.down()
 
 
