@@ -7,8 +7,8 @@
   become: true
   vars: &round
     __route: "{{ hostvars[(groups['quorum_planned'] | default(['localhost']))[0]].__preflight_plan.route | default({}) }}"
-    __is_next: "{{ __route.next_round | default(0) == __upgrade_round and not ansible_check_mode }}"
-    __is_due: "{{ __route.round | default(0) == __upgrade_round }}"
+    __is_next: "{{ __route.next_round | default(0) == __upgrade_round | default(1) and not ansible_check_mode }}"
+    __is_due: "{{ __route.round | default(0) == __upgrade_round | default(1) }}"
   tasks:
     - name: Wait until the cluster and its applications are healthy
       ansible.builtin.include_role:
