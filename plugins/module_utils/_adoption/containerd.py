@@ -80,11 +80,34 @@ class Swap:
     def prepare(self) -> str:
         """Check that the old packages can be removed, and download the new ones. Return the route as text."""
         self._uninstall(self._conflicts(), dry_run=True)
+        self._require_usable_configurations()
         current = self._version()
         patterns = route(current, self._pattern)
-        for pattern in patterns:
-            install(self.packages, self._options(pattern, only_fetch=True), self._proxy)
-        return f"containerd {current} -> {CONTAINERD.package} {' -> '.join(patterns)}"
+        text = f"containerd {current} -> {CONTAINERD.package} {' -> '.join(patterns)}"
+        try:
+            for pattern in patterns:
+                install(self.packages, self._options(pattern, only_fetch=True), self._proxy)
+        except QuorumError as error:
+            if error.code != "E2416":
+                raise
+            fix = f"{error.fix}. The repository needs every step of {text}; kube_containerd_version sets the last"
+            raise QuorumError(error.code, error.problem, fix) from error
+        return text
+
+    def _require_usable_configurations(self) -> None:
+        """The drain and a rollback need the old containerd, and the new one must not need the old binaries."""
+        contents = "\n".join(file["content"] for one in self._steps["configurations"] for file in one["files"])
+        if removed := [path for path in _SHADOWING if f'"{path}"' in contents]:
+            problem = f"the new configuration uses {removed[0]}, which the hand-over removes"
+            raise QuorumError("E2970", problem, "remove it from kube_containerd_config or kube_runtimes")
+        if self._files.step:  # check mode has not rolled back an interrupted swap
+            return
+        if not (dump := self._runner.run([CONTAINERD.name, "config", "dump"], timeout=60)).ok:
+            problem = f"a rollback would fail, because containerd rejects its configuration: {dump.reason()}"
+            raise QuorumError("E2970", problem, f"correct {CONTAINERD.config}")
+        if images.present(self._runner, CONTAINERD.cri_socket) is None:
+            problem = "containerd does not respond, so the node cannot be drained"
+            raise QuorumError("E2970", problem, f"start it, or read its log: {CONTAINERD.log_command}")
 
     def apply(self) -> None:
         """Swap, and verify that every probe that passed before passes again. Otherwise roll back."""

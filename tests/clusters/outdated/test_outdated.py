@@ -69,6 +69,23 @@ def test_04_an_old_runtime_stops_an_upgrade(site):
     site.refused("E0512", "upgrade.yml", "--extra-vars=kube_version=1.32.3")
 
 
+@pytest.mark.parametrize(
+    ("fault", "repair"),
+    [
+        ("echo [broken >>/etc/containerd/config.toml", "sed -i '$d' /etc/containerd/config.toml"),
+        ("systemctl stop containerd", "systemctl start containerd"),
+    ],
+)
+def test_04_a_broken_containerd_is_not_handed_over(site, fault, repair):
+    remote.output(site.host("w1"), fault)
+    try:
+        site.fail("E2970", "patch.yml", "--limit=w1", HAND_OVER)
+    finally:
+        remote.output(site.host("w1"), repair)
+    assert site.cordoned() == set()
+    site.wait_healthy()
+
+
 def test_05_a_swap_that_fails_is_rolled_back(site):
     before = site.runtimes(), site.on_all(RUNTIME_FILES)
     wrong = {"container_runtime_sandbox_image": "registry.k8s.io/pause:missing", "host_rollout_timeout": 30}
