@@ -102,7 +102,8 @@ class Swap:
             raise QuorumError("E2970", problem, "remove it from kube_containerd_config or kube_runtimes")
         if self._files.step:  # check mode has not rolled back an interrupted swap
             return
-        if not (dump := self._runner.run([CONTAINERD.name, "config", "dump"], timeout=60)).ok:
+        dump = self._runner.run([CONTAINERD.name, "config", "dump"], timeout=60)
+        if not dump.ok and self._disk.exists(CONTAINERD.config):  # containerd 1.7 also fails without the file
             problem = f"a rollback would fail, because containerd rejects its configuration: {dump.reason()}"
             raise QuorumError("E2970", problem, f"correct {CONTAINERD.config}")
         if images.present(self._runner, CONTAINERD.cri_socket) is None:
