@@ -23,7 +23,7 @@
         name: quorum.kubernetes.upgrade
         tasks_from: trial_plan
 
-# A trial and its rollback leave these groups empty, and so skip the plays of the full upgrade.
+# A trial and its rollback plan no steps, so they have no hosts to group.
 - name: Group the hosts to upgrade
   hosts: "{{ '~^(kube_control_plane|kube_node)$,&quorum_planned' if 'quorum_planned' in groups and __is_due | default(true) else [] }}"
   gather_facts: false

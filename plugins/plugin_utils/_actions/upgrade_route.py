@@ -10,7 +10,6 @@ from ...module_utils._core.module import Json
 from .._checks.route import Decision
 from .._inventory.model import Inventory
 from .._plan import state, upgrade
-from .._plan.route_preview import Preview
 from .._sources.ansible_types import TaskVars
 
 ROUND = "__upgrade_round"
@@ -41,6 +40,8 @@ def describe(inventory: Inventory, decision: Decision, task_vars: TaskVars) -> J
     }
     if number:
         return found
+    from .._plan.route_preview import Preview  # every playbook loads this module, but only a route needs that one
+
     preview = Preview(inventory, facts, decision.steps)
     # A node may be out of service since the interruption, and the first run has tried the downloads.
     resumes = decision.context.state == state.State.UPGRADING and not _only_plans(task_vars)

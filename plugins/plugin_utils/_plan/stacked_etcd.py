@@ -109,10 +109,10 @@ class StackedEtcd:
         if self.pin.tag:
             return self.stored_tag if self.obstacle() else self.pin.tag
         stored, default = map(versions.etcd_version, (self.stored_tag, self.default_tag))
-        if not (stored and default and self._upgrading) or self._repository:
+        if not (stored and default and self._upgrading) or self.fixed_tag():
             return self.stored_tag
         is_overtaken = stored <= default and default.minor - stored.minor <= 1
-        return "" if is_overtaken and self.stored_tag == versions.etcd_tag(stored) else self.stored_tag
+        return "" if is_overtaken else self.stored_tag
 
     def fixed_tag(self) -> str:
         """The tag that no upgrade changes: a pass-through tag, or that of a custom image. Otherwise ""."""
