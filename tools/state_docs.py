@@ -1,21 +1,31 @@
-"""Write the table of unfinished operations in docs/safety.md: `make docs`."""
+"""Write the playbooks that stop at every error, and the table of unfinished operations, in docs/safety.md: `make docs`."""
 
 from __future__ import annotations
 
+import re
 import sys
 
 from tools.collection_link import ROOT, ensure_link
 
 sys.path.insert(0, str(ensure_link()))
 
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks import context, scope
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._plan import state
 
 PAGE = ROOT / "docs" / "safety.md"
 HEADER = "| Playbook | During"
+STRICT = "Every inventory error stops "
+
+
+def strict_playbooks() -> str:
+    """Return the playbooks whose scope has all errors, as an enumeration."""
+    names = ("cluster" if name == context.BUILD else name for name, one in scope.SCOPES.items() if one.codes is None)
+    *others, last = (f"`{name}.yml`" for name in names if (ROOT / "playbooks" / f"{name}.yml").exists())
+    return f"{', '.join(others)} and {last}"
 
 
 def render() -> str:
-    """Return the page with an up-to-date table."""
+    """Return the page with an up-to-date list and table."""
     unfinished = [one for one in state.State if one != state.State.STEADY]
     playbooks: dict[str, list[str]] = {}
     for name in state.TABLE:
@@ -27,7 +37,8 @@ def render() -> str:
         " | ".join(["---"] * len(state.State)),
     ]
     rows += [f"{', '.join(names)} | {cells}" for cells, names in playbooks.items()]
-    before, rest = PAGE.read_text(encoding="utf-8").split(HEADER)
+    head, tail = re.split(f"{STRICT}.*", PAGE.read_text(encoding="utf-8"))
+    before, rest = f"{head}{STRICT}{strict_playbooks()}.{tail}".split(HEADER)
     return before + "".join(f"| {row} |\n" for row in rows) + "\n" + rest.partition("\n\n")[2]
 
 
