@@ -1,6 +1,20 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""A random sequence of events happens to a real cluster. Then an administrator follows the printed advice."""
+"""A random sequence of events happens to a real cluster. Then an administrator follows the printed advice.
+
+Five events of tests/dead_ends are drawn, and runs are killed at random tasks. The cluster has the applications of
+tests/support/tenants, without their PodDisruptionBudgets if it has two nodes. The test checks that:
+
+- no acknowledged Secret is lost, except those written after a restored backup began
+- there is one etcd cluster after every run
+- exit status 0 of cluster.yml, upgrade.yml and restore.yml means Ready nodes and healthy members
+- every failure has an error code, and the model predicted it
+- in the end, the application responds on every node, the webhook works, and so does the StatefulSet if its node is
+  schedulable
+
+A seed repeats its sequence until the model changes. SEED=upgrade replaces a control plane during an upgrade, and then
+restores a backup from before it. SEED=rotation replaces one in the middle of a rotation stage.
+"""
 
 import os
 import shutil

@@ -1,6 +1,23 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""From every state that three events can cause, the printed advice leads to a healthy cluster."""
+"""From every state that three events can cause, the printed advice leads to a healthy cluster.
+
+The search covers about 13,000 states on stacked etcd, external etcd and a single control plane. A model produces facts
+for the real checks and planners, and imitates the effects of tasks. The events:
+
+- an upgrade, trial, rollback, commit, key rotation, encryption, repair, backup, or restore of the first backup runs, or
+  is killed
+- a host dies, returns, or is replaced, added or removed; interchangeable hosts count once
+- an earlier inventory is used
+
+Two smaller searches start from an interrupted patch downgrade, and from a trial whose API servers crash. A third
+promotes, demotes, renames or clones a node, before or after one other event, and must end with the roles and names that
+were asked for.
+
+The administrator (tests/support/recovery) starts with cluster.yml, always takes the first alternative that is possible,
+and cannot revive a dead host. Every state must end with all hosts working, all etcd members, one version and no
+unfinished operation, and without discarding data that a survivor had. A failure prints the shortest sequence.
+"""
 
 from dataclasses import replace
 

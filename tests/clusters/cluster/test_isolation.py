@@ -3,6 +3,9 @@
 """The lab is air-gapped, so a cluster that was built in it has downloaded nothing from elsewhere.
 
 The outside is a network namespace on this machine. Even without the lab's rules no packet of these tests leaves it.
+
+`lab up` installs the rules, with the `ip rule` priorities 77 to 79. Virtual machines are not restricted, and nodes that
+use the public repositories may reach port 443.
 """
 
 from __future__ import annotations

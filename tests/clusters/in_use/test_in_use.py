@@ -3,6 +3,21 @@
 """On a cluster that is in use, each operation keeps the application available, or stops before harm and says why.
 
 Each test can run by itself. Those about the upgrade need a cluster that has not been upgraded yet.
+
+The playbooks' logs are in build/in_use. To run one test:
+
+    . .venv/bin/activate
+    export LAB_TOPOLOGY=workers LAB_NAME=used
+    python -m lab up --topology workers --name used --kubernetes before
+    inventory=$(python -m lab inventory --name used | tail -n 1)
+    ansible-playbook -i "$inventory" playbooks/cluster.yml
+    pytest tests/clusters/in_use --ansible-inventory="$inventory" -v -k rotation
+
+While the cluster is reconfigured, hardened, patched, upgraded and rotated, a client sends ten requests a second to the
+application's NodePort on the uncordoned nodes, without retries. At most 1 in 1,000 may fail. After a restore and a
+power loss of all nodes, the applications must return by themselves. Four faults must stop a run, which must name them:
+a Ready worker with an edited kubelet.conf, a webhook that is down, a pod whose replacement cannot start, and a policy
+that rejects kubeadm's Job.
 """
 
 from __future__ import annotations

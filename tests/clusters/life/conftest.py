@@ -1,6 +1,13 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""One cluster for all files. It starts with the previous minor version, on three of five control plane hosts."""
+"""One cluster for all files. It starts with the previous minor version, on three of five control plane hosts.
+
+upgrade.yml is killed twice and remove_node.yml once. The next run must finish the work, and the run after it must
+change nothing.
+
+Five idle control planes can use two thirds of two cores. So the clients send only two requests a second, and a failed
+request counts five times. They, etcd and haproxy get CPU priority (tests/support/hosts/cpu_priority.py).
+"""
 
 from __future__ import annotations
 

@@ -3,6 +3,8 @@
 """A run of cluster.yml is killed; the next one finishes the cluster, and the one after that has nothing to do.
 
 QUORUM_RESUME_POINTS=all | NAME,NAME    which points (default: the usual ones)
+
+The interruption is SIGTERM, SIGKILL or a power loss. tests/support/runs/resume.py lists the points.
 """
 
 from __future__ import annotations

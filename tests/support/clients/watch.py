@@ -1,6 +1,10 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Measure API availability and lost writes during an operation."""
+"""Measure API availability and lost writes during an operation.
+
+Clients read and write continuously. Every acknowledged write must exist at the end; after a restore, only those from
+before the backup may.
+"""
 
 from __future__ import annotations
 

@@ -1,6 +1,10 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Destroy an etcd member's data while clients read, write and run pods, and report the impact on them."""
+"""Destroy an etcd member's data while clients read, write and run pods, and report the impact on them.
+
+Lost etcd data must be repaired within two minutes. The limit scales with the speed of Ansible's ping on the machine,
+and the result says so.
+"""
 
 from __future__ import annotations
 

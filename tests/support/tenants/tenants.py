@@ -1,6 +1,19 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Make a lab cluster look used: applications, admission policies, quotas, and what is broken in any real cluster."""
+"""Make a lab cluster look used: applications, admission policies, quotas, and what is broken in any real cluster.
+
+`Tenants(api).install()` adds these, by namespace:
+
+- policy: a fail-closed webhook for pods, with two replicas and a PodDisruptionBudget; it exempts itself, kube-system
+  and flannel
+- shop: a replicated application with a budget and an autoscaler, a quota, a running Job, a Deployment in
+  CrashLoopBackOff, a pod with a stuck finalizer, and a ConfigMap of Argo CD
+- data: a StatefulSet with a local volume on w1, which fills its quota
+- kube-system: a quota, and an admission policy that warns
+- all: an admission policy that denies images without a version
+
+The autoscaler has no metrics, and Argo CD is only its tracking annotation.
+"""
 
 from __future__ import annotations
 
