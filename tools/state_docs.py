@@ -1,4 +1,4 @@
-"""Write the playbooks that stop at every error, and the table of unfinished operations, in docs/safety.md: `make docs`."""
+"""Write the playbooks that any error stops, and the table of unfinished operations, in docs/safety.md: `make docs`."""
 
 from __future__ import annotations
 
