@@ -5,10 +5,11 @@
 
 from __future__ import annotations
 
+import glob
 import os
 import platform
 from collections.abc import Iterator, Mapping, Sequence
-from contextlib import ExitStack, contextmanager
+from contextlib import ExitStack, contextmanager, suppress
 
 from .._core.disk import Disk
 from .._core.errors import QuorumError
@@ -37,6 +38,7 @@ from .package_manager import (
 )
 
 JOURNAL = "/var/lib/dpkg/updates"
+ARCHIVES = "/var/cache/apt/archives"
 
 ENVIRONMENT = {
     "DEBIAN_FRONTEND": "noninteractive",
@@ -261,7 +263,14 @@ class Apt:
         if self._check_mode:
             return
         self._configure_pending()
+        if all(map(_is_downloaded, packages)):  # so a drained node does not wait for any repository
+            with suppress(QuorumError):
+                self._run_install(packages, current)
+                return
         self._update()
+        self._run_install(packages, current)
+
+    def _run_install(self, packages: list[Package], current: Mapping[str, Installed]) -> None:
         options = ["--yes", "--no-install-recommends", "--fix-broken", apt.ALLOW_HELD, "--no-remove"]
         options += _DPKG_OPTIONS
         # apt allows downgrades only for a whole transaction, so packages that may be downgraded are installed first.
@@ -313,6 +322,11 @@ class Apt:
         result = self._run(["apt-mark", "hold", *names])
         if not result.ok:
             raise apt.apt_error("apt-mark hold", result)
+
+
+def _is_downloaded(package: Package) -> bool:
+    """Whether apt's cache has the package. Only a refresh finds the newest release of a pattern such as 2.3.*."""
+    return package.version.endswith("-*") and bool(glob.glob(f"{ARCHIVES}/{package.name}_{package.version}_*.deb"))
 
 
 def _read(path: str) -> str:

@@ -316,3 +316,20 @@ def test_a_bare_host_needs_one_transaction_even_if_downgrades_are_allowed(disk: 
     _apt(runner).reconcile([], [Package("kubeadm", "1.37.1-*", True), Package("haproxy")], [])
     _update, install = _commands(runner)
     assert install.endswith(" kubeadm=1.37.1-* haproxy")
+
+
+@pytest.mark.parametrize(
+    ("cached", "status", "verbs"),
+    [
+        ("1.37.1", 0, ["install"]),
+        ("1.37.1", 100, ["install", "update", "install"]),
+        ("1.37.10", 0, ["update", "install"]),
+    ],
+)
+def test_a_downloaded_package_needs_no_refresh(disk, tmp_path, monkeypatch, cached, status, verbs):
+    monkeypatch.setattr(apt_manager, "ARCHIVES", str(tmp_path))
+    (tmp_path / f"kubeadm_{cached}-1.1_amd64.deb").touch()
+    runner = FakeRunner().on("dpkg-query", OLD).on("dpkg --audit").on("apt-get")
+    runner.on("apt-get install", Result(status), Result(0))
+    _apt(runner).reconcile([], [KUBEADM], [])
+    assert [call.argv[4] for call in runner.calls if call.argv[0] == "apt-get"] == verbs
