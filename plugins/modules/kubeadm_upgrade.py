@@ -14,6 +14,8 @@ description:
     systemd unit, so that it survives a lost connection. A later run waits for that unit.
   - Does nothing if the static pod manifests, the stored ClusterConfiguration and the kubelet have the new version.
   - The new version of C(kubeadm) must be installed. Upgrade the kubelet afterwards.
+  - With several control plane nodes, the host's static pods restart together, after kubeadm's preflight checks, with
+    manifests and certificates from kubeadm. They are rolled back if they do not become ready.
   - Saves the kubelet's files for M(quorum.kubernetes.kubelet_checkpoint).
   - kubeadm backs up etcd's data directory before the upgrade, which needs free disk space. The module removes these
     backups, including those of earlier upgrades, but only while the etcd member is healthy.
@@ -89,7 +91,7 @@ from typing import cast
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils._api import nodes
-from ..module_utils._api.kubectl import Kubectl
+from ..module_utils._api.direct import DirectKubectl
 from ..module_utils._api.schema import Node
 from ..module_utils._components.static_pods import Containers
 from ..module_utils._core import long_command, paths
@@ -115,7 +117,7 @@ from ..module_utils._kubeadm import (
 )
 from ..module_utils._kubeadm.command import CommonParams, common_options, run_module
 from ..module_utils._kubeadm.journal import Journal
-from ..module_utils._lifecycle import trial_commit, upgrade_kubelet, upgrade_plan
+from ..module_utils._lifecycle import trial_commit, upgrade_kubelet, upgrade_plan, upgrade_pods
 from ..module_utils._lifecycle import upgrade as kubeadm_upgrade
 from ..module_utils._lifecycle.upgrade_watcher import UpgradeWatcher
 
@@ -123,6 +125,7 @@ Connect = Callable[[etcd_client.Credentials], etcd_client.Gateway]
 
 TITLE = "kubeadm upgrade"
 ATTEMPTS = 2
+POD_SECONDS = 300  # kubeadm's default for upgradeManifests
 # A new API server can serve kubelets before it has reconciled the default RBAC roles, which can take half a minute.
 READYZ_WITHOUT_RBAC = "/readyz?exclude=poststarthook/rbac/bootstrap-roles"
 
@@ -146,7 +149,7 @@ def read_versions(runner: Runner, disk: Disk, disabled_addons: list[str]) -> kub
     kubelet_version = kubelet.group(1) if kubelet else ""
     if paths.API_SERVER not in manifests:
         return kubeadm_upgrade.Versions(manifests, kubelet_version)
-    kubectl = Kubectl(runner)
+    kubectl = DirectKubectl(runner)
     control_planes = cast(list[Node], kubectl.list("nodes", selector=nodes.CONTROL_PLANE_LABEL))
     kubelet_versions = tuple(nodes.summary(node)["version"] for node in control_planes)
     return kubeadm_upgrade.Versions(
@@ -168,7 +171,7 @@ def require_kubeadm_version(runner: Runner, version: str) -> None:
 
 def refuse_moved_data(runner: Runner, disk: Disk) -> None:
     """Raise QuorumError if kubeadm's manifest would start this host's etcd member on another directory."""
-    kubectl = Kubectl(runner)
+    kubectl = DirectKubectl(runner)
     moved = manual_changes.moved_data(config_facts.running(kubectl, disk), config_facts.stored(kubectl))
     manual_changes.refuse_moved_data(moved)
 
@@ -210,8 +213,8 @@ def upgrade(
         if not check_mode:
             require_kubeadm_version(runner, version)
             if versions.control_plane:
-                dns_patch.write(Kubectl(runner), disk)
-            with trial_commit.without_patches(disk):
+                dns_patch.write(DirectKubectl(runner), disk)
+            with command.sequence(params["timeout"]), trial_commit.without_patches(disk):
                 run(params, runner, disk, command, versions, connect)
             disk.remove(dns_patch.PATH)
     if previous := upgrade_kubelet.previous_version(disk, version):
@@ -227,41 +230,50 @@ def run(
     versions: kubeadm_upgrade.Versions,
     connect: Connect,
 ) -> None:
-    """Run kubeadm, and retry once after a transient error. Raises QuorumError if it fails.
-
-    The `versions` are read again before the retry, because part of the work may be done.
-    """
+    """Prepare the host, and run kubeadm. Raises QuorumError if it fails."""
+    version = params["version"]
     skipped: dict[str, str] = {}
     if versions.control_plane:
-        workloads = cluster_objects.addon_workloads(Kubectl(runner))
+        workloads = cluster_objects.addon_workloads(DirectKubectl(runner))
         skipped = kubeadm_upgrade.skipped_addons(workloads, params["disabled_addons"])
-        skipped |= trial_commit.postponed_addons(Kubectl(runner), disk)
-    ignored = params["ignore_preflight_errors"]
-    config = [kubeadm_upgrade.configuration(params["version"], ignored, params["timeouts"], skipped)]
+        skipped |= trial_commit.postponed_addons(DirectKubectl(runner), disk)
     if upgrade_plan.ETCD in versions.manifests:
         data_guard.protect(disk)
-        if params["drained"] and len(versions.control_planes) > 1:  # kubeadm needs an API server
-            Containers(runner).drain_api_server()
-    text = documents.to_text(data_guard.with_existing_patches(disk, config))
     node_name.pin(disk)  # the kubelet restarts after the upgrade
-    upgrade_kubelet.save(disk, versions.kubelet, params["version"])
-    upgrade_kubelet.remove_obsolete_flags(disk, params["version"])
+    upgrade_kubelet.save(disk, versions.kubelet, version)
+    upgrade_kubelet.remove_obsolete_flags(disk, version)
     journal = Journal(disk)
     for part in set(journal.unverified()) - {drift.PROXY_MAP}:
         journal.end(part)  # a later rollback must not restore a file of the old version
-    for attempt in range(1, ATTEMPTS + 1):
-        remove_copies(disk, connect)
-        argv = kubeadm_upgrade.command(
-            versions, params["version"], command.config_path, params.get("keeps_kubelet", False)
-        )
-        with writeback.batched_sync(runner, disk, paths.KUBEADM_SCRATCH):  # kubeadm copies etcd's data there
-            outcome = command.run(TITLE, argv, params["timeout"], config=text, meanwhile=upgrade_watcher(runner, disk))
-        if outcome.ok:
+    argv = kubeadm_upgrade.command(versions, version, command.config_path, params.get("keeps_kubelet", False))
+
+    def kubeadm(*phase: str) -> None:
+        """Run one phase or all, and retry once after a transient error."""
+        config = kubeadm_upgrade.configuration(version, params["ignore_preflight_errors"], params["timeouts"], skipped)
+        text = documents.to_text(data_guard.with_existing_patches(disk, [config]))
+        for attempt in range(1, ATTEMPTS + 1):
             remove_copies(disk, connect)
-            return
-        if attempt == ATTEMPTS or not kubeadm_upgrade.is_transient(long_command.reason(outcome)):
-            raise long_command.failure(" ".join(argv[:3]), outcome, command.log_path, "E2561")
-        versions = read_versions(runner, disk, params["disabled_addons"])
+            with writeback.batched_sync(runner, disk, paths.KUBEADM_SCRATCH):  # kubeadm copies etcd's data there
+                watcher = upgrade_watcher(runner, disk)
+                outcome = command.run(
+                    TITLE, [*argv[:3], *phase, *argv[3:]], params["timeout"], config=text, meanwhile=watcher
+                )
+            if outcome.ok:
+                return
+            if attempt == ATTEMPTS or not kubeadm_upgrade.is_transient(long_command.reason(outcome)):
+                raise long_command.failure(" ".join(argv[:3]), outcome, command.log_path, "E2561")
+
+    has_new_pods = False
+    if upgrade_pods.is_applicable(disk, versions, version):
+        kubeadm("phase", "preflight")
+        skipped["preflight"] = "it has passed"
+        timeout = documents.seconds(params["timeouts"].get("upgradeManifests")) or POD_SECONDS
+        has_new_pods = upgrade_pods.PodUpgrade(runner, disk, command, timeout).run(version)
+    restarts_etcd = upgrade_plan.ETCD in versions.manifests and not has_new_pods
+    if restarts_etcd and params["drained"] and len(versions.control_planes) > 1:  # kubeadm needs an API server
+        Containers(runner).drain_api_server()
+    kubeadm()
+    remove_copies(disk, connect)
 
 
 def upgrade_watcher(runner: Runner, disk: Disk) -> UpgradeWatcher:

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import contextlib
 import http.client
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from typing import cast
 
 from .._api import heartbeats, nodes
@@ -50,6 +50,32 @@ class Verifier:
             self._wait(lambda: self._pod_problems(name, manifest, since), 0.5)
         except QuorumError as error:
             raise crashes.with_last_log(self._runner, self._disk, error, self._newest_container(name, since)) from None
+
+    def restarted_pods(
+        self,
+        pods: Mapping[str, Pod],
+        written: Mapping[str, float],
+        verify: Callable[[str], list[str]] = lambda _name: [],
+    ) -> None:
+        """Wait until all pods are ready in containers that are newer than their manifests, and pass `verify`."""
+        excused: dict[str, int] = {}
+
+        def problems(name: str, container: static_pods.CriContainer | None) -> list[str]:
+            if not container or int(container["createdAt"]) / static_pods.NANOSECONDS < written.get(name, 0):
+                return [f"{name} has not restarted"]
+            # A restored manifest keeps its old restart count.
+            excused.setdefault(name, crashes.restart_count(container))
+            crashes.require_no_crash_loop(self._runner, self._disk, container, excused[name])
+            is_ready = container.get("state") == "CONTAINER_RUNNING" and kubelet.passes_probe(pods[name], name)
+            return [] if is_ready else [f"{name} is not ready"]
+
+        def pending() -> list[str]:
+            newest = crashes.newest_containers(self._runner, self._disk, list(pods))
+            # In order: until etcd and the API server are ready, the others may exit through no fault of their own.
+            not_ready = next(filter(None, (problems(name, newest.get(name)) for name in pods)), [])
+            return not_ready or [problem for name in pods for problem in verify(name)]
+
+        wait_until(pending, list, self._timeout, "E2572", "", 1.0, self._clock, self._sleep)
 
     def manifest(self, name: str) -> Pod:
         """The static pod manifest of a component."""

@@ -89,6 +89,14 @@ def with_running_etcd(desired: Configuration, manifest: str) -> Configuration:
     return drift.with_etcd_tag(desired, tag)
 
 
+def config_text(disk: Disk, desired: Configuration, patched: bool = True) -> str:
+    """The configuration file for the phases of `kubeadm init` on this host."""
+    on_disk = disk_facts.read(disk)
+    init = documents.node_init_configuration(on_disk.node_name, on_disk.api or PLACEHOLDER_API_ADDRESS, on_disk.runtime)
+    configs = [init, *(config for config in (desired.cluster, desired.kubelet, desired.proxy) if config)]
+    return documents.to_text(data_guard.with_existing_patches(disk, configs) if patched else configs)
+
+
 class Host:
     """The configuration of this host."""
 
@@ -379,7 +387,7 @@ class Host:
         kubeadm = ["kubeadm", "init", "phase", "certs", "apiserver", f"--config={self._command.config_path}"]
         links = [["ln", "-s", f"{pki}/{name}", scratch] for name in ("ca.crt", "ca.key")]
         moves = [["mv", f"{scratch}/apiserver.{suffix}", pki] for suffix in ("key", "crt")]
-        self._run_in_scratch([*links, kubeadm, *moves], self._config_text(scratch_config))
+        self._run_in_scratch([*links, kubeadm, *moves], config_text(self._disk, scratch_config))
 
     def _update_kubelet(self, part: str, write: Sequence[Sequence[str]], config: str = "") -> None:
         """Write a kubelet file, restart the kubelet and wait until it has renewed the node's Lease.
@@ -421,7 +429,7 @@ class Host:
 
     def run_phase(self, phase: Sequence[str], desired: Configuration, *options: str) -> None:
         argv = ["kubeadm", "init", "phase", *phase, f"--config={self._command.config_path}", *options]
-        self._run(argv, self._config_text(desired))
+        self._run(argv, config_text(self._disk, desired))
 
     def _dry_run(self, phase: Sequence[str], file: str, desired: Configuration, patched: bool = True) -> str:
         """Return a file that a phase of `kubeadm init` would write. This also validates the configuration."""
@@ -435,18 +443,10 @@ class Host:
     def _generate(self, steps: Sequence[Sequence[str]], desired: Configuration, patched: bool = True) -> str:
         """Run the steps and return what they write to GENERATED_FILE."""
         try:
-            self._run_in_scratch(steps, self._config_text(desired, patched))
+            self._run_in_scratch(steps, config_text(self._disk, desired, patched))
             return self._disk.read(GENERATED_FILE)
         finally:
             self._disk.remove(GENERATED_FILE)
-
-    def _config_text(self, desired: Configuration, patched: bool = True) -> str:
-        on_disk = disk_facts.read(self._disk)
-        init = documents.node_init_configuration(
-            on_disk.node_name, on_disk.api or PLACEHOLDER_API_ADDRESS, on_disk.runtime
-        )
-        configs = [init, *(config for config in (desired.cluster, desired.kubelet, desired.proxy) if config)]
-        return documents.to_text(data_guard.with_existing_patches(self._disk, configs) if patched else configs)
 
     def _run(self, argv: list[str], config: str) -> None:
         title = "kubeadm" if argv[0] == "/bin/sh" else " ".join(argv[:5])

@@ -12,8 +12,9 @@ from typing import cast
 
 from .._api.kubectl import Kubectl
 from .._api.schema import Pod
-from .._components import crashes, emulation, kubelet, manifests, static_pods
+from .._components import emulation, kubelet, manifests, static_pods
 from .._components.restart import reported_as
+from .._components.verification import Verifier
 from .._core import paths, versions
 from .._core.advice import Route, Run, SetVariable, advise
 from .._core.change import Change, Failure
@@ -21,7 +22,6 @@ from .._core.disk import Disk
 from .._core.errors import QuorumError
 from .._core.module import warn
 from .._core.runner import Runner
-from .._core.waiter import wait_until
 from .._etcd import client as etcd_client
 from .._kubeadm import cluster_facts, disk_facts, pod_manifest, trial
 from .._kubeadm.journal import Journal
@@ -93,7 +93,8 @@ class Switch:
         sleep: Callable[[float], None] = time.sleep,
         clock: Callable[[], float] = time.monotonic,
     ) -> None:
-        self._runner, self._disk, self._timeout, self._sleep, self._clock = runner, disk, timeout, sleep, clock
+        self._runner, self._disk, self._sleep, self._clock = runner, disk, sleep, clock
+        self._verifier = Verifier(runner, disk, timeout, sleep, clock)
 
     def validate(self, texts: Mapping[str, str]) -> None:
         """Raise QuorumError if a binary rejects the command line in its manifest. The images must be present."""
@@ -132,7 +133,7 @@ class Switch:
         written = self._write(texts)
         if can_start:
             with reported_as(ROLLBACK_FAILED):
-                self._wait_until_ready(pods, written)
+                self._verifier.restarted_pods(pods, written)
             if not was_ready:
                 kubelet.restart(self._runner)  # ends its back-off from the API server
         elif has_api_server:  # a failed etcd member must not keep the other control planes in the trial
@@ -145,7 +146,7 @@ class Switch:
         pods = self._parse(texts)
         trial.write_record(self._disk, replace(desired, applied=False))
         trial.write_patches(self._disk, desired.emulated, images_of(texts))
-        self._wait_until_ready(
+        self._verifier.restarted_pods(
             pods,
             self._write(texts),
             lambda name: emulation.problems(self._runner, name, texts[name], desired.version, desired.emulated),
@@ -170,32 +171,6 @@ class Switch:
         order = paths.COMPONENTS[::-1]  # the API server stops last, so that the scheduler can release its Lease
         manifests.Manifests(self._disk, containers, self._sleep, self._clock).replace_together(order, write)
         return {name: self._disk.modified(paths.manifest(name)) for name in changed}
-
-    def _wait_until_ready(
-        self,
-        pods: Mapping[str, Pod],
-        written: Mapping[str, float],
-        verify: Callable[[str], list[str]] = lambda _name: [],
-    ) -> None:
-        """Wait until all pods are ready in containers that are newer than their manifests, and pass `verify`."""
-        excused: dict[str, int] = {}
-
-        def problems(name: str, container: static_pods.CriContainer | None) -> list[str]:
-            if not container or int(container["createdAt"]) / static_pods.NANOSECONDS < written.get(name, 0):
-                return [f"{name} has not restarted"]
-            # A restored manifest keeps its old restart count.
-            excused.setdefault(name, crashes.restart_count(container))
-            crashes.require_no_crash_loop(self._runner, self._disk, container, excused[name])
-            is_ready = container.get("state") == "CONTAINER_RUNNING" and kubelet.passes_probe(pods[name], name)
-            return [] if is_ready else [f"{name} is not ready"]
-
-        def pending() -> list[str]:
-            newest = crashes.newest_containers(self._runner, self._disk, list(pods))
-            # The API server is first: until it is ready, the others may exit through no fault of their own.
-            not_ready = next(filter(None, (problems(name, newest.get(name)) for name in pods)), [])
-            return not_ready or [problem for name in pods for problem in verify(name)]
-
-        wait_until(pending, list, self._timeout, "E2572", "", 1.0, self._clock, self._sleep)
 
     def _etcd_serves(self) -> bool:
         """Whether one of the etcd members that this host's API server uses is healthy."""

@@ -12,13 +12,14 @@
 - name: Kubelet | Install the new version
   ansible.builtin.include_role:
     name: quorum.kubernetes.kube_packages
-  vars:
+  vars: &packages
     kube_packages_version: "{{ upgrade_version }}"
     kube_packages_os: "{{ upgrade_os }}"
     kube_packages_required: []
     kube_packages_more: []
     kube_packages_only: "{{ ['kubectl'] if __upgrade_keeps_kubelet else [] }}"
     kube_packages_allow_downgrade: "{{ __upgrade_action == 'downgrade' }}"
+  when: not __upgrade_keeps_kubelet
 
 # The new version may need a different pause image. That restarts containerd, so it is done while the node is drained.
 - name: Kubelet | Configure the container runtime
@@ -36,6 +37,13 @@
     state: restarted
     daemon_reload: true
   failed_when: false  # the health check decides
+
+# The next heartbeat is ten seconds away.
+- name: Kubelet | Install the new kubectl meanwhile
+  ansible.builtin.include_role:
+    name: quorum.kubernetes.kube_packages
+  vars: *packages
+  when: __upgrade_keeps_kubelet
 
 - name: Kubelet | Wait until the node is Ready with its new kubelet
   quorum.kubernetes.kube_health:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import json
 import os
 import shutil
@@ -18,6 +19,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner imp
 from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm import trial
 from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm.journal import Journal
 from ansible_collections.quorum.kubernetes.plugins.module_utils._lifecycle import upgrade as kubeadm_upgrade
+from ansible_collections.quorum.kubernetes.plugins.module_utils._lifecycle import upgrade_pods
 from ansible_collections.quorum.kubernetes.plugins.modules.kubeadm_upgrade import upgrade
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.etcd import FakeEtcd
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import FIRST_KUBELET_CONF, Host
@@ -148,6 +150,24 @@ class FakeHost:
             (one / "member").mkdir(parents=True)
             (one / "member/db").write_bytes(b"x" * MIB)
         return copies
+
+
+@pytest.fixture(autouse=True)
+def _kubeadm_replaces_the_pods(monkeypatch):
+    monkeypatch.setattr(upgrade_pods, "is_applicable", lambda *_arguments: False)
+
+
+@pytest.mark.parametrize("passes", [True, False])
+def test_the_pods_restart_together_only_after_the_preflight_checks(tmp_path, monkeypatch, passes):
+    host = FakeHost(tmp_path)
+    command = FakeCommand(host, Outcome("success" if passes else "exit-code", "error: some fatal thing"))
+    monkeypatch.setattr(upgrade_pods, "is_applicable", lambda *_arguments: True)
+    monkeypatch.setattr(upgrade_pods.PodUpgrade, "run", lambda *_arguments: command.started.append(["pods"]))
+    with contextlib.nullcontext() if passes else pytest.raises(QuorumError, match="E2561"):
+        host.run(command)
+    steps = ["kubeadm upgrade apply phase preflight", "pods", "kubeadm upgrade apply"]
+    assert [line.partition(" --")[0] for line in command.ran] == (steps if passes else steps[:1])
+    assert ("preflight" in json.loads(command.configs[-1])["apply"]["skipPhases"]) == passes
 
 
 def test_check_mode_and_idempotence(tmp_path: Path) -> None:
