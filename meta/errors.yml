@@ -1594,7 +1594,7 @@ The cluster lock:
     title: Another run holds the cluster lock
     explanation: >-
       Only one run may change a cluster at a time. Wait for it to finish. If it was killed, pass the `-e kube_break_lock=ID` from the
-      message, or wait until the lock expires. See [the cluster lock](lock.md).
+      message, or wait until the lock expires. See [the cluster lock](safety.md#cluster-lock).
   E2252:
     title: This run has lost the cluster lock
     explanation: >-
@@ -2034,7 +2034,9 @@ Drains and maintenance:
       down or are deleted. Raise `kube_drain_timeout` if they start slowly, or set `kube_allow_workload_downtime`.
   W2509:
     title: The run continues although a workload loses pods
-    explanation: Either `kube_allow_workload_downtime` is set, or the pods cannot be scheduled while their node is cordoned.
+    explanation: >-
+      Either `kube_allow_workload_downtime` is set, or the pods cannot be scheduled while their node is cordoned.
+      It also reports that admission rejects a mirror pod: the static pod then runs, but the API does not show it.
   E2510:
     title: No hosts were given for maintenance
     explanation: Name them with `-e kube_maintenance_hosts=HOST`.

@@ -125,7 +125,7 @@ def install(module: AnsibleModule) -> list[str]:
         with tempfile.TemporaryDirectory(dir=directory) as scratch:
             archive = os.path.join(scratch, "etcd.tar.gz")
             url = etcd_release.archive_url(params["url"], version, arch)
-            fetch_verified(url, digest, archive, setting="kube_etcd_archive_url", unreachable="E2314", mismatch="E2315")
+            fetch_verified(url, digest, archive, **etcd_release.DOWNLOAD_ERRORS)
             etcd_release.unpack(archive, params["programs"], directory)
     return [f"install etcd {version} in {directory}"]
 

@@ -16,7 +16,7 @@ extends_documentation_fragment:
   - quorum.kubernetes.proxy
 options:
   steps:
-    description: The C(version), C(packages), C(containerd) and C(images) of each upgrade.
+    description: The C(version), C(packages), C(containerd), C(images) and C(etcdutl) of each upgrade.
     type: list
     elements: dict
     required: true
@@ -25,6 +25,10 @@ options:
     type: list
     elements: dict
     required: true
+  etcd_archive:
+    description: The C(url) and C(checksum), as in M(quorum.kubernetes.etcd_release). Without them, no archive is tried.
+    type: dict
+    default: {}
 attributes:
   check_mode:
     support: partial
@@ -70,13 +74,20 @@ def run(params: Json, check_mode: bool) -> Result:
         one["name"]: Repository(**{"suites": ["/"], "components": [], **one}) for one in params["repositories"]
     }
     urls = [url for one in repositories.values() for url in (*one.uris, one.key_url)]
-    os.environ.update(environment(params["proxy"], urls))
+    archive = params["etcd_archive"]
+    os.environ.update(environment(params["proxy"], [*urls, archive["url"]] if archive else urls))
     for step in params["steps"]:
         manager = package_backends.of_host(runner, kernel, check_mode=True, lock_timeout=300)
         errors = list(upgrade_sources.package_errors(manager, repositories, step))
+        if step["containerd"]:
+            errors += upgrade_sources.swap_errors(manager)
+        if archive and step["etcdutl"]:
+            errors += upgrade_sources.archive_errors(step["etcdutl"], **archive)
         if not check_mode:
             errors += upgrade_sources.image_errors(runner, disk_facts.runtime(kernel.disk).cri_socket, step["images"])
-        obstacles += [redact(f"{one.code} step {step['version']}: {one.problem}. Fix: {one.fix}.") for one in errors]
+        obstacles += [
+            redact(f"{one.code} step {step['version']}: {one.problem.rstrip('.')}. Fix: {one.fix}.") for one in errors
+        ]
     return {"changed": False, "obstacles": obstacles}
 
 
@@ -85,6 +96,7 @@ def main() -> None:
         argument_spec={
             "steps": {"type": "list", "elements": "dict", "required": True},
             "repositories": {"type": "list", "elements": "dict", "required": True},
+            "etcd_archive": {"type": "dict", "default": {}},
             "proxy": {"type": "dict", "default": {}, "no_log": True},  # a proxy URL may contain a password
         },
         supports_check_mode=True,

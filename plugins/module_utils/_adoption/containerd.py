@@ -18,7 +18,7 @@ from urllib.parse import urlsplit
 from .._core import paths, versions
 from .._core.errors import QuorumError
 from .._distro import package_backends, system
-from .._distro.package_manager import Package, install
+from .._distro.package_manager import Package, PackageManager, install
 from .._etcd.membership import prepare_pod_stop
 from .._host import tcp
 from .._host.configuration import HostConfig, configure
@@ -53,6 +53,21 @@ def route(current: versions.Version | None, pattern: str) -> list[str]:
     return [*(f"{line}.*" for line in versions.containerd_route(current, matched[1])), pattern]
 
 
+def conflicts(packages: PackageManager) -> list[str]:
+    """The installed packages that a swap removes."""
+    return [] if _present(packages, [CONTAINERD.package]) else _present(packages, _CONFLICTING)
+
+
+def uninstall(packages: PackageManager, names: Sequence[str], dry_run: bool = False) -> None:
+    fix = "remove the packages that depend on them, such as docker.io, or keep this containerd"
+    if problem := packages.uninstall(names, dry_run):
+        raise QuorumError("E2970", f"{', '.join(names)} cannot be removed: {problem}", fix)
+
+
+def _present(packages: PackageManager, names: Sequence[str]) -> list[str]:
+    return [name for name, package in packages.installed(names).items() if package.unpacked]
+
+
 class Swap:
     """`steps` are options of host_setup, and `pattern` is the desired version."""
 
@@ -79,7 +94,7 @@ class Swap:
 
     def prepare(self) -> str:
         """Check that the old packages can be removed, and download the new ones. Return the route as text."""
-        self._uninstall(self._conflicts(), dry_run=True)
+        uninstall(self.packages, conflicts(self.packages), dry_run=True)
         self._require_usable_configurations()
         current = self._version()
         patterns = route(current, self._pattern)
@@ -113,7 +128,7 @@ class Swap:
     def apply(self) -> None:
         """Swap, and verify that every probe that passed before passes again. Otherwise roll back."""
         step, patterns = self._rollout(), route(self._version(), self._pattern)
-        self._uninstall(self._conflicts(), dry_run=True)  # also waits for other package operations
+        uninstall(self.packages, conflicts(self.packages), dry_run=True)  # also waits for other package operations
         baseline = step.baseline()
         self._protect_quorum()
         self.packages.warnings += step.run(partial(self._replace, patterns), self._roll_back, self._discard, baseline)
@@ -123,7 +138,7 @@ class Swap:
         limits = layout.drop_in(next(filter(None, map(self._disk.read, layout.CONTAINERD_UNITS)), ""))
         self._save()
         self._stop()
-        self._uninstall(self._conflicts())
+        uninstall(self.packages, conflicts(self.packages))
         for path in _SHADOWING:
             self._disk.remove(path)
         if limits:
@@ -155,7 +170,9 @@ class Swap:
         self._protect_quorum()
         self._stop()
         try:
-            self._uninstall([] if CONTAINERD.package in saved else self._present([CONTAINERD.package]))
+            uninstall(
+                self.packages, [] if CONTAINERD.package in saved else _present(self.packages, [CONTAINERD.package])
+            )
             self._files.restore()  # the old package starts its service
             packages = [Package(name, version, allow_downgrade=True) for name, version in saved.items()]
             self.packages.reconcile([], packages, self._disk.read(_HOLDS).split())
@@ -202,11 +219,6 @@ class Swap:
             configure(host, {**configuration, "services": []})
         return host.touched_paths
 
-    def _uninstall(self, names: Sequence[str], dry_run: bool = False) -> None:
-        fix = "remove the packages that depend on them, such as docker.io, or keep this containerd"
-        if problem := self.packages.uninstall(names, dry_run):
-            raise QuorumError("E2970", f"{', '.join(names)} cannot be removed: {problem}", fix)
-
     def _options(self, pattern: str, only_fetch: bool = False) -> PackageOptions:
         base, package = self._steps["packages"], Package(CONTAINERD.package, pattern)._asdict()
         return (
@@ -220,12 +232,6 @@ class Swap:
         found = probes.of_host(self._runner, self._disk, options, [CONTAINERD.config])
         peers = {probes.API_SERVER: [partial(probes.api_ready, peer) for peer in options["api_server_peers"]]}
         return rollout.Rollout([one for one in found if one.name != probes.PODS], peers, options["timeout"])
-
-    def _conflicts(self) -> list[str]:
-        return [] if self._present([CONTAINERD.package]) else self._present(_CONFLICTING)
-
-    def _present(self, names: Sequence[str]) -> list[str]:
-        return [name for name, package in self.packages.installed(names).items() if package.unpacked]
 
     def _version(self) -> versions.Version | None:
         return versions.parse_package(system.version(self._runner, CONTAINERD.name))

@@ -30,6 +30,8 @@ KNOWN_DIGESTS: dict[tuple[str, str], str] = {
     ("3.7.3", "arm64"): "ce4c08f5f43d99f0d1993552ce2906829c0366077a97e5e52529337f151a29fb",
 }
 
+DOWNLOAD_ERRORS = {"setting": "kube_etcd_archive_url", "unreachable": "E2314", "mismatch": "E2315"}
+
 _VERSION = re.compile(r"^etcd(?:utl|ctl)? version: (\d+\.\d+\.\d+)", re.MULTILINE | re.IGNORECASE)
 _DIGEST = re.compile(r"^sha256:([0-9a-f]{64})$")
 

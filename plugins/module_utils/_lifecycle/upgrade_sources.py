@@ -4,12 +4,17 @@
 
 from __future__ import annotations
 
+import platform
+import tempfile
 from collections.abc import Iterator, Mapping, Sequence
 from typing import TypedDict
 
+from .._adoption import containerd
 from .._core.errors import QuorumError
 from .._core.runner import Runner
 from .._distro.package_manager import KUBERNETES, Package, PackageManager, Repository
+from .._etcd import release
+from .._host.download import fetch_verified
 from .._host.options import ImageOptions
 from .._host.runtime import CONTAINERD
 from .._runtime import images, pulls
@@ -22,6 +27,7 @@ class Sources(TypedDict):
     packages: list[str]  # the names of its Kubernetes packages
     containerd: list[str]  # version patterns
     images: list[str]
+    etcdutl: str  # the release that verifies its snapshot, unless an earlier step has it
 
 
 def package_errors(
@@ -47,6 +53,23 @@ def _require(manager: PackageManager, repository: Repository, packages: Sequence
         other = ", or choose another patch release in kube_upgrade_via" if repository.name == KUBERNETES else ""
         problem = f"the {repository.name} repository lacks {', '.join(map(str, missing))}"
         raise QuorumError("E2416", problem, f"add the packages to your mirror{other}")
+
+
+def swap_errors(manager: PackageManager) -> Iterator[QuorumError]:
+    try:
+        containerd.uninstall(manager, containerd.conflicts(manager), dry_run=True)
+    except QuorumError as error:
+        yield QuorumError(error.code, f"on {platform.node()}, {error.problem}", error.fix)
+
+
+def archive_errors(version: str, url: str, checksum: str) -> Iterator[QuorumError]:
+    try:
+        arch = release.architecture(platform.machine())
+        url, digest = release.archive_url(url, version, arch), release.expected_digest(checksum, version, arch)
+        with tempfile.TemporaryDirectory() as scratch:
+            fetch_verified(url, digest, f"{scratch}/etcd.tar.gz", **release.DOWNLOAD_ERRORS)
+    except QuorumError as error:
+        yield error
 
 
 def image_errors(runner: Runner, socket: str, references: list[str]) -> list[QuorumError]:

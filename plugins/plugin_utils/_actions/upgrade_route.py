@@ -50,5 +50,7 @@ def describe(inventory: Inventory, decision: Decision, task_vars: TaskVars) -> J
         **found,
         "lines": [title, *preview.lines(), *(f"then it stops: {one}" for one in decision.pause)],
         "obstacles": list(map(str, decision.obstacles)),
-        "sources": {} if resumes or inventory.text("kube_bundle") else preview.sources(),
+        "sources": {}
+        if resumes or inventory.text("kube_bundle")
+        else preview.sources(skips_first=not _only_plans(task_vars)),
     }

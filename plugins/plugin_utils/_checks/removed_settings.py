@@ -15,6 +15,7 @@ from ...module_utils._kubeadm import drift, kubelet_environment
 from ...module_utils._lifecycle.upgrade import managed_proxy_version
 from ...module_utils._lifecycle.upgrade_kubelet import REMOVED_FLAGS
 from .._inventory.accepted import accepted, removed_in
+from .._plan.state import State
 from .._plan.upgrade import Action
 from . import etcd, stacked_etcd
 from .context import UPGRADE, Context, HostRule
@@ -73,7 +74,8 @@ def check_flags(context: Context) -> Iterator[Finding]:
     if context.action == Action.TRIAL:  # E2562 asks the three binaries that it replaces
         return
     when = "after you have removed it from the inventory, or from wherever it was set"
-    fix = advise(Route(SetVariable("kube_version", str(current)), Run("cluster"), when=when))
+    finish = [Run("upgrade")] if context.state == State.UPGRADING else []  # until then, cluster.yml applies no settings
+    fix = advise(Route(SetVariable("kube_version", str(current)), *finish, Run("cluster"), when=when))
     keeps_etcd = bool(stacked_etcd.of(context).fixed_tag())
     for host, component, flags in _running(context):
         for name, value in () if component == ETCD and keeps_etcd else flags:

@@ -52,7 +52,9 @@ class Preview:
         return containerd.route(found.version, packages.containerd_pattern(inventory, self._facts, host))
 
     def lines(self) -> list[str]:
-        rows = [("Kubernetes", "etcd", "drained for a new kubelet")]
+        rows = [
+            ("Kubernetes", "etcd", "drained for a new kubelet" if len(self._inventory.nodes) > 1 else "new kubelet")
+        ]
         for step, _inventory, tags, swaps in self._changes:
             etcd = ", then ".join(tag.removesuffix("-0") for tag in tags)
             rows.append((str(step.version), etcd or "-", upgrade_plan.host_list(step.kubelets) or "-"))
@@ -65,26 +67,36 @@ class Preview:
             lines.append("downtime: the API, whenever the only control plane restarts")
         return lines
 
-    def sources(self) -> dict[str, list[Sources]]:
-        """What to try, on one node of each kind. A control plane needs all images, so only the first one pulls them."""
-        samples: dict[str, str] = {}
-        for host in filter(self._facts.__contains__, (self._first, *self._inventory.nodes)):
-            facts, repository = self._facts[host], self._inventory.text("kube_package_repository", host)
-            kind = (facts.os, facts.machine and facts.machine["arch"], repository, self._hand_over(host))
-            samples.setdefault(str(kind), host)
-        return {host: list(self._sources_of(host)) for host in samples.values()}
+    def sources(self, skips_first: bool) -> dict[str, list[Sources]]:
+        """What to try, on one node of each kind. A control plane needs all images, so only the first one pulls them.
 
-    def _sources_of(self, host: str) -> Iterator[Sources]:
-        for step, inventory, tags, swaps in self._changes:
-            names = ["kubeadm", "kubectl", *["kubelet"] * bool(step.kubelets)]
-            required = images.required_images(inventory)["control_plane"]
-            pulls = [one for one in required if "/etcd:" not in one]
-            pulls += [images.etcd_image(inventory, tag) for tag in tags]
+        Every node tries its own hand-over. The first step can be skipped if it is about to download everything anyway.
+        """
+        samples: dict[str, str] = {}
+        hosts = list(filter(self._facts.__contains__, (self._first, *self._inventory.nodes)))
+        for host in hosts:
+            facts, repository = self._facts[host], self._inventory.text("kube_package_repository", host)
+            samples.setdefault(str((facts.os, facts.machine and facts.machine["arch"], repository)), host)
+        changes = self._changes[skips_first:]
+        found = {host: list(self._sources_of(host, changes, host in samples.values())) for host in hosts}
+        return {host: steps for host, steps in found.items() if steps}
+
+    def _sources_of(self, host: str, changes: Sequence[_Changes], is_sample: bool) -> Iterator[Sources]:
+        previous_etcdutl = ""
+        for step, inventory, tags, swaps in changes:
             is_running = f"v{step.version}" == self._facts[self._first].cluster_version
-            if step.kubelets or not is_running:
-                yield {
-                    "version": str(step.version),
-                    "packages": names,
-                    "containerd": swaps.get(host, []),
-                    "images": pulls if host == self._first and not is_running else [],
-                }
+            if not (host in swaps or (is_sample and (step.kubelets or not is_running))):
+                continue
+            pulls, etcdutl = [], ""
+            if host == self._first and not is_running:
+                pulls = [one for one in images.required_images(inventory)["control_plane"] if "/etcd:" not in one]
+                pulls += [images.etcd_image(inventory, tag) for tag in tags]
+                etcdutl = cluster.etcd_version(inventory)
+            yield {
+                "version": str(step.version),
+                "packages": ["kubeadm", "kubectl", *["kubelet"] * bool(step.kubelets)] if is_sample else [],
+                "containerd": swaps.get(host, []),
+                "images": pulls,
+                "etcdutl": "" if etcdutl == previous_etcdutl else etcdutl,
+            }
+            previous_etcdutl = etcdutl

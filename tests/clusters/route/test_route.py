@@ -50,7 +50,7 @@ def adopt(site):
     site.inventory = replace(site.inventory, path=site.machines)
     assert site.run("adopt.yml", "--check")[1] == ""
     site.use_new_inventory()
-    site.succeed("adopt.yml")
+    site.succeed("adopt.yml", minutes=20)
     for host in site.inventory.control_planes[2:]:  # etcd 3.6 may bring back a member that 3.5 has removed
         remote.forget(host)
         site.lab.node("replace", host.name)

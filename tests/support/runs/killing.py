@@ -13,7 +13,7 @@ from tests.support.runs.resume import Moment
 from tests.support.sites.site import MINUTE, Site
 
 CALLBACKS = Path(__file__).parent / "callbacks"
-RUN_TIMEOUT = 12 * MINUTE
+RUN_TIMEOUT = 20 * MINUTE
 # With pipelining, a module is a Python interpreter without arguments.
 _KILL_MODULES = """
 for process in /proc/[0-9]*; do

@@ -57,8 +57,11 @@ def test_from_1_31_each_node_is_drained_twice():
     made = with_containerd(cluster(), "1.6.20").set("kube_adopt_containerd", True).set("kube_upgrade_via", ["1.33.4"])
     decision = decide(made)
     assert drains(decision) == {32: (), 33: (), 34: NODES, 35: (), 36: (), 37: NODES}
-    sources = upgrade_route.describe(made.inventory, decision, {upgrade_route.ROUND: 0})["sources"]
-    assert list(sources) == ["cp1"]
+    sources = upgrade_route.describe(made.inventory, decision, {upgrade_route.ROUND: 0, "ansible_run_tags": ["plan"]})[
+        "sources"
+    ]
+    assert [(step["packages"], step["containerd"]) for step in sources["w2"]] == [([], ["1.7.*", "2.3.*"])]
+    assert [step["etcdutl"] for step in sources["cp1"]] == ["3.5.33", "", "3.6.14", "", "", "3.7.1"]
     assert sources["cp1"][1]["version"] == "1.33.4"
     assert [step["containerd"] for step in sources["cp1"]] == [[], [], ["1.7.*", "2.3.*"], [], [], []]
     etcd = [image.rpartition(":")[2] for step in sources["cp1"] for image in step["images"] if "/etcd:" in image]
@@ -151,6 +154,13 @@ def test_only_a_running_kube_proxy_has_gates_in_use(image, expected):
     made.facts["cp1"]["cluster"]["proxy_image"] = image
     made.facts["cp1"]["cluster"]["proxy_configuration"]["featureGates"] = {"AppArmor": True}
     assert codes(decide(made).obstacles) == expected
+
+
+def test_in_a_route_a_setting_can_only_be_removed_after_the_kubelets_have_caught_up():
+    made = cluster("1.32.13", kubelets="1.31.4")
+    made.facts["w1"]["kubelet_extra_args"] = ["--feature-gates=AppArmor=true"]
+    (obstacle,) = decide(made).obstacles
+    assert 0 < obstacle.fix.find("upgrade.yml") < obstacle.fix.find("cluster.yml")
 
 
 def test_the_newest_cni_plugin_gets_only_a_warning():
