@@ -14,7 +14,7 @@ description:
     systemd unit, so that it survives a lost connection. A later run waits for that unit.
   - Does nothing if the static pod manifests, the stored ClusterConfiguration and the kubelet have the new version.
   - The new version of C(kubeadm) must be installed. Upgrade the kubelet afterwards.
-  - With several control plane nodes, the host's static pods restart together, after kubeadm's preflight checks, with
+  - In a highly available cluster, the host's static pods restart together, after kubeadm's preflight checks, with
     manifests and certificates from kubeadm. They are rolled back if they do not become ready.
   - Saves the kubelet's files for M(quorum.kubernetes.kubelet_checkpoint).
   - kubeadm backs up etcd's data directory before the upgrade, which needs free disk space. The module removes these
@@ -273,6 +273,7 @@ def run(
     if restarts_etcd and params["drained"] and len(versions.control_planes) > 1:  # kubeadm needs an API server
         Containers(runner).drain_api_server()
     kubeadm()
+    upgrade_pods.discard(disk)
     remove_copies(disk, connect)
 
 

@@ -267,6 +267,7 @@ class Apt:
             with suppress(QuorumError):
                 self._run_install(packages, current)
                 return
+            self._configure_pending()
         self._update()
         self._run_install(packages, current)
 

@@ -30,7 +30,10 @@ case "${0##*/} $*" in $FAILS) exit 1;; esac
 
 
 def pod(name, tag):
-    return {"spec": {"nodeName": "cp1", "containers": [{"command": [name], "image": f"registry/{name}:{tag}"}]}}
+    return {
+        "metadata": {},
+        "spec": {"nodeName": "cp1", "containers": [{"command": [name], "image": f"registry/{name}:{tag}"}]},
+    }
 
 
 class Node(FakeLongCommand):
@@ -40,7 +43,7 @@ class Node(FakeLongCommand):
         super().__init__()
         self.root, self.disk = root, Disk(str(root))
         self.journal = Journal(self.disk)
-        self.fails, self.broken, self.mirrors = "", "", None
+        self.fails, self.broken, self.mirrors, self.has_exited, self.kubelet_error = "", "", None, False, ""
         self.journal.write(paths.KUBELET_CONF, FIRST_KUBELET_CONF)
         self.install(OLD)
         self.install(NEW, "/rendered")
@@ -66,10 +69,14 @@ class Node(FakeLongCommand):
     def passes_probe(self, manifest, _name):
         return not manifest["spec"]["containers"][0]["image"].endswith(f":{self.broken}")
 
+    def containers(self, *_call):
+        names = [name for name, tag in zip(NAMES, self.tags()) if not (self.has_exited and tag == self.broken)]
+        running = [container(name, 2**33) | {"state": "CONTAINER_RUNNING"} for name in names]
+        return Result(0, json.dumps({"containers": running}))
+
     def upgrade(self):
-        containers = [container(name, 2**33) | {"state": "CONTAINER_RUNNING"} for name in NAMES]
         runner = FakeRunner().on("patch --local", read_yaml).on("get configmap", items())
-        runner.on("crictl ps", Result(0, json.dumps({"containers": containers})))
+        runner.on("crictl ps", self.containers)
         runner.on("get pods", lambda *_call: items(*map(pod, NAMES, self.mirrors or self.tags())))
         clock = FakeClock()
         return upgrade_pods.PodUpgrade(runner, self.disk, self, 5, clock.sleep, clock).run("1.37.3")
@@ -79,6 +86,7 @@ class Node(FakeLongCommand):
 def node(tmp_path, monkeypatch):
     made = Node(tmp_path)
     monkeypatch.setattr(upgrade_pods.kubelet, "passes_probe", made.passes_probe)
+    monkeypatch.setattr(upgrade_pods.kubelet, "health_error", lambda _disk: made.kubelet_error)
     return made
 
 
@@ -104,20 +112,58 @@ def test_if_the_preparation_fails_kubeadm_replaces_the_pods(node, command):
 
 
 @pytest.mark.parametrize(
-    ("fault", "etcd"), [({"broken": NEW[0]}, OLD[0]), ({"broken": NEW[1]}, NEW[0]), ({"mirrors": OLD}, NEW[0])]
+    ("fault", "etcd"),
+    [
+        ({"broken": NEW[0], "has_exited": True}, OLD[0]),
+        ({"broken": NEW[0]}, NEW[0]),
+        ({"broken": NEW[1]}, NEW[0]),
+        ({"mirrors": OLD}, NEW[0]),
+    ],
 )
-def test_a_failure_rolls_back_all_but_a_working_etcd(node, fault, etcd):
+def test_a_failure_rolls_back_all_but_a_running_etcd(node, fault, etcd):
     vars(node).update(fault)
     with pytest.raises(QuorumError, match=r"E2561 .* rolled back"):
         node.upgrade()
-    assert (node.tags(), node.journal.unverified()) == ([etcd, *OLD[1:]], [])
+    assert (node.tags(), node.disk.names(paths.KUBEADM_SCRATCH)) == ([etcd, *OLD[1:]], [])
 
 
 def test_the_kubelet_starts_even_if_the_script_fails(node):
-    node.fails = "crictl*"
+    node.fails = "systemctl stop*"
     with pytest.raises(QuorumError):
         node.upgrade()
     assert (node.tags(), node.calls()[-1]) == (OLD, "systemctl start kubelet.service")
+
+
+def test_no_pod_stops_if_the_kubelet_does_not_restart(node):
+    node.kubelet_error = "connection refused"
+    with pytest.raises(QuorumError, match="kubelet"):
+        node.upgrade()
+    assert {line.split()[0] for line in node.calls()} == {"kubeadm"}
+
+
+@pytest.mark.parametrize(
+    "edit",
+    [
+        ("metadata: {}", "metadata: {annotations: {address: other}}"),
+        ("nodeName: cp1", "securityContext: {runAsUser: 999}"),
+        (f":{OLD[0]}", "@sha256:0"),
+        (f":{OLD[0]}", ":3.6.0-unprobed"),
+    ],
+)
+def test_an_unusual_manifest_is_left_to_kubeadm(node, edit):
+    node.broken = "3.6.0-unprobed"
+    node.journal.write(paths.manifest("etcd"), node.disk.read(paths.manifest("etcd")).replace(*edit))
+    assert not node.upgrade()
+    assert all("--dry-run" in line for line in node.calls())
+
+
+def test_a_resumed_run_rolls_back_what_was_not_verified(node):
+    node.install(NEW)
+    node.install(OLD, upgrade_pods.PREVIOUS)
+    node.broken = NEW[1]
+    with pytest.raises(QuorumError, match="rolled back"):
+        node.upgrade()
+    assert node.tags() == [NEW[0], *OLD[1:]]
 
 
 def test_a_resumed_run_only_waits_for_the_mirror_pods(node):
@@ -130,9 +176,9 @@ def test_a_resumed_run_only_waits_for_the_mirror_pods(node):
 
 @pytest.mark.parametrize(
     ("control_planes", "version", "delay", "expected"),
-    [(3, "1.32.3", 10, True), (1, "1.32.3", 0, False), (3, "1.31.14", 0, False), (3, "1.32.3", 30, False)],
+    [(3, "1.32.3", 10, True), (2, "1.32.3", 0, False), (3, "1.31.14", 0, False), (3, "1.32.3", 30, False)],
 )
 def test_when_it_applies(node, control_planes, version, delay, expected):
     node.journal.write(paths.API_SERVER_MANIFEST, f"    - --shutdown-delay-duration={delay}s\n")
-    versions = upgrade.Versions({}, "", control_planes=("",) * control_planes)
+    versions = upgrade.Versions({"etcd": ""}, "", control_planes=("",) * control_planes)
     assert upgrade_pods.is_applicable(node.disk, versions, version) == expected
