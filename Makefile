@@ -9,6 +9,7 @@ OS ?= debian12
 NETWORK ?= flannel
 # Only from make's command line: environments often have variables of these names.
 SOURCE := auto
+KUBERNETES := auto
 OPTIONS :=
 CLUSTER := $(TOPOLOGY)
 RENAMED := $(filter-out $(TOPOLOGY),$(CLUSTER))
@@ -25,8 +26,8 @@ help:  ## List these commands
 venv:  ## Create .venv with all tools, and link this clone as the collection
 	@$(PYTHON) tools/venv.py
 
-lab: venv  ## Build a real cluster on this machine (TOPOLOGY=ha, compact, single, small, pair, local-lb, external-etcd, five-etcd; OS=debian12, debian13, mixed; NETWORK=flannel, cilium, calico; SOURCE=auto, public, mirror)
-	@$(LAB) up --topology $(TOPOLOGY) --name $(CLUSTER) --os $(OS) --network $(NETWORK) --source $(SOURCE)
+lab: venv  ## Build a real cluster on this machine (TOPOLOGY=ha, compact, single, small, pair, local-lb, external-etcd, five-etcd; OS=debian12, debian13, mixed; NETWORK=flannel, cilium, calico; SOURCE=auto, public, mirror; KUBERNETES=auto, or a version)
+	@$(LAB) up --topology $(TOPOLOGY) --name $(CLUSTER) --os $(OS) --network $(NETWORK) --source $(SOURCE) --kubernetes $(KUBERNETES)
 	ansible-playbook -i "$$($(LAB) inventory --name $(CLUSTER) | tail -n 1)" playbooks/cluster.yml
 	@printf '\nInspect it:  %s\nDelete it:   make lab-down %s\n' \
 	  '.venv/bin/python -m lab kubectl $(if $(RENAMED),--name,--topology) $(CLUSTER) -- get nodes -o wide' \

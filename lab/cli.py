@@ -35,7 +35,7 @@ def parser() -> argparse.ArgumentParser:
     top = argparse.ArgumentParser(prog="python -m lab", description="Real Kubernetes on one machine.")
     verbs = top.add_subparsers(dest="verb", required=True, metavar="COMMAND")
     up = _verb(verbs, "up", "bring nodes, mirror and inventory up; safe to run again")
-    _add_kubernetes(up)
+    _add_kubernetes(up, public.AUTO)
     up.add_argument("--os", choices=sorted(SYSTEMS), default=DEFAULT_SYSTEM, help="the nodes' operating system")
     up.add_argument("--network", choices=cluster.POD_NETWORKS, default=cluster.FLANNEL, help="the pod network")
     up.add_argument("--addons", action="store_true", help="all add-ons of the collection")
@@ -68,8 +68,10 @@ def _verb(verbs: argparse._SubParsersAction[argparse.ArgumentParser], name: str,
     return verb
 
 
-def _add_kubernetes(verb: argparse.ArgumentParser) -> None:
-    verb.add_argument("--kubernetes", choices=[*RELEASES, "before"], default=DEFAULT_KUBERNETES, help="which version")
+def _add_kubernetes(verb: argparse.ArgumentParser, *more: str) -> None:
+    verb.add_argument(
+        "--kubernetes", choices=[*RELEASES, "before", *more], default=DEFAULT_KUBERNETES, help="which version"
+    )
 
 
 def cluster_name(options: argparse.Namespace) -> str:
@@ -96,7 +98,7 @@ def dispatch(options: argparse.Namespace, passed_on: Sequence[str]) -> None:
         if not options.topology:
             raise LabError("which machines?", f"Give --topology, one of {' '.join(TOPOLOGIES)}")
         name = cluster_name(options)
-        release = release_of(options.kubernetes)
+        release = None if options.kubernetes == public.AUTO else release_of(options.kubernetes)
         topology = TOPOLOGIES[options.topology]
         choices = (options.os, options.network, options.addons, options.source, traits.parse(options.traits))
         print(cluster.up(topology, name, release, *choices))

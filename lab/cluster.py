@@ -22,6 +22,7 @@ from lab import (
     networks,
     nodeimage,
     nodes,
+    prebuilt,
     redhat,
     sources,
     system,
@@ -29,14 +30,14 @@ from lab import (
     traits,
 )
 from lab.cache import CLUSTERS, locked, read_state, write_file
-from lab.debian import DEBIANS, SYSTEMS, Debian
+from lab.debian import DEBIANS, SYSTEMS, Debian, architecture
 from lab.errors import INSTALL, LabError
 from lab.inventory import Cluster, write
 from lab.podman import command, try_podman
 from lab.progress import say, step
-from lab.public import AUTO, BUNDLE, DESTINATIONS, MIRROR, PUBLIC, unreachable
+from lab.public import AUTO, BUNDLE, DESTINATIONS, MIRROR, PUBLIC, invalid_key, unreachable
 from lab.servers import FILE_SERVER, REGISTRY
-from lab.sources import Release
+from lab.sources import DEFAULT_KUBERNETES, Release, release_of
 from lab.topology import CONTROL_PLANE, GATEWAY_HOST, TOPOLOGIES, Node, Topology, address
 
 #: The choices of `--network`. Every mirror has flannel; the others are added on demand.
@@ -50,14 +51,19 @@ _ADMIN_CONFIG = "/etc/kubernetes/admin.conf"
 def up(
     topology: Topology,
     name: str,
-    release: Release,
+    wanted: Release | None,
     system_name: str,
     pod_network: str = FLANNEL,
     with_addons: bool = False,
     source: str = MIRROR,
     node_traits: Sequence[traits.Trait] = (),
 ) -> Path:
-    """Idempotently set up nodes, mirror and inventory, and return the inventory's path. Nodes keep their traits."""
+    """Idempotently set up nodes, mirror and inventory, and return the inventory's path. Nodes keep their traits.
+
+    Without a `wanted` release, an existing cluster keeps its own, and a new one gets what is quickest to install.
+    """
+    is_new = not (CLUSTERS / name / "inventory.ini").is_file()
+    release = wanted or release_of(DEFAULT_KUBERNETES if is_new else _state(name)["kubernetes"])
     if source == BUNDLE and (needy := [trait.name for trait in node_traits if trait.packages]):
         raise LabError(f"the trait {needy[0]} needs Debian's mirror", "Use --source mirror")
     if pod_network != FLANNEL or with_addons or not set(SYSTEMS[system_name]) <= set(DEBIANS):
@@ -73,7 +79,11 @@ def up(
         if _choose_source(cluster, release, source) == PUBLIC:
             return write(cluster, release, None, {})
         system.ensure(system.NEEDS)
-        served = mirror.ensure(release)
+        if is_new and not wanted and architecture() == prebuilt.ARCHITECTURE:
+            release = release_of(max(prebuilt.PACKAGES))
+            say(f"Using the prebuilt Kubernetes {release.name}; KUBERNETES={DEFAULT_KUBERNETES} builds that version")
+            _claim(topology, name, release, system_name, pod_network, source, node_traits)
+        served = mirror.ensure(release, for_tests=bool(wanted))
         gateway = address(cluster.network, GATEWAY_HOST)
         more = cilium.ensure(served, gateway) if pod_network == CILIUM else {}
         more |= calico.ensure(served, gateway) if pod_network == CALICO else {}
@@ -127,7 +137,8 @@ def _choose_source(cluster: Cluster, release: Release, source: str) -> str:
     if "source" in state or source == MIRROR:
         return state.get("source", MIRROR)
     with isolation.opened(networks.bridge(cluster.name), DESTINATIONS):
-        problem = unreachable(nodes.container_name(cluster.name, cluster.topology.nodes[0].name), release)
+        node = nodes.container_name(cluster.name, cluster.topology.nodes[0].name)
+        problem = unreachable(node, release) or (invalid_key(node, release) if source == AUTO else "")
     if problem and source == PUBLIC:
         raise LabError(problem, "Check this machine's internet access, or use --source mirror")
     if problem:

@@ -36,7 +36,7 @@ class Recipe:
         return fingerprint(repr((programs, self.settings)), base, architecture, *["setuid"] * self.setuid)
 
 
-def recipes(release: Release) -> Iterable[Recipe]:
+def recipes(release: Release, for_tests: bool = True) -> Iterable[Recipe]:
     """Yield the images of a release, building their binaries as needed."""
     yield from _kubernetes_images(release)
     yield etcd(release, release.etcd)
@@ -45,6 +45,8 @@ def recipes(release: Release) -> Iterable[Recipe]:
     pause = build.programs(sources.pause(release)) / "pause"
     yield Recipe("pause", release.pause, {"pause": pause}, {"Entrypoint": ["/pause"]})
     yield from _flannel_images()
+    if not for_tests:
+        return
     agnhost = build.programs(sources.agnhost(release)) / "agnhost"
     yield Recipe(
         "e2e-test-images/agnhost",

@@ -13,7 +13,7 @@ from lab.debian import DEBIANS, architecture
 from lab.oci import Registry
 from lab.progress import step
 from lab.servers import FILE_SERVER, REGISTRY
-from lab.sources import CONTAINERD, Release, components, containerd, intermediate_etcd
+from lab.sources import CONTAINERD, Release, agnhost, components, containerd, intermediate_etcd
 
 #: A cluster's settings, in its directory. The file exists as long as the cluster does.
 CONTAINERS_FILE, MACHINES_FILE = "cluster.json", "machines.json"
@@ -53,19 +53,20 @@ def add_containerd(version: str) -> None:
             repository.publish_containerd(debian, architecture(), version)
 
 
-def ensure(release: Release, containerd_version: str = CONTAINERD) -> Mirror:
-    """Add a release and a containerd version to the mirror, and start its servers."""
+def ensure(release: Release, containerd_version: str = CONTAINERD, for_tests: bool = True) -> Mirror:
+    """Add a release and a containerd version to the mirror, and start its servers. Tests need further images."""
     # Outside the lock, so that a long build for one cluster does not block another.
     for component in (*components(release), containerd(containerd_version)):
-        programs(component)
-    for version in intermediate_etcd(release):
+        if for_tests or component != agnhost(release):
+            programs(component)
+    for version in intermediate_etcd(release) if for_tests else ():
         add_etcd_image(release, version)
     with locked("mirror"), step(f"Mirror with Kubernetes {release.name}"):
         registry_port, files_port = REGISTRY.ensure(), FILE_SERVER.ensure()
         repository.publish_kubernetes(release, architecture())
         for debian in DEBIANS:
             repository.publish_containerd(debian, architecture(), containerd_version)
-        images.publish(images.recipes(release), Registry("127.0.0.1", registry_port), architecture())
+        images.publish(images.recipes(release, for_tests), Registry("127.0.0.1", registry_port), architecture())
         return Mirror(
             registry_port=registry_port,
             files_port=files_port,

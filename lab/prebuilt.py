@@ -17,6 +17,7 @@ from lab.errors import LabError
 from lab.process import run
 from lab.progress import step
 
+ARCHITECTURE = "amd64"
 URL = "https://conda.anaconda.org/conda-forge/linux-64/kubernetes-{package}.conda"
 #: The packages of each release, with their SHA-256.
 PACKAGES = {
@@ -45,7 +46,7 @@ PACKAGES = {
 
 def programs(version: str) -> Path:
     """Return the directory with the release's binaries, downloading them unless they are cached."""
-    if architecture() != "amd64":
+    if architecture() != ARCHITECTURE:
         raise LabError(f"Kubernetes {version} is prebuilt only for amd64", "Choose 1.35 or later")
     target = BINARIES / f"kubernetes-{version}-{fingerprint(*PACKAGES[version].values())}"
     with locked(f"build-{target.name}"):

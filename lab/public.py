@@ -4,11 +4,17 @@
 
 from __future__ import annotations
 
+import contextlib
+import time
 from ipaddress import IPv4Network
 
 from lab.isolation import Destination
 from lab.podman import try_podman
 from lab.sources import Release
+
+# isort: split
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils._distro import openpgp, signing_keys
 
 #: The choices of `--source`. With `bundle`, only the controller reaches the mirror.
 MIRROR, PUBLIC, AUTO, BUNDLE = SOURCES = ("mirror", "public", "auto", "bundle")
@@ -18,7 +24,7 @@ DESTINATIONS = tuple(
     for network in IPv4Network("0.0.0.0/0").address_exclude(IPv4Network("10.0.0.0/8"))
 )
 # podman passes this machine's proxy variables to curl, but containerd would not have them.
-_CURL = ("curl", "--silent", "--show-error", "--location", "--noproxy", "*", "--max-time", "5", "--output", "/dev/null")
+_CURL = ("curl", "--silent", "--show-error", "--location", "--noproxy", "*", "--max-time", "5")
 
 
 def probes(release: Release) -> dict[str, tuple[str, ...]]:
@@ -34,8 +40,19 @@ def probes(release: Release) -> dict[str, tuple[str, ...]]:
 def unreachable(container: str, release: Release) -> str:
     """Return the first repository that a node cannot reach, with the reason; "" if it reaches all."""
     for url, expected in probes(release).items():
-        result = try_podman("exec", container, *_CURL, "--write-out", "%{http_code}", url)
+        result = try_podman("exec", container, *_CURL, "--output", "/dev/null", "--write-out", "%{http_code}", url)
         if result.returncode != 0 or result.stdout not in expected:
             reason = result.stderr.strip().partition("\n")[0] or f"HTTP status {result.stdout}"
             return f"{url} is unreachable ({reason})"
     return ""
+
+
+def invalid_key(container: str, release: Release) -> str:
+    """Return why apt could reject the Kubernetes repository; "" if the collection would find a key that is valid."""
+    url = next(iter(probes(release)))
+    for copy in (url, *signing_keys.fallback_urls(url)):
+        text = try_podman("exec", container, *_CURL, copy).stdout
+        with contextlib.suppress(QuorumError):
+            if any(openpgp.expiry(key) > time.time() for key in openpgp.keys(openpgp.dearmor(text.encode())).values()):
+                return ""
+    return f"{url} has expired, or is not a key"

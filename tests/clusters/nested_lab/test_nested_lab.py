@@ -9,6 +9,7 @@ import time
 import pytest
 
 from lab.cache import BINARIES, MIRROR
+from lab.sources import DEFAULT_KUBERNETES
 from tests.support.figures import Figure
 from tests.support.hosts import remote
 from tests.support.hosts.inventory import Host, Inventory
@@ -34,7 +35,8 @@ def test_make_lab_succeeds_and_builds_nothing(vm: Host, figure: Figure) -> None:
     prepare(vm)
     before, prepared = remote.output(vm, BUILT), time.monotonic()
     figure(f"copy the lab into the VM and install its packages: {prepared - started:.0f} s")
-    result = remote.run(vm, in_clone(f"make lab TOPOLOGY={TOPOLOGY} SOURCE=mirror >{LOG} 2>&1 </dev/null"), timeout=200)
+    options = f"TOPOLOGY={TOPOLOGY} SOURCE=mirror KUBERNETES={DEFAULT_KUBERNETES}"  # the VM has that version's binaries
+    result = remote.run(vm, in_clone(f"make lab {options} >{LOG} 2>&1 </dev/null"), timeout=200)
     if result.rc:
         logs = remote.run(vm, in_clone(f"tail -n 60 {LOG}; {IN_NODE} journalctl --no-pager -n 60"))
         pytest.fail(logs.stdout + logs.stderr, pytrace=False)

@@ -13,11 +13,12 @@ from urllib.parse import urlsplit
 import pytest
 import yaml
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.variables import default_of
+from ansible_collections.quorum.kubernetes.tests.unit.distro import test_openpgp
 from ansible_collections.quorum.kubernetes.tests.unit.lab.test_inventory import MIRROR, NETWORK
 
 from lab import cache, cluster, inventory, isolation, public
 from lab.cli import main
-from lab.sources import RELEASES
+from lab.sources import DEFAULT_KUBERNETES, RELEASES
 
 
 @pytest.fixture(autouse=True)
@@ -33,7 +34,11 @@ def machine(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> MagicMock:
     fake.mirror.ensure.return_value = MIRROR
     fake.cilium.ensure.return_value = {}
     fake.isolation.destinations.side_effect = lambda _container: []
-    fake.curl.side_effect = lambda *argv: answer(0, "401" if argv[-1].endswith("/v2/") else "200")
+    fake.key = test_openpgp.TWO_KEYS.decode()
+    fake.curl.side_effect = lambda *argv: answer(
+        0, ("401" if argv[-1].endswith("/v2/") else "200") if "--write-out" in argv else fake.key
+    )
+    monkeypatch.setattr(cluster, "architecture", lambda: "amd64")
     return fake
 
 
@@ -70,6 +75,27 @@ def test_the_first_failure_selects_the_mirror(machine: MagicMock, answers: list[
     machine.curl.side_effect = [answer(*one) for one in answers]
     assert up("--source=auto") == 0
     assert uses_mirror(machine)
+
+
+@pytest.mark.parametrize("is_key", [True, False])
+def test_an_expired_or_corrupt_key_selects_the_mirror(machine, monkeypatch, is_key):
+    if is_key:
+        monkeypatch.setattr(public.openpgp, "expiry", lambda _key: 1)
+    else:
+        machine.key = "<html>"
+    assert up("--source=auto") == 0
+    assert uses_mirror(machine)
+
+
+@pytest.mark.parametrize(
+    ("source", "first", "expected"),
+    [("auto", "auto", DEFAULT_KUBERNETES), ("mirror", "auto", "1.34.3"), ("mirror", "1.36.3", "1.36.3")],
+)
+def test_only_a_new_cluster_on_the_mirror_gets_the_prebuilt_version(source, first, expected):
+    for version in (first, "auto"):
+        assert up(f"--source={source}", f"--kubernetes={version}") == 0
+        written = yaml.safe_load((cluster.CLUSTERS / "single/group_vars/all/lab.yml").read_text())
+        assert written["kube_version"] == expected
 
 
 def test_public_does_not_fall_back_but_leaves_the_choice_open(machine: MagicMock) -> None:
