@@ -38,7 +38,7 @@ def settings(
     return {
         **{name: inventory.value(f"kube_{name}") for name in SETTINGS},
         **({"image_repository": kept} if kept else {}),
-        "cluster_configuration": stacked_etcd.cluster_configuration(inventory),
+        "cluster_configuration": stacked_etcd.cluster_configuration(inventory, is_new=not stored),
         "kubelet_config": {**addons.kubelet_settings(inventory), **inventory.mapping("kube_kubelet_config")},
         "additions": {
             drift.COMPONENTS[name][0]: control_plane.additions(inventory, name, has_encryption_key)

@@ -11,7 +11,6 @@ from .._inventory.model import Inventory
 from . import dns, stacked_etcd
 from .model import Images, Versions
 
-_KUBERNETES_REGISTRY = "registry.k8s.io"
 _CILIUM_VALUES, _CONFIGURATION = "kube_cilium_values", "kube_cluster_configuration"
 
 # The Envoy and certgen image tags for each Cilium version, from the default values of its chart.
@@ -85,7 +84,7 @@ def repository(inventory: Inventory) -> str:
 def _coredns_image(inventory: Inventory, components: versions.Components) -> str:
     """The CoreDNS image. As in kubeadm, its path is `coredns/coredns` in registry.k8s.io and `coredns` elsewhere."""
     registry = _nested_text(inventory, _CONFIGURATION, "dns.imageRepository") or repository(inventory)
-    path = "coredns/coredns" if registry == _KUBERNETES_REGISTRY else "coredns"
+    path = "coredns/coredns" if registry == stacked_etcd.PUBLIC_REGISTRY else "coredns"
     return f"{registry}/{path}:{_nested_text(inventory, _CONFIGURATION, 'dns.imageTag') or components.coredns}"
 
 
@@ -102,9 +101,9 @@ def without_running(missing: Sequence[str], present: Sequence[str], keeps_sandbo
 
 
 def upgrade_images(inventory: Inventory) -> list[str]:
-    """The images that control planes use only during an upgrade to kube_version, and only if they are available."""
-    tag = stacked_etcd.intermediate_tag(inventory)
-    return [etcd_image(inventory, tag)] if tag else []
+    """The etcd images that only an existing cluster needs from a mirror: for its upgrade, or because it runs one."""
+    tags = (stacked_etcd.intermediate_tag(inventory), stacked_etcd.security_tag(inventory))
+    return [etcd_image(inventory, tag) for tag in tags if tag]
 
 
 def required_images(inventory: Inventory, etcd_tag: str = "") -> Images:

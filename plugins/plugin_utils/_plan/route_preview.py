@@ -35,7 +35,8 @@ class Preview:
         swaps = {host: found for host in self._inventory.nodes if (found := self._hand_over(host))}
         for step in steps:
             inventory, tags = route.at_step(self._inventory, step.version), []
-            tag = stacked_etcd.pin(inventory).tag or self._etcd.fixed_tag() or stacked_etcd.default_tag(inventory)
+            tag = stacked_etcd.pin(inventory).tag or self._etcd.fixed_tag() or self._etcd.patched_tag(inventory)
+            tag = tag or stacked_etcd.default_tag(inventory)
             target, default = map(versions.etcd_version, (tag, stacked_etcd.default_tag(inventory)))
             if target and default and target[:2] > default[:2]:  # see `StackedEtcd.obstacle`
                 tag, target = versions.etcd_tag(default), default

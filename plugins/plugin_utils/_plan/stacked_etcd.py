@@ -22,6 +22,7 @@ from .model import EtcdUpgrade
 
 VARIABLE, CONFIGURATION = "kube_stacked_etcd_version", "kube_cluster_configuration"
 TAG, REPOSITORY = "etcd.local.imageTag", "etcd.local.imageRepository"
+PUBLIC_REGISTRY = "registry.k8s.io"
 
 
 class Pin(NamedTuple):
@@ -50,9 +51,29 @@ def pin(inventory: Inventory) -> Pin:
     return Pin()
 
 
-def cluster_configuration(inventory: Inventory) -> object:
-    """kube_cluster_configuration with the pinned tag."""
-    configured, tag = inventory.value(CONFIGURATION), pin(inventory).tag
+def security_tag(inventory: Inventory) -> str:
+    """The public release that fixes a vulnerability of kubeadm's etcd. "" if there is none, or another etcd is used."""
+    default = versions.etcd_version(default_tag(inventory))
+    fixed = versions.ETCD_SECURITY_FLOORS.get(default.line) if default else None
+    if not (default and fixed) or inventory.etcd_hosts or pin(inventory).tag:
+        return ""
+    return versions.etcd_tag(fixed) if default < fixed and fixed in versions.ETCD_PUBLIC_IMAGES else ""
+
+
+def patched_tag(inventory: Inventory) -> str:
+    """The `security_tag`, unless the image would come from a mirror or a bundle, which may not have it."""
+    registries = [inventory.nested(CONFIGURATION, path) for path in (REPOSITORY, drift.IMAGE_REPOSITORY)]
+    is_public = all(
+        one in (None, "", PUBLIC_REGISTRY) for one in (*registries, inventory.text("kube_image_repository"))
+    )
+    mirrored = {name for host in inventory.control_planes for name in inventory.mapping("kube_registry_mirrors", host)}
+    is_direct = is_public and not (mirrored & {PUBLIC_REGISTRY, "_default"} or inventory.text("kube_bundle"))
+    return security_tag(inventory) if is_direct else ""
+
+
+def cluster_configuration(inventory: Inventory, is_new: bool) -> object:
+    """kube_cluster_configuration with the pinned tag, or the patched one for a new cluster."""
+    configured, tag = inventory.value(CONFIGURATION), pin(inventory).tag or (patched_tag(inventory) if is_new else "")
     return merge(configured, {"etcd": {"local": {"imageTag": tag}}}) if tag else configured
 
 
@@ -82,6 +103,7 @@ class StackedEtcd:
         self.pin, self.default_tag = pin(inventory), default_tag(inventory)
         self.stored_tag = str(drift.value_at(stored, TAG.split(".")) or "")
         self._repository = drift.value_at(stored, REPOSITORY.split("."))
+        self._is_public = (self._repository or stored.get(drift.IMAGE_REPOSITORY)) in (None, PUBLIC_REGISTRY)
         members = ((one["name"], versions.parse(one["version"] or "")) for one in first.etcd_members)
         self.running = {name: version for name, version in members if version}
         kubernetes = versions.parse(inventory.text("kube_version"))
@@ -108,11 +130,20 @@ class StackedEtcd:
         """The stored tag after upgrade.yml. Without a pin, an upstream tag stays until kubeadm's is at least as new."""
         if self.pin.tag:
             return self.stored_tag if self.obstacle() else self.pin.tag
+        patched = versions.etcd_version(self.patched_tag(self._inventory))
+        if patched and self._upgrading and all(one.minor >= patched.minor - 1 for one in self.running.values()):
+            return versions.etcd_tag(patched)
         stored, default = map(versions.etcd_version, (self.stored_tag, self.default_tag))
         if not (stored and default and self._upgrading) or self.fixed_tag():
             return self.stored_tag
         is_overtaken = stored <= default and default.minor - stored.minor <= 1
         return "" if is_overtaken else self.stored_tag
+
+    def patched_tag(self, inventory: Inventory) -> str:
+        """The patched tag for that inventory's version, unless this cluster has a later or a custom image."""
+        tag = patched_tag(inventory) if self._is_public and not self.fixed_tag() else ""
+        patched, present = versions.etcd_version(tag), [*self.running.values(), versions.etcd_version(self.stored_tag)]
+        return tag if patched and all(one <= patched for one in present if one) else ""
 
     def fixed_tag(self) -> str:
         """The tag that no upgrade changes: a pass-through tag, or that of a custom image. Otherwise ""."""
@@ -126,7 +157,7 @@ class StackedEtcd:
     def tag(self, upgrades: bool) -> str:
         """The tag that kubeadm uses in this run."""
         if not self.is_stored:
-            return self.pin.tag or self.default_tag
+            return self.pin.tag or self.patched_tag(self._inventory) or self.default_tag
         return (self.tag_to_store() if upgrades else self.stored_tag) or self.default_tag
 
     def tag_to_pull(self, upgrades: bool) -> str:

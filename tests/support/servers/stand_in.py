@@ -23,13 +23,14 @@ from urllib.parse import unquote
 
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core import versions
 
-from lab import isolation
+from lab import isolation, mirror
 from lab.cache import write_file
 from lab.debian import apt_settings, mirror_url
 from lab.openpgp import ExpiredKey
 from lab.process import run
 from lab.repository import CONTAINERD_PATH, FILES, KEY_FILE, KUBERNETES_KEY, kubernetes_path
 from lab.servers import FILE_SERVER, REGISTRY
+from lab.sources import DEFAULT_KUBERNETES, release_of
 from lab.topology import GATEWAY_HOST, address
 from tests.support.hosts import remote
 from tests.support.hosts.inventory import Host
@@ -70,6 +71,7 @@ def serving(node: Host, directory: Path, *more_nodes: Host) -> Iterator[Path]:
     for host in (node, *more_nodes):
         remote.output(host, _REDIRECT.format(allowed=", ".join(allowed), hosts=hosts, certificate=trusted))
     _expire_key(directory)
+    mirror.add_etcd_image(release_of(DEFAULT_KUBERNETES), str(max(versions.ETCD_PUBLIC_IMAGES)))
     with ThreadingHTTPServer((gateway, 443), _handler(log, directory / _OVERLAY), bind_and_activate=False) as server:
         server.socket = context.wrap_socket(server.socket, server_side=True, do_handshake_on_connect=False)
         TCPServer.server_bind(server)  # HTTPServer would look the address up in DNS

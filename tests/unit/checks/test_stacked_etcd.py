@@ -7,6 +7,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils._core.advice imp
 from ansible_collections.quorum.kubernetes.plugins.module_utils._runtime.images import parse_reference
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks import report
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._plan import images
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._plan.stacked_etcd import patched_tag
 from ansible_collections.quorum.kubernetes.tests.unit.checks.cases.stacked_etcd import VERSION, tagged
 from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import external_etcd, upgrading
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import clusters, deployed, world
@@ -31,6 +32,10 @@ def stored(made, **local):
     return made
 
 
+def mirrored(made):
+    return made.set("kube_registry_mirrors", {"_default": ["https://mirror.example.com"]})
+
+
 def members(made, *versions):
     for member, version in zip(next(clusters(made))["etcd"]["members"], versions, strict=True):
         member["version"] = version
@@ -39,10 +44,40 @@ def members(made, *versions):
 
 @pytest.mark.parametrize(("name", "tag"), [(VERSION, "3.7.3-0"), ("kube_etcd_version", None)])
 def test_only_its_own_variable_selects_the_image_of_a_new_cluster(name, tag):
-    made = world().set(name, "3.7.3")
+    made = mirrored(world()).set(name, "3.7.3")
     (cluster,) = (one for one in plan(made)["hosts"]["cp1"]["documents"] if one["kind"] == "ClusterConfiguration")
     assert cluster.get("etcd", {}).get("local", {}).get("imageTag") == tag
     assert pulled(made) == [tag or "3.7.0-0"]
+
+
+def test_a_new_cluster_gets_the_security_release_without_a_warning():
+    (cluster,) = (one for one in plan(world())["hosts"]["cp1"]["documents"] if one["kind"] == "ClusterConfiguration")
+    assert (cluster["etcd"]["local"]["imageTag"], pulled(world()), findings(world())) == ("3.7.1-0", ["3.7.1-0"], ())
+    installed = stored(deployed(etcd="3.7.1"), imageTag="3.7.1-0")
+    assert (plan(installed)["changes"], pulled(installed), findings(installed)) == ({}, ["3.7.1-0"], ())
+
+
+@pytest.mark.parametrize(
+    "setting",
+    [
+        ("kube_bundle", "cluster.tar"),
+        ("kube_image_repository", "example.com"),
+        ("kube_cluster_configuration", {"etcd": {"local": {"imageRepository": "example.com"}}}),
+        ("kube_stacked_etcd_version", "3.7.0"),
+        ("kube_version", "1.36.3"),
+    ],
+)
+def test_the_security_release_is_not_used_where_it_may_be_missing(setting):
+    assert patched_tag(world().set(*setting).inventory) == ""
+
+
+@pytest.mark.parametrize(
+    ("kubernetes", "running", "expected"),
+    [("1.36.4", "3.6.8", "3.7.1-0"), ("1.37.1", "3.7.0", "3.7.1-0"), ("1.37.1", "3.7.3", ""), ("1.37.3", "3.7.0", "")],
+)
+def test_a_running_cluster_gets_the_security_release_with_its_next_upgrade(kubernetes, running, expected):
+    steps = plan(upgrading("1.37.3", kubernetes, running))["etcd_upgrade"]
+    assert (steps["stored_tag"], steps["hosts"]) == (expected, [])
 
 
 def test_cluster_yml_keeps_the_stored_tag():
@@ -69,7 +104,7 @@ def test_cluster_yml_keeps_the_stored_tag():
     ],
 )
 def test_the_steps_of_an_upgrade(kubernetes, running, tag, version, expected):
-    made = stored(upgrading("1.37.3", kubernetes, running), imageTag=tag).set(VERSION, version)
+    made = stored(mirrored(upgrading("1.37.3", kubernetes, running)), imageTag=tag).set(VERSION, version)
     steps = plan(made)["etcd_upgrade"]
     to_store = steps["stored_tag"] if steps["store"] else None
     assert (steps["intermediate_tag"], steps["tag"], steps["hosts"], to_store) == expected
@@ -114,7 +149,7 @@ def test_an_intermediate_step_that_cannot_cover_all_members_is_skipped_with_a_wa
 
 @pytest.mark.parametrize("make", [world, deployed, upgrading, lambda: upgrading("1.36.7", etcd="3.6.8")])
 def test_kubeadms_etcd_gets_one_warning_whose_advice_removes_it(make):
-    made = make()
+    made = mirrored(make())
     (finding,) = findings(made)
     (route,) = routes_of(finding.fix)
     setting, run = route.steps
@@ -138,11 +173,11 @@ def test_a_refused_version_or_a_trial_gets_no_advice_about_etcd(current, target,
 
 @pytest.mark.parametrize(("make", "is_future"), [(deployed, False), (upgrading, True)])
 def test_the_warning_says_if_the_version_is_not_running_yet(make, is_future):
-    (finding,) = findings(make())
+    (finding,) = findings(mirrored(make()))
     assert ("this upgrade installs" in str(finding)) == is_future
 
 
 def test_the_intermediate_image_is_listed_only_where_it_is_used():
-    assert images.upgrade_images(world().inventory) == ["registry.k8s.io/etcd:3.6.11-0"]
+    assert images.upgrade_images(world().inventory) == ["registry.k8s.io/etcd:3.6.11-0", "registry.k8s.io/etcd:3.7.1-0"]
     for made in (external_etcd(), *(world().set("kube_version", one) for one in ("1.33.4", "1.36.3", "1.38.0"))):
         assert images.upgrade_images(made.inventory) == []

@@ -19,7 +19,7 @@ from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks import r
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks.context import BUILD, Context
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory import reading
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.model import Inventory, RawInventory
-from ansible_collections.quorum.kubernetes.plugins.plugin_utils._plan import cluster, identity
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._plan import cluster, identity, stacked_etcd
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._sources import addons
 
 TODAY = date(2026, 11, 29)
@@ -217,6 +217,8 @@ def deployed(made: World | None = None, version: str = "1.37.1", etcd: str = "3.
     plan_before = made.plan()
     documents = plan_before["configuration"]
     written = drift.desired_configuration(documents)
+    if not stacked_etcd.pin(inventory).tag:  # it runs kubeadm's etcd, as clusters of earlier releases do
+        written.cluster["etcd"].get("local", {}).pop("imageTag", None)
     configuration = {
         **written.cluster,
         "kubernetesVersion": f"v{version}",
