@@ -5,6 +5,7 @@
 python -m bench.upgrade [--topology ha] [--way upgrade.yml] [--way kubeadm] [--versions 1.32.3 1.33.4 1.34.3]
 
 Without --topology it measures both ways on `ha`, then upgrade.yml on `local-lb` and `external-etcd`.
+With more than two --versions, upgrade.yml goes to each of them on a new cluster.
 """
 
 from __future__ import annotations
@@ -13,7 +14,8 @@ import argparse
 import json
 import tempfile
 import time
-from collections.abc import Callable
+from collections import defaultdict
+from collections.abc import Iterator
 from dataclasses import replace
 from functools import partial
 from itertools import product
@@ -50,19 +52,21 @@ AGAIN = 'again() { for try in 1 2 3 4 5; do "$@" && return 0; sleep 5; done; ret
 KUBECTL = "again kubectl --kubeconfig /etc/kubernetes/admin.conf"
 
 
-def by_playbook(life: Life, route: list[Release]) -> None:
-    """Upgrade with upgrade.yml."""
+def by_playbook(life: Life, route: list[Release]) -> Iterator[Release]:
+    """Upgrade with upgrade.yml. Each way yields the releases that all nodes have reached."""
     via = [release.kubernetes for release in route[:-1]]
     variables = {"kube_confirm_upgrade": "kubernetes", "kube_upgrade_via": via} if via else {}
     outcome, errors = life.run("upgrade.yml", "-e", json.dumps(variables), minutes=len(route) * STEP / 60)
     assert outcome.rc == 0, errors
+    yield route[-1]
 
 
-def by_kubeadm(life: Life, route: list[Release]) -> None:
+def by_kubeadm(life: Life, route: list[Release]) -> Iterator[Release]:
     """Follow kubeadm's documentation, node by node. The load balancers rely on their health checks."""
     first, *others = life.inventory.control_planes
     ignored = ",".join(life.inventory.variable("kube_ignore_preflight_errors", []))
-    for release, host in product(route, [first, *others, *life.inventory.group("kube_node")]):
+    hosts = [first, *others, *life.inventory.group("kube_node")]
+    for release, host in product(route, hosts):
         part = f"apply --yes v{release.kubernetes}" if host == first else "node"
         _do(host, KUBEADM.format(release))
         _do(host, f"again kubeadm upgrade {part} --ignore-preflight-errors={ignored}")
@@ -70,6 +74,8 @@ def by_kubeadm(life: Life, route: list[Release]) -> None:
         _do(host, KUBELET.format(release))
         _do(first, f"{KUBECTL} wait --for=condition=Ready --timeout=300s node/{node_name(host)}")
         _do(first, f"{KUBECTL} uncordon {node_name(host)}")
+        if host == hosts[-1]:
+            yield release
 
 
 def _do(host: Host, script: str) -> None:
@@ -77,7 +83,7 @@ def _do(host: Host, script: str) -> None:
     remote.output(host, f"set -e\n{AGAIN}\n{script}", timeout=STEP)
 
 
-WAYS: dict[str, Callable[[Life, list[Release]], None]] = {"upgrade.yml": by_playbook, "kubeadm": by_kubeadm}
+WAYS = {"upgrade.yml": by_playbook, "kubeadm": by_kubeadm}
 
 
 def build(life: Life) -> KubeConfig:
@@ -92,8 +98,8 @@ def build(life: Life) -> KubeConfig:
     return replace(life.config, server=f"https://{worker}:{port}")
 
 
-def measure(lab: Lab, way: str, folder: Path, start: Release, *route: Release) -> str:
-    """Install the first version, upgrade it, and report the clients' results before and during the upgrade."""
+def measure(lab: Lab, way: str, folder: Path, start: Release, *route: Release) -> dict[str, float]:
+    """Install the first version, upgrade it, and print the clients' results. Return the seconds until each version."""
     lab.renew()
     lab.offer(start.kubernetes)
     life = Life(lab, read_inventory(lab.inventory()), folder)
@@ -107,16 +113,18 @@ def measure(lab: Lab, way: str, folder: Path, start: Release, *route: Release) -
             rest = watch.seen()
         with Watch(config) as watch:
             begin = time.monotonic()
-            WAYS[way](life, list(route))
-            seconds = time.monotonic() - begin
+            seconds = {release.kubernetes: time.monotonic() - begin for release in WAYS[way](life, list(route))}
             life.wait_healthy()
             seen = watch.seen()
     assert life.versions() == life.expected_versions()
     longer = ", ".join(f"{kind} {gap:.2f} s" for kind, gap in seen.gaps_above(rest).items())
-    return (
-        f"{way}: {start.kubernetes} to {route[-1].kubernetes} in {seconds:.0f} s: {seen}; "
-        f"longest gaps above those at rest: {longer}{'' if first else '; servers had no CPU priority'}"
+    times = ", ".join(f"to {version} in {elapsed:.0f} s" for version, elapsed in seconds.items())
+    print(
+        f"figure: {lab.topology}, {way}: {start.kubernetes} {times}: {seen}; "
+        f"longest gaps above those at rest: {longer}{'' if first else '; servers had no CPU priority'}",
+        flush=True,
     )
+    return seconds
 
 
 def runs(topology: str | None, ways: list[str] | None) -> list[tuple[str, str]]:
@@ -137,11 +145,18 @@ def main() -> None:
     chosen = parser.parse_args()
     root = Path(tempfile.mkdtemp(prefix="quorum-bench-"))
     print(f"logs: {root}", flush=True)
+    start, *route = map(release_of, chosen.versions)
+    seconds: dict[tuple[str, str], dict[str, float]] = defaultdict(dict)
     for topology, way in runs(chosen.topology, chosen.way):
-        lab, folder = Lab(topology, "bench-upgrade"), root / topology / way
-        folder.mkdir(parents=True)
-        print(f"figure: {topology}, {measure(lab, way, folder, *map(release_of, chosen.versions))}", flush=True)
+        lab = Lab(topology, "bench-upgrade")
+        for length in range(len(route) if way == "kubeadm" else 1, len(route) + 1):
+            folder = root / topology / f"{way}-{length}"
+            folder.mkdir(parents=True)
+            seconds[topology, way] |= measure(lab, way, folder, start, *route[:length])
         lab.down()
+    ours, theirs = (seconds[chosen.topology or "ha", way] for way in WAYS)
+    for version in filter(theirs.__contains__, ours):
+        print(f"figure: to {version}, upgrade.yml / kubeadm: {ours[version] / theirs[version]:.2f}")
 
 
 if __name__ == "__main__":
