@@ -82,7 +82,7 @@ class ActionModule(ControllerAction):
             validate_names(accepted)
             problems = diagnosis.diagnose(cluster, accepted)
             for state, line in report.lines(cluster, problems):
-                Display().display(line, color=COLORS.get(state))
+                output.show(line, COLORS.get(state), stderr=False)
             document, name = report.document(cluster, problems, accepted), inventory.text("kube_cluster_name")
             result = {"report": document, "older": cluster.objects.needs_upgrade and not cluster.kubespray}
             if self.arguments["json"]:

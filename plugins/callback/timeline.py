@@ -11,17 +11,23 @@ version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Shows each play as a phase, with its start time, the tasks that changed something or were slow, and its result.
+    A phase that changes nothing, reports nothing and takes less than five seconds is left out.
   - On a terminal, a status line shows the current task and the hosts that are still running it.
-  - For a failed task, only the error message is shown, never the task's arguments. C(no_log) is respected.
+  - On a terminal, messages are wrapped, and each alternative of a fix starts a line. In a pipe or a file, each message
+    is one line.
+  - For a failed task, the error message is shown once, and never the task's arguments. C(no_log) is respected.
   - At the end of the run, shows the cluster, its nodes and the next steps (custom statistic C(quorum_summary)), the
-    findings that the inventory allows (C(quorum_allowed)), the duration of each phase, and Ansible's usual recap.
+    findings that the inventory allows (C(quorum_allowed)), the duration of each phase unless the run failed,
+    and Ansible's usual recap.
   - For C(check.yml), C(downloads.yml) and C(bundle.yml), only their own report is shown.
   - C(-v) prints a line for every result, and C(-vv) adds the returned values. C(--diff) is supported.
 requirements:
   - set as stdout callback in the configuration
 """
 
+import shutil
 import sys
+import threading
 import time
 from collections.abc import Iterable, Mapping
 from pathlib import Path
@@ -37,8 +43,18 @@ from ansible.playbook.task import Task
 from ansible.plugins.callback import CallbackBase
 
 from ..plugin_utils._output import timeline_text as text
+from ..plugin_utils._output.layout import Layout
 from ..plugin_utils._output.status_line import StatusLine
-from ..plugin_utils._output.timeline import CHANGED, FAILED, OK, SKIPPED, UNREACHABLE, Timeline
+from ..plugin_utils._output.timeline import (
+    CHANGED,
+    FAILED,
+    OK,
+    SKIPPED,
+    SLOW_TASK_SECONDS,
+    STOPPED,
+    UNREACHABLE,
+    Timeline,
+)
 
 if TYPE_CHECKING:  # an older ansible-core lacks it, and must get as far as the version check
     from ansible.executor.task_result import CallbackTaskResult
@@ -50,10 +66,9 @@ COLORS = {
     UNREACHABLE: C.COLOR_UNREACHABLE,
     SKIPPED: C.COLOR_SKIP,
 }
-# Playbooks of this collection that print a table of their own.
-QUIET_PLAYBOOKS = [
-    Path(__file__).resolve().parents[2] / "playbooks" / name for name in ("check.yml", "downloads.yml", "bundle.yml")
-]
+PLAYBOOKS = Path(__file__).resolve().parents[2] / "playbooks"
+QUIET_PLAYBOOKS = ("check", "downloads", "bundle")  # they print a table of their own
+WARNING_LABEL = "[WARNING]: "
 SUMMARY_STATISTIC = "quorum_summary"
 ALLOWED_STATISTIC = "quorum_allowed"
 DEBUG_ACTIONS = ("debug", "ansible.builtin.debug", "ansible.legacy.debug")
@@ -61,6 +76,10 @@ DEBUG_ACTIONS = ("debug", "ansible.builtin.debug", "ansible.legacy.debug")
 
 def _task_id(task: Task) -> str:
     return getattr(task, "_uuid", "")  # a private attribute; without it, a result is attributed to the current task
+
+
+def _concerns_cluster(result: CallbackTaskResult) -> bool:
+    return text.concerns_cluster(result.task.action, bool(result.task.run_once), result.result)
 
 
 class CallbackModule(CallbackBase):
@@ -75,28 +94,45 @@ class CallbackModule(CallbackBase):
         self._timeline = Timeline(time.monotonic)
         self._status = StatusLine(self._timeline.status)
         self._quiet = False
+        self._layout = Layout()
+        self._timer: threading.Timer | None = None
+        # The timer prints from a thread. Ansible holds this lock while it forks, so no worker inherits a locked stream.
+        self._lock = getattr(self._display, "_lock", None) or threading.RLock()
 
     def v2_playbook_on_start(self, playbook: Playbook) -> None:
         """Announce check mode and start the status line."""
-        self._quiet = Path(getattr(playbook, "_file_name", "")).resolve() in QUIET_PLAYBOOKS
+        path = Path(getattr(playbook, "_file_name", "")).resolve()
+        name = path.stem if path.parent == PLAYBOOKS else ""
+        self._quiet = name in QUIET_PLAYBOOKS
+        width = shutil.get_terminal_size().columns if sys.stdout.isatty() and sys.stderr.isatty() else 0
+        Layout.current = self._layout = Layout(width, name, context.CLIARGS)
         if context.CLIARGS["check"]:
             self._print(["Check mode: nothing is changed; 'changed' means 'would change'."], C.COLOR_HIGHLIGHT)
         self._status.start()
 
     def v2_playbook_on_vars_prompt(self, varname: str, *_args: object, **_kwargs: object) -> None:
         """Remove the status line before a prompt."""
+        self._cancel_timer()
         self._status.pause()
 
     def v2_playbook_on_play_start(self, play: Play) -> None:
         """End the current phase and start the next."""
-        self._print_progress(self._timeline.start_phase(play.get_name().strip()))
+        self._cancel_timer()
+        with self._lock:
+            self._print_progress(self._timeline.start_phase(play.get_name().strip()))
 
     def v2_playbook_on_task_start(self, task: Task, is_conditional: bool) -> None:
         """Start a task. Roles validate their arguments even if --tags skips them, so that alone shows no phase."""
         if task.action == "ansible.builtin.validate_argument_spec":
             return
-        self._print_progress(self._timeline.start_task(_task_id(task), task.get_name()))
+        with self._lock:
+            self._print_progress(self._timeline.start_task(_task_id(task), task.get_name()))
+        if self._timer is None:  # Ansible sends no event while a slow task runs
+            self._timer = threading.Timer(SLOW_TASK_SECONDS, self._announce)
+            self._timer.daemon = True
+            self._timer.start()
         if task.action in ("pause", "ansible.builtin.pause"):
+            self._announce()
             self._status.pause()
 
     def v2_playbook_on_handler_task_start(self, task: Task) -> None:
@@ -113,13 +149,14 @@ class CallbackModule(CallbackBase):
             self._base_helper("_clean_results", result.result, result.task.action)
             message = result.result.get("msg") or self._base_helper("_dump_results", result.result)
             lines = [str(line) for line in message] if isinstance(message, list) else str(message).splitlines() or [""]
-            self._print([text.labelled(f"          {self.host_label(result)}: ", lines)])
+            self._announce()
+            self._print([text.note("" if _concerns_cluster(result) else self.host_label(result), lines)])
 
     def v2_runner_on_skipped(self, result: CallbackTaskResult) -> None:
         self._record_result(result, SKIPPED)
 
     def v2_runner_on_failed(self, result: CallbackTaskResult, ignore_errors: bool = False) -> None:
-        self._record_result(result, OK if ignore_errors else FAILED)
+        self._record_result(result, OK if ignore_errors else STOPPED if _concerns_cluster(result) else FAILED)
         if not (result.task.loop and "results" in result.result):
             self._report_failure(result, FAILED)
 
@@ -133,6 +170,7 @@ class CallbackModule(CallbackBase):
 
     def v2_runner_retry(self, result: CallbackTaskResult) -> None:
         remaining = result.result.get("retries", 0) - result.result.get("attempts", 0)
+        self._announce()
         self._print([f"          {self.host_label(result)}: retrying ({remaining} retries left)"], C.COLOR_DEBUG)
 
     def v2_on_file_diff(self, result: CallbackTaskResult) -> None:
@@ -140,11 +178,16 @@ class CallbackModule(CallbackBase):
         is_loop = result.task.loop and "results" in result.result
         for item in result.result["results"] if is_loop else [result.result]:
             if item.get("diff") and item.get("changed") and (diff := self._base_helper("_get_diff", item["diff"])):
-                self._print([f"--- {self.host_label(result)}: {text.task_title(result.task_name)}", diff.rstrip()])
+                self._announce()
+                self._print_verbatim(
+                    [f"--- {self.host_label(result)}: {text.task_title(result.task_name)}", diff.rstrip()]
+                )
 
     def v2_playbook_on_stats(self, stats: AggregateStats) -> None:
-        """Show the summary, the failures, the time of each phase, and the totals of each host."""
-        self._print_progress(self._timeline.end_phase())
+        """Show the summary, the time of each phase, and the totals of each host."""
+        self._cancel_timer()
+        with self._lock:
+            self._print_progress(self._timeline.end_phase())
         self._status.stop()
         if self._quiet:
             return
@@ -156,10 +199,15 @@ class CallbackModule(CallbackBase):
                 ["", "Allowed by the inventory", *(f"  {line}" for line in custom_stats[ALLOWED_STATISTIC])],
                 C.COLOR_WARN,
             )
-        self._print_failures()
-        rows = self._timeline.phase_rows()
-        self._print(["", f"Phases (total {text.duration(self._timeline.elapsed())})"])
-        self._print(f"{seconds:>13}  {name}" for seconds, name in rows)
+        if not stats.failures:  # the table would push the error off the screen
+            rows, total = self._timeline.phase_rows(), text.duration(self._timeline.elapsed())
+            self._print(["", f"Phases (total {total})" if rows else f"Finished in {total} without changes"])
+            self._print(f"{seconds:>13}  {name}" for seconds, name in rows)
+        # Ansible counts a finding about the cluster as some host's failure. Only programs need that.
+        if not (self._layout.width and any(STOPPED in phase.failed.values() for phase in self._timeline.phases)):
+            self._print_recap(stats)
+
+    def _print_recap(self, stats: AggregateStats) -> None:
         self._print(["", "Hosts"])
         hosts = sorted(stats.processed, key=text.natural)
         width = max((len(host) for host in hosts), default=0)
@@ -167,33 +215,47 @@ class CallbackModule(CallbackBase):
             totals = stats.summarize(host)
             failed, changed = totals["failures"] or totals["unreachable"], totals["changed"]
             color = C.COLOR_ERROR if failed else C.COLOR_CHANGED if changed else C.COLOR_OK
-            self._print([text.recap_line(host, width, totals)], color)
+            self._print_verbatim([text.recap_line(host, width, totals, bool(self._layout.width))], color)
 
     def _record_result(self, result: CallbackTaskResult, state: str) -> None:
         """Record a result, print its warnings, and with -v the result itself."""
         host = result.host.get_name()
         self._timeline.finish(host, _task_id(result.task), state)
+        if result.result.get("warnings") or self._display.verbosity >= 1:
+            self._announce()
         self._status.pause()
+        for warning in result.result.pop("warnings", ()) if self._layout.width else ():
+            self._display.warning(self._layout.format(f"{WARNING_LABEL}{warning}").removeprefix(WARNING_LABEL))
         self._base_helper("_handle_warnings", result.result)
         self._status.resume()
-        if self._display.verbosity >= 1 and state not in (FAILED, UNREACHABLE):
+        if self._display.verbosity >= 1 and state not in (FAILED, STOPPED, UNREACHABLE):
             line = f"          {state}: {self.host_label(result)}: {text.task_title(result.task_name)}"
             if self._display.verbosity >= 2 and state != SKIPPED:
                 line += f" {self._format_result(result)}"
-            self._print([line], COLORS[state])
+            self._print_verbatim([line], COLORS[state])
 
     def _report_failure(self, result: CallbackTaskResult, state: str, item: str = "") -> None:
-        """Show a failure immediately, and record it for the final summary."""
+        """Show a failure immediately, unless it only repeats an earlier one."""
         # The plan gives the advice for a host that the run may do without.
         is_skipped = state == UNREACHABLE and bool(result.task.ignore_unreachable or result.result.get("code"))
-        lines = [line for line in text.failure_lines(result.result) if not (is_skipped and line == text.UNREACHABLE)]
+        lines = text.failure_lines(result.result, self._layout.playbook)
         title = f"{text.task_title(result.task_name)}{item}"
-        host = self.host_label(result)
-        if not is_skipped:
-            self._timeline.fail(host, title, lines)
-        self._print([text.labelled(f"  {state.upper()} {host}: {title}: ", lines)], COLORS[state])
+        host = "" if _concerns_cluster(result) else self.host_label(result)
+        if is_skipped:
+            lines = [line for line in lines if not line.startswith(text.UNREACHABLE)]
+        else:
+            may_repeat = not host or result.task.action.rpartition(".")[2] == "fail"
+            lines = self._timeline.fail(host, title, lines, may_repeat)
+        if not lines:
+            return
+        if host:
+            self._announce()
+            label = f"  {state.upper()} {host}: {title}" + ("\n    " if self._layout.width else ": ")
+        else:  # a heading would separate it from the findings that its task has printed
+            label = f"  {state.upper()}{item}: "
+        self._print([text.labelled(label, lines)], COLORS[state])
         if self._display.verbosity >= 1:
-            self._print([f"          {self._format_result(result)}"], COLORS[state])
+            self._print_verbatim([f"          {self._format_result(result)}"], COLORS[state])
 
     def _format_result(self, result: CallbackTaskResult) -> str:
         """Return the values of a result without the module's arguments. Ansible has censored secrets."""
@@ -204,12 +266,15 @@ class CallbackModule(CallbackBase):
         """Call a private method of CallbackBase. Return "" if this ansible-core version does not have it."""
         return str(getattr(self, name)(*args, **kwargs)) if hasattr(self, name) else ""
 
-    def _print_failures(self) -> None:
-        """Show all failures together at the end."""
-        if self._timeline.failures:
-            self._print(["", "Failed"], C.COLOR_ERROR)
-        for (title, lines), hosts in self._timeline.failures.items():
-            self._print([text.labelled(f"  {text.host_list(hosts)}: {title}: ", lines)], C.COLOR_ERROR)
+    def _announce(self) -> None:
+        """Print the heading of the phase, unless it has one."""
+        with self._lock:
+            self._print_progress(self._timeline.announce())
+
+    def _cancel_timer(self) -> None:
+        if self._timer is not None:
+            self._timer.cancel()
+        self._timer = None
 
     def _print_progress(self, lines: Iterable[str]) -> None:
         """Print progress lines, unless the playbook prints its own report."""
@@ -217,6 +282,9 @@ class CallbackModule(CallbackBase):
             self._print(lines)
 
     def _print(self, lines: Iterable[str], color: str | None = None) -> None:
+        self._print_verbatim(map(self._layout.format, lines), color)
+
+    def _print_verbatim(self, lines: Iterable[str], color: str | None = None) -> None:
         """Print lines above the status line."""
         printed = list(lines)
         if not printed:

@@ -17,7 +17,7 @@ STYLE = (
 def main() -> int:
     """Print the phases and the summary in the output of `make lab` as SVG."""
     log = sys.stdin.read().replace(f"{Path.home()}/", "~/")
-    run = re.search(r"^(\[ 0:00\] .*?)^(  cluster .*?)\n+Next steps", log, re.MULTILINE | re.DOTALL)
+    run = re.search(r"^(\[[ \d:]+\] .*?)^(  cluster .*?)\n+Next steps", log, re.MULTILINE | re.DOTALL)
     if not run:
         sys.exit("Standard input is not the output of a successful cluster.yml")
     # Side by side and without the tasks, so that the picture and the quick start fit on one screen.

@@ -15,11 +15,20 @@ from ...module_utils._host import files
 from .._checks.report import Report
 from .._checks.scope import AFTER_RESTORE
 from .._inventory.codes import ERROR
+from .layout import Layout
+from .status_line import StatusLine
 
 ALLOWED_STATISTIC = "quorum_allowed"
 """The custom statistic with allowed findings, which the timeline shows at the end of the run."""
 
 _display = Display()
+
+
+def show(message: str, color: str | None, *, stderr: bool = True) -> None:
+    """Print a message from a worker, laid out as the timeline's own."""
+    if StatusLine.eraser:
+        _display.display(StatusLine.eraser, stderr=stderr, screen_only=True, newline=False)
+    _display.display(Layout.current.format(message), color=color, stderr=stderr)
 
 
 def report_findings(report: Report, subject: str, *, warnings: bool = True, changed: bool = False) -> Result:
@@ -29,12 +38,12 @@ def report_findings(report: Report, subject: str, *, warnings: bool = True, chan
     are printed here, and the task's message only counts them.
     """
     if report.note:
-        _display.display(report.note, color=constants.COLOR_HIGHLIGHT, stderr=True)
+        show(report.note, constants.COLOR_HIGHLIGHT)
     for finding in report.findings if warnings else (*report.errors, *report.unrelated):
         color = constants.COLOR_ERROR if finding.severity == ERROR else constants.COLOR_WARN
-        _display.display(str(finding), color=color, stderr=True)
+        show(str(finding), color)
     for line in report.allowed_lines if warnings else ():
-        _display.display(line, color=constants.COLOR_HIGHLIGHT, stderr=True)
+        show(line, constants.COLOR_HIGHLIGHT)
     if report.errors:
         count = len(report.errors)
         errors = "1 error" if count == 1 else f"{count} errors"
@@ -45,7 +54,7 @@ def report_findings(report: Report, subject: str, *, warnings: bool = True, chan
     result: Result = {"failed": False, "changed": False, "findings": report.lines, "allowed": report.allowed_lines}
     if report.restore_only:
         line = "The cluster is restored, but the inventory was not applied. Fix the errors, then run cluster.yml."
-        _display.display(line, color=constants.COLOR_WARN, stderr=True)
+        show(line, constants.COLOR_WARN)
     if report.allowed:
         data = {ALLOWED_STATISTIC: report.allowed_lines}
         result["ansible_stats"] = {"data": data, "per_host": False, "aggregate": True}

@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import re
 from collections import Counter
 from collections.abc import Callable
 from dataclasses import dataclass, field
@@ -11,9 +12,13 @@ from dataclasses import dataclass, field
 from .timeline_text import change_counts, clock, duration, host_list, task_title
 
 SLOW_TASK_SECONDS = 5.0
-"""A task that takes longer gets a line even if it changed nothing."""
+"""A task or phase that takes longer gets a line even if it changed nothing."""
 
 OK, CHANGED, FAILED, UNREACHABLE, SKIPPED = "ok", "changed", "failed", "unreachable", "skipped"
+STOPPED = "stopped"
+"""A task failed, but not because of the host that Ansible ran it for."""
+# What rescue sections report for the hosts that did not fail themselves.
+_FOLLOW_UPS = ("another host has failed", "see the failed task above")
 
 
 @dataclass
@@ -37,6 +42,7 @@ class Phase:
 
     name: str
     started: float
+    has_tasks: bool = False
     announced: bool = False
     ended: float | None = None
     hosts: set[str] = field(default_factory=set)
@@ -56,7 +62,7 @@ class Timeline:
         self.started = now()
         self.phases: list[Phase] = []
         self.task: Task | None = None
-        self.failures: dict[tuple[str, tuple[str, ...]], list[str]] = {}
+        self.failures: dict[str, dict[str, str]] = {}  # the first host, by message and task
 
     @property
     def phase(self) -> Phase | None:
@@ -76,30 +82,40 @@ class Timeline:
         return lines
 
     def end_phase(self) -> list[str]:
-        """End the current phase and return its summary line, if any host ran a task."""
+        """End the current phase and return its summary line, if it has a heading."""
         lines = self.end_task()
         phase = self.phase
         if phase is None or phase.ended is not None:
             return lines
+        lines += self.announce() if phase.changes else self.announce_if_slow()
         phase.ended = self._now()
         if phase.announced and phase.hosts:
             lines.append(f"{duration(phase.seconds(self._now())):>13}  = {phase_outcome(phase)}")
         return lines
 
-    def start_task(self, task_id: str, name: str) -> list[str]:
-        """Start a task. The first task of a phase also returns the phase's heading."""
-        lines = self.end_task()
+    def announce(self) -> list[str]:
+        """Return the heading of the current phase, the first time that there is something to show in it."""
         phase = self.phase
-        if phase is not None and not phase.announced:
-            phase.announced = True
-            lines += ["", f"[{clock(phase.started - self.started):>5}] {phase.name}"]
+        if phase is None or phase.announced or not phase.has_tasks or phase.ended is not None:
+            return []
+        phase.announced = True
+        return ["", f"[{clock(phase.started - self.started):>5}] {phase.name}"]
+
+    def announce_if_slow(self) -> list[str]:
+        return self.announce() if self.phase and self.phase.seconds(self._now()) >= SLOW_TASK_SECONDS else []
+
+    def start_task(self, task_id: str, name: str) -> list[str]:
+        """Start a task, and end the previous one."""
+        if self.phase is not None:
+            self.phase.has_tasks = True
+        lines = self.end_task() + self.announce_if_slow()
         self.task = Task(task_id, task_title(name), self._now())
         return lines
 
     def end_task(self) -> list[str]:
         """End the current task; return its line if it changed something or was slow."""
         task, self.task = self.task, None
-        if task is None:
+        if task is None or (task.hosts(STOPPED) and not task.hosts(CHANGED)):
             return []
         seconds = self._now() - task.started
         if not task.hosts(CHANGED) and (seconds < SLOW_TASK_SECONDS or not task.done):
@@ -107,7 +123,7 @@ class Timeline:
         states = [state for state in (FAILED, UNREACHABLE, CHANGED) if task.hosts(state)]
         # A slow task is listed as ok if it changed nothing, for example because it only waited.
         outcome = ", ".join(f"{state} {host_list(task.hosts(state))}" for state in states) or OK
-        return [f"{duration(seconds):>13}  {task.title}: {outcome}"]
+        return [*self.announce(), f"{duration(seconds):>13}  {task.title}: {outcome}"]
 
     def begin(self, host: str, task_id: str) -> None:
         """Record that a host has started the current task."""
@@ -128,10 +144,18 @@ class Timeline:
             phase.changes[host] += 1
         if state in (FAILED, UNREACHABLE):
             phase.failed[host] = state
+        if state == STOPPED:
+            phase.failed.setdefault(host, state)
 
-    def fail(self, host: str, title: str, lines: list[str]) -> None:
-        """Record a failure for the end of the run. Hosts with the same failure are listed together."""
-        self.failures.setdefault((title, tuple(lines)), []).append(host)
+    def fail(self, host: str, title: str, lines: list[str], may_repeat: bool = False) -> list[str]:
+        """Record a failure, and return what is new about it. A rescue section `may_repeat` it, with a host appended."""
+        message = "\n".join(lines)
+        known = {*self.failures, *_FOLLOW_UPS} if self.failures and may_repeat else set()
+        tasks = self.failures.get(message, {})
+        if known & {message, re.sub(r" \(\S+\)$", "", message)} and not (host and title in tasks):
+            return []
+        first = self.failures.setdefault(message, tasks).setdefault(title, host)
+        return lines if first == host else [f"the same error as on {first}"]
 
     def status(self) -> str:
         """Return the status line, empty if no task is running."""
@@ -141,7 +165,7 @@ class Timeline:
         return f"[{clock(self.elapsed()):>5}] {self.phase.name}: {self.task.title}{waiting}"
 
     def phase_rows(self) -> list[tuple[str, str]]:
-        """Return the phases that had tasks, and how long each took."""
+        """Return the phases that were shown, and how long each took."""
         now = self._now()
         return [(duration(phase.seconds(now)), phase.name) for phase in self.phases if phase.announced]
 
@@ -155,6 +179,8 @@ def phase_outcome(phase: Phase) -> str:
     if phase.changes:
         parts.append(f"changed {change_counts(phase.changes)}")
     unchanged = phase.hosts - set(phase.changes) - set(phase.failed)
-    if unchanged:
+    if STOPPED in phase.failed.values():
+        parts.insert(0, STOPPED)
+    elif unchanged:
         parts.append(f"ok {host_list(unchanged)}")
     return ", ".join(parts)

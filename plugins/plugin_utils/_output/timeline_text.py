@@ -15,10 +15,11 @@ STDERR_LINES = 5
 # The password prompt of Ubuntu's new sudo: https://github.com/ansible/ansible/issues/86441
 SUDO_TIMEOUT = re.compile("waiting for (privilege escalation|become success)")
 SUDO_FIX = "Fix: on Ubuntu 25.10 and later, set ansible_become_exe: sudo.ws. Otherwise check sudo on the host."
-UNREACHABLE = (
-    "E2981 the host is unreachable. Fix: restore its connection or replace it, then run the playbook again; "
-    "but do not repeat a restore that has finished: run cluster.yml."
-)
+UNREACHABLE = "E2981 the host is unreachable. Fix: reconnect or replace it, then run the playbook again"
+AFTER_RESTORE = "; but do not repeat a restore that has finished: run cluster.yml"
+# Ansible runs these for some host, but what they report concerns the inventory or the cluster.
+CLUSTER_ACTIONS = re.compile(r"validate_inventory|check_report|cluster_bundle|cluster_downloads|\w+_plan")
+RUN_ONCE_CLUSTER_ACTIONS = ("assert", "debug", "fail", "kube_health")
 CENSORED = "the output is hidden because the task handles a secret (no_log)"
 MAX_NODES = 20  # in the cluster summary
 RECAP = ("ok", "changed", "unreachable", "failed", "skipped", "rescued", "ignored")
@@ -87,20 +88,33 @@ def change_counts(changes: Mapping[str, int]) -> str:
     return " ".join(f"{name} ({changes[name]})" for name in sorted(changes, key=natural))
 
 
-def failure_lines(result: Mapping[str, object]) -> list[str]:
+def concerns_cluster(action: str, run_once: bool, result: Mapping[str, object]) -> bool:
+    """Return whether a result says nothing about the host that Ansible attributes it to."""
+    name, code = action.rpartition(".")[2], str(result.get("msg")).partition(" ")[0]
+    if result.get("unreachable") or code == "E2981":
+        return False
+    if code == "E2124":  # another host was lost
+        return True
+    if action.startswith(NAMESPACE) and CLUSTER_ACTIONS.fullmatch(name):
+        return True
+    return run_once and name in RUN_ONCE_CLUSTER_ACTIONS
+
+
+def failure_lines(result: Mapping[str, object], playbook: str = "") -> list[str]:
     """Return the message of a failed result, and the last lines of a command's standard error.
 
-    Other fields, such as the module's arguments, are never shown.
+    Other fields, such as the module's arguments, are never shown. A user's own `playbook`, "", may include a restore.
     """
     if "censored" in result or result.get("_ansible_no_log"):
         return [CENSORED]
     lines = [line for line in str(result.get("msg") or "").splitlines() if line.strip()] or [
         "the task returned no error message"
     ]
+    lines[0] = lines[0].removeprefix("Task failed: ")
     if SUDO_TIMEOUT.search(lines[0]):
         lines.append(SUDO_FIX)
     elif result.get("unreachable"):
-        lines.append(UNREACHABLE)
+        lines.append(UNREACHABLE + (AFTER_RESTORE if playbook in ("restore", "") else ""))
     stderr = str(result.get("stderr") or result.get("module_stderr") or "").rstrip().splitlines()
     lines += [f"  {line}" for line in stderr[-STDERR_LINES:] if line.strip() and line.strip() not in "\n".join(lines)]
     if len(lines) > FAILURE_LINES:
@@ -108,9 +122,15 @@ def failure_lines(result: Mapping[str, object]) -> list[str]:
     return lines
 
 
-def labelled(label: str, lines: Sequence[str]) -> str:
+def labelled(label: str, lines: Sequence[str], indent: int = 4) -> str:
     """Return a label with its lines. The second and later lines are indented."""
-    return "\n".join([f"{label}{lines[0]}", *(f"{' ' * 10}{line}" for line in lines[1:])])
+    return "\n".join([f"{label}{lines[0]}", *(f"{' ' * indent}{line}" for line in lines[1:])])
+
+
+def note(host: str, lines: Sequence[str]) -> str:
+    """Return the message of a debug task, after its host unless it starts with that name itself."""
+    label = f"  {host}: " if host and not lines[0].startswith((f"{host}:", f"{host} ")) else "  "
+    return labelled(label, lines, min(len(label), 10))
 
 
 def columns(rows: Sequence[Sequence[str]], indent: int = 2) -> list[str]:
@@ -153,7 +173,8 @@ def node_row(node: NodeSummary) -> tuple[str, str, str, str, str]:
     )
 
 
-def recap_line(host: str, width: int, totals: Mapping[str, int]) -> str:
-    """Return the totals of a host as in Ansible's recap, which other programs parse."""
-    shown = {name: totals["failures"] if name == "failed" else totals[name] for name in RECAP}
+def recap_line(host: str, width: int, totals: Mapping[str, int], is_short: bool = False) -> str:
+    """Return the totals of a host as in Ansible's recap, which other programs parse. Short ones fit a terminal."""
+    names = RECAP[:4] if is_short else RECAP
+    shown = {name: totals["failures"] if name == "failed" else totals[name] for name in names}
     return f"{host:<{width}} : " + " ".join(f"{name}={value:<4}" for name, value in shown.items()).rstrip()

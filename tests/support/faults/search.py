@@ -12,6 +12,7 @@ import json
 import multiprocessing
 import os
 import signal
+import threading
 import traceback
 from collections.abc import Callable, Iterator
 from dataclasses import replace
@@ -255,6 +256,7 @@ class Search:
         lock_keepers.Keepers.hosts = lambda _: sorted(self.keepers)
         lock_keepers.Keepers.stop = lambda _: self._stop_keepers()
         forks.mute = slow_tasks._printing = lambda *_: contextlib.nullcontext()
+        threading.Timer.start = lambda _: None
         multiprocessing.parent_process = lambda: main_process
         signal.alarm = signal.setitimer = lambda *_: 0  # no deadline passes while a call waits for its forks
 

@@ -150,9 +150,8 @@ def test_a_new_user_sees_three_lines_and_nothing_else(site: Site) -> None:
     site.write("group_vars/all/cluster.yml", 'kube_version: "1.37.1"\nkube_pod_subnet: 10.96.0.0/11\n')
     assert site.run() == 2
     assert [line.split()[0] for line in site.errors.splitlines()] == ["E0116", "E0112", "E0303"]
-    told = "3 errors in the inventory"
-    said = [line for line in site.output.splitlines() if "cp1: " in line]
-    assert [line for line in said if told not in line] == []
+    assert site.output.count("3 errors in the inventory") == 1
+    assert "cp1: " not in site.output
     assert not site.trace.exists()
 
 

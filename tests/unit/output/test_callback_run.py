@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import contextlib
 import json
 import os
+import pty
 import subprocess
 import sys
 from collections.abc import Callable
@@ -65,12 +67,17 @@ def run(tmp_path: Path) -> Run:
         "ANSIBLE_LOCAL_TEMP": str(tmp_path / "local"),
         "ANSIBLE_REMOTE_TEMP": str(tmp_path / "remote"),
         "ANSIBLE_NOCOLOR": "1",
+        "COLUMNS": "60",
+        "TERM": "dumb",
         "QUORUM_COST_FILE": str(tmp_path / "cost.json"),
     }
 
-    def start(*arguments: str) -> subprocess.CompletedProcess[str]:
+    def start(*arguments: str, plays: list | None = None, output: int = subprocess.PIPE) -> subprocess.CompletedProcess:
+        if plays:
+            defaults = {"name": "Phase", "hosts": "all", "gather_facts": False}
+            tmp_path.joinpath("play.yml").write_text(json.dumps([defaults | play for play in plays]), encoding="utf-8")
         argv = [str(Path(sys.executable).with_name("ansible-playbook")), "-i", "hosts", "play.yml", *arguments]
-        return subprocess.run(argv, cwd=tmp_path, env=environment, capture_output=True, text=True, check=False)
+        return subprocess.run(argv, cwd=tmp_path, env=environment, stdout=output, stderr=output, text=True, check=False)
 
     return start
 
@@ -82,7 +89,7 @@ def test_a_good_run(run: Run, tmp_path: Path) -> None:
     assert "[ 0:00] Look at the hosts" in lines
     assert any(line.endswith("Change something: changed h1 h2") for line in lines)
     assert any(line.endswith("= changed h1 (2) h2 (2)") for line in lines)
-    assert lines[lines.index("          h1: first line") + 1] == "          second line"
+    assert lines[lines.index("  h1: first line") + 1] == "      second line"
     assert "  cluster     demo" in lines
     assert lines[lines.index("Next steps") + 1] == "  look at it"
     assert lines[lines.index("Allowed by the inventory") + 1] == "  0407 is allowed"
@@ -95,11 +102,49 @@ def test_a_good_run(run: Run, tmp_path: Path) -> None:
     assert counts["controller_cpu_seconds"] > 0
 
 
-def test_a_refusal_is_one_line_and_shown_again_at_the_end(run: Run) -> None:
-    finished = run("-e", "refuse=true")
+def test_a_failure_is_printed_once(run: Run) -> None:
+    rescue = [{"fail": {"msg": "{{ ansible_failed_result.msg }}"}}]
+    block = {"block": [{"name": "Refuse", "fail": {"msg": "E2000 no. Fix: wait"}}], "rescue": rescue}
+    finished = run("--forks=1", plays=[{"tasks": [block]}])
     assert finished.returncode == 2
-    assert "  FAILED h1: Refuse: E0101 two hosts have one address" in finished.stdout
-    assert finished.stdout.splitlines().count("  h1: Refuse: E0101 two hosts have one address") == 1
+    assert "  FAILED h1: Refuse: E2000 no. Fix: wait\n  FAILED h2: " in finished.stdout
+    assert (finished.stdout.count("E2000"), finished.stdout.count("FAILED")) == (1, 2)
+
+
+def test_a_host_is_named_once_and_only_if_it_is_meant(run: Run) -> None:
+    tasks = [
+        {"debug": {"msg": ["{{ inventory_hostname }}: ready"]}},
+        {"debug": {"msg": "the plan"}, "run_once": True},
+        {"assert": {"that": False, "fail_msg": "E2000 no"}, "run_once": True},
+    ]
+    output = run(plays=[{"tasks": tasks}]).stdout
+    assert {"  h1: ready", "  h2: ready", "  the plan", "  FAILED: E2000 no"} <= set(output.splitlines())
+    assert "failed h1" not in output
+
+
+def test_a_slow_phase_is_in_the_log_while_its_task_runs(run: Run, tmp_path: Path) -> None:
+    wait = {"raw": f"timeout 30 sh -c 'until grep -q Slow {tmp_path}/log; do sleep 0.2; done'", "changed_when": False}
+    plays = [{"name": "Idle", "tasks": [{"set_fact": {"a": 1}}]}, {"name": "Slow", "tasks": [wait]}]
+    with tmp_path.joinpath("log").open("w") as log:
+        assert run(plays=plays, output=log.fileno()).returncode == 0
+    assert "Idle" not in tmp_path.joinpath("log").read_text()
+
+
+def test_warnings_and_findings_fit_the_terminal(run: Run, tmp_path: Path) -> None:
+    result = json.dumps({"warnings": [f"W2000 {'word ' * 20}end. Fix: run check.yml"]})
+    tmp_path.joinpath("library").mkdir()
+    tmp_path.joinpath("library/warn").write_text(f"#!/bin/sh\necho '{result}'\n")
+    screen, terminal = pty.openpty()
+    tasks = [{"warn": {}}, {"quorum.kubernetes.validate_inventory": {}, "run_once": True}]
+    run(plays=[{"tasks": tasks}], output=terminal)
+    os.close(terminal)
+    lines: list[str] = []
+    with open(screen, encoding="utf-8") as stream, contextlib.suppress(OSError):  # Linux ends with EIO
+        lines.extend(line.rstrip() for line in stream)
+    assert max(map(len, lines)) <= 60, lines
+    assert lines.count("         ansible-playbook -i hosts quorum.kubernetes.check") == 1, lines
+    assert any(line.startswith("E0") for line in lines)
+    assert not any("h1 :" in line for line in lines)
 
 
 @pytest.mark.parametrize("verbosity", ["-v", "-vv", "-vvvv"])

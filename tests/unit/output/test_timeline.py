@@ -12,6 +12,8 @@ from ansible_collections.quorum.kubernetes.plugins.plugin_utils._output.timeline
     Timeline,
 )
 
+HEADING = ["", "[ 0:00] Prepare"]
+
 
 class Clock:
     """A clock that a test moves."""
@@ -33,11 +35,20 @@ def timeline(clock: Clock) -> Timeline:
     return Timeline(clock)
 
 
-def test_a_phase_is_announced_with_its_first_task(timeline: Timeline, clock: Clock) -> None:
-    assert timeline.start_phase("Prepare") == []
-    clock.time += 65
-    assert timeline.start_task("1", "A") == ["", "[ 0:00] Prepare"]
+def test_a_phase_is_announced_once_it_is_slow(timeline: Timeline, clock: Clock) -> None:
+    assert timeline.start_phase("Prepare") == timeline.start_task("1", "A") == []
+    clock.time += 3
     assert timeline.start_task("2", "B") == []
+    clock.time += 3
+    assert timeline.start_task("3", "C") == HEADING
+    assert timeline.start_task("4", "D") == []
+
+
+def test_a_quick_phase_without_a_change_is_not_shown(timeline: Timeline) -> None:
+    timeline.start_phase("Prepare")
+    timeline.start_task("1", "A")
+    timeline.finish("cp1", "1", OK)
+    assert timeline.end_phase() == timeline.phase_rows() == []
 
 
 def test_a_play_without_hosts_is_not_shown(timeline: Timeline) -> None:
@@ -53,7 +64,7 @@ def test_a_task_that_changed_something_has_a_line(timeline: Timeline, clock: Clo
     clock.time += 2
     timeline.finish("cp2", "1", CHANGED)
     timeline.finish("cp1", "1", OK)
-    assert timeline.start_task("2", "B") == ["        2.0 s  node : Write: changed cp2"]
+    assert timeline.start_task("2", "B") == [*HEADING, "        2.0 s  node : Write: changed cp2"]
 
 
 def test_a_quick_task_without_a_change_has_none(timeline: Timeline, clock: Clock) -> None:
@@ -69,7 +80,7 @@ def test_a_slow_task_has_a_line(timeline: Timeline, clock: Clock) -> None:
     timeline.start_task("1", "A")
     clock.time += 7
     timeline.finish("cp1", "1", OK)
-    assert timeline.end_task() == ["        7.0 s  A: ok"]
+    assert timeline.end_task() == [*HEADING, "        7.0 s  A: ok"]
 
 
 @pytest.mark.parametrize(
@@ -85,7 +96,7 @@ def test_a_failed_task_is_not_shown_as_unchanged(timeline, clock, states, outcom
     clock.time += 7
     for host, state in states.items():
         timeline.finish(host, "1", state)
-    assert timeline.end_task() == [f"        7.0 s  A: {outcome}"]
+    assert timeline.end_task() == [*HEADING, f"        7.0 s  A: {outcome}"]
 
 
 def test_a_phase_ends_with_the_state_of_its_hosts(timeline: Timeline, clock: Clock) -> None:
@@ -120,8 +131,16 @@ def test_the_status_names_the_hosts_that_are_waited_for(timeline: Timeline, cloc
     assert timeline.status() == "[ 1:01] Prepare: Pull - waiting for cp1"
 
 
-def test_hosts_with_the_same_failure_are_grouped(timeline: Timeline) -> None:
-    timeline.fail("cp1", "A", ["no"])
-    timeline.fail("cp2", "A", ["no"])
-    timeline.fail("w1", "A", ["other"])
-    assert timeline.failures == {("A", ("no",)): ["cp1", "cp2"], ("A", ("other",)): ["w1"]}
+def test_a_repeated_failure_refers_to_the_first(timeline: Timeline) -> None:
+    assert timeline.fail("cp1", "A", ["no"]) == ["no"]
+    assert timeline.fail("cp2", "A", ["no"]) == ["the same error as on cp1"]
+    assert timeline.fail("w1", "A", ["other"]) == ["other"]
+    assert timeline.fail("cp1", "Rescue", ["no (cp1)"], may_repeat=True) == []
+    assert timeline.fail("cp1", "Rescue", ["no, and more"], may_repeat=True) == ["no, and more"]
+
+
+def test_a_change_that_arrives_after_its_task_shows_the_phase(timeline: Timeline) -> None:
+    timeline.start_phase("Prepare")
+    timeline.start_task("2", "B")
+    timeline.finish("cp1", "1", CHANGED)  # as with the strategy `free`
+    assert timeline.end_phase() == [*HEADING, "        0.0 s  = changed cp1 (1)"]

@@ -52,7 +52,7 @@ def test_a_commands_last_log_lines_are_shown_once() -> None:
     ],
 )
 def test_an_incompatible_sudo_is_reported_with_its_fix(seen: str) -> None:
-    assert text.failure_lines({"msg": seen, "unreachable": True}) == [seen, text.SUDO_FIX]
+    assert text.failure_lines({"msg": seen, "unreachable": True}) == [seen.removeprefix("Task failed: "), text.SUDO_FIX]
 
 
 @pytest.mark.parametrize(
@@ -117,6 +117,11 @@ def test_the_recap_has_the_standard_format() -> None:
 
 def test_a_connection_error_gets_a_code():
     assert text.failure_lines({"msg": "No route to host", "unreachable": True})[-1].startswith("E2981 ")
+
+
+def test_only_a_run_that_may_restore_gets_advice_about_it() -> None:
+    advice = {name: text.failure_lines({"unreachable": True}, name)[-1] for name in ("upgrade", "restore", "")}
+    assert [name for name, line in advice.items() if "restore" in line] == ["restore", ""]
 
 
 def test_the_summary_of_a_large_cluster_starts_with_unready_nodes() -> None:

@@ -64,7 +64,7 @@ def test_the_timeline_still_shows_changes_and_failures(monkeypatch: pytest.Monke
     callback._display = SimpleNamespace(verbosity=2, display=lambda line, color: printed.append(line))
     callback.host_label = lambda _result: "cp1"
     host = SimpleNamespace(get_name=lambda: "cp1")
-    task = SimpleNamespace(get_name=lambda: "Task", action="debug", loop=None)
+    task = SimpleNamespace(get_name=lambda: "Task", action="debug", loop=None, run_once=False)
 
     def result(**values: object) -> SimpleNamespace:
         return SimpleNamespace(host=host, task=task, task_name="Task", result=values)
@@ -78,10 +78,10 @@ def test_the_timeline_still_shows_changes_and_failures(monkeypatch: pytest.Monke
     callback.v2_playbook_on_task_start(task, False)
     callback.v2_runner_item_on_failed(result(msg="E2000 item"))
     callback.v2_runner_on_failed(result(msg="E2001 task"))
-    callback.v2_playbook_on_stats(SimpleNamespace(custom={}, processed={}))
+    callback.v2_playbook_on_stats(SimpleNamespace(custom={}, processed={}, failures={}))
     output = "\n".join(printed)
     assert "Task: changed cp1" in output
-    assert output.count("E2000") == output.count("E2001") == 2
+    assert output.count("E2000") == output.count("E2001") == 1
 
 
 def test_an_action_counts_as_a_round_trip(monkeypatch: pytest.MonkeyPatch) -> None:
