@@ -145,7 +145,8 @@ class CallbackModule(CallbackBase):
     def v2_runner_on_ok(self, result: CallbackTaskResult) -> None:
         """Record a result; show the message of a debug task."""
         self._record_result(result, CHANGED if result.result.get("changed") else OK)
-        if result.task.action in DEBUG_ACTIONS and not result.result.get("_ansible_no_log"):
+        is_empty = result.result.get("msg") in ("", [])
+        if result.task.action in DEBUG_ACTIONS and not is_empty and not result.result.get("_ansible_no_log"):
             self._base_helper("_clean_results", result.result, result.task.action)
             message = result.result.get("msg") or self._base_helper("_dump_results", result.result)
             lines = [str(line) for line in message] if isinstance(message, list) else str(message).splitlines() or [""]

@@ -30,13 +30,14 @@ _ACCESS_OPTIONS = {
 _GLUE = "\0"  # stands for a space at which no line may break
 _WORD = r"""(?:'[^']*'|"[^"]*"|[^\s'"().,;:]|[.,:](?=[^\s)]))+"""  # of a shell, without the sentence's punctuation
 _OPTION = rf"(?:(?:-e|--limit|--tags) {_WORD}|--check|--diff)"
+_BRACES = r"\{(?:[^{}]|\{[^{}]*\})*\}"
 _PROGRAM = (
     "ansible-[a-z]+|apt-get|apt-mark|chmod|dnf|docker|kubeadm|modprobe|swapoff|systemd-analyze"
     "|(?:cri|etcd|hostname|journal|kube|sys|system)ctl"
 )
 _PROSE = "a|and|are|as|cannot|does|first|for|has|if|in|is|of|on|or|shows|that|the|to|when|which|with"
 _UNBREAKABLE = re.compile(
-    rf"""`[^`]+`|(?<!\w)'[^']+'(?!\w)|\bkube_\w+: (?:\{{.*\}}|\[.*\]|true|false)"""
+    rf"""`[^`]+`|(?<!\w)'[^']+'(?!\w)|{_BRACES}|\bkube_\w+: (?:{_BRACES}|\[.*?\]|true|false)"""
     rf"|\b(?:{_PROGRAM})(?: (?!(?:{_PROSE}) ){_WORD})+"
     rf"|(?:\w+\.yml )?(?<![\w-]){_OPTION}(?: {_OPTION})*"
 )

@@ -130,7 +130,7 @@ def labelled(label: str, lines: Sequence[str], indent: int = 4) -> str:
 def note(host: str, lines: Sequence[str]) -> str:
     """Return the message of a debug task, after its host unless it starts with that name itself."""
     label = f"  {host}: " if host and not lines[0].startswith((f"{host}:", f"{host} ")) else "  "
-    return labelled(label, lines, min(len(label), 10))
+    return labelled(label, lines, 4 if label.strip() else 2)
 
 
 def columns(rows: Sequence[Sequence[str]], indent: int = 2) -> list[str]:

@@ -89,7 +89,7 @@ def test_a_good_run(run: Run, tmp_path: Path) -> None:
     assert "[ 0:00] Look at the hosts" in lines
     assert any(line.endswith("Change something: changed h1 h2") for line in lines)
     assert any(line.endswith("= changed h1 (2) h2 (2)") for line in lines)
-    assert lines[lines.index("  h1: first line") + 1] == "      second line"
+    assert lines[lines.index("  h1: first line") + 1] == "    second line"
     assert "  cluster     demo" in lines
     assert lines[lines.index("Next steps") + 1] == "  look at it"
     assert lines[lines.index("Allowed by the inventory") + 1] == "  0407 is allowed"
@@ -124,7 +124,7 @@ def test_a_host_is_named_once_and_only_if_it_is_meant(run: Run) -> None:
 
 def test_a_slow_phase_is_in_the_log_while_its_task_runs(run: Run, tmp_path: Path) -> None:
     wait = {"raw": f"timeout 30 sh -c 'until grep -q Slow {tmp_path}/log; do sleep 0.2; done'", "changed_when": False}
-    plays = [{"name": "Idle", "tasks": [{"set_fact": {"a": 1}}]}, {"name": "Slow", "tasks": [wait]}]
+    plays = [{"name": "Idle", "tasks": [{"debug": {"msg": []}}]}, {"name": "Slow", "tasks": [wait]}]
     with tmp_path.joinpath("log").open("w") as log:
         assert run(plays=plays, output=log.fileno()).returncode == 0
     assert "Idle" not in tmp_path.joinpath("log").read_text()

@@ -36,6 +36,8 @@ def test_the_problem_comes_first_and_then_each_alternative() -> None:
     [
         "kubectl -n kube-system get pods -l k8s-app=kube-dns",
         "kubectl get --raw /metrics | grep apiserver_resource_objects",
+        "{{ inventory_dir }}/a.kubeconfig",
+        "{requests: {cpu: 200m}, limits: {memory: 300Mi}}",
         "journalctl -u kubelet",
         "-e kube_confirm_reset=prod",
         "maintenance.yml -e kube_maintenance_hosts=w1 --tags end",
