@@ -25,8 +25,8 @@ HEAD = """# Errors and warnings
 
 <!-- Written by `make docs` from `meta/errors.yml`; do not edit. -->
 
-Every error and warning is one line with a code, which never changes its meaning. Codes that begin with **E** stop the
-run; **W** warns, and the run continues. Values of secrets are never shown.
+Every error and warning has a code, which never changes its meaning. Codes that begin with **E** stop the
+run; **W** warns, and the run continues. Values of secrets are never shown. In a log, each message is one line:
 
 ```text
 E0303 kube_pod_subnet (group_vars/all/cluster.yml): 10.96.0.0/11 contains kube_service_subnet 10.96.0.0/12. Fix: ...
