@@ -11,10 +11,6 @@ minor_changes:
     Preflight checks report nodes with different MTUs (W0891), an API endpoint that cloud-init will remove from ``/etc/hosts``
     (W0477), and a missing ``/dev/kmsg`` (E0892). A new node without the ``vxlan`` module fails before kubeadm runs.
 bugfixes:
-  - >-
-    ``kube_network_mtu`` is the MTU of pods with flannel too; they got 50 bytes less. If you have set it, the next ``cluster.yml``
-    restarts flannel, and new pods get 50 bytes more, while ``flannel.1`` keeps its MTU until the node reboots. To keep the
-    current MTU and avoid the restart, lower ``kube_network_mtu`` by 50 before that run.
   - E0805 no longer advises an MTU that is too small for IPv6, and checks the interface in ``kube_flannel_interface``.
   - >-
     A virtual IP in another subnet than the node IPs finds its interface, and VRRP and the firewall rules use that interface's

@@ -6,8 +6,6 @@ minor_changes:
     files, Corefiles, stub zones, unrendered manifests, and more of kubespray's variables.
   - "``patch.yml`` and ``upgrade.yml`` stop before the first drain if a hook uses a module that is not installed (E1174)."
 bugfixes:
-  - In ``kube_oidc``, a ``username_prefix`` of ``-`` now means no prefix, as for the API server's flag. If you bound roles to
-    ``-NAME``, bind them to ``NAME`` before the next run.
   - In ``kube_oidc``, ``required_claims`` can match boolean claims. If you require ``"true"`` or ``"false"``, the next run reloads
     the authentication configuration.
   - The CoreDNS canary must pass the liveness probe, so a Corefile without ``health`` is no longer rolled out.

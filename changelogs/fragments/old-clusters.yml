@@ -7,7 +7,6 @@ minor_changes:
     ``kube_adopt_containerd``, patch.yml and upgrade.yml replace such a containerd on drained nodes.
 bugfixes:
   - A take-over no longer upgrades an old containerd.io without a drain.
-  - containerd keeps its snapshotter unless ``kube_containerd_config`` sets one. To return to the default, set ``overlayfs``.
   - Stacked etcd goes through 3.5.32 on its way to 3.6, and keeps its version when its flags change.
   - upgrade.yml refuses cgroup v1 before it starts the upgrade to 1.35.
   - kube-vip's static pod is no longer reported as a possible leftover.

@@ -7,10 +7,5 @@ bugfixes:
     Add-ons, the CNI plugin, CoreDNS, kube-proxy and objects of ``kube_manifests`` are no longer overwritten or deleted once
     Helm, Argo CD or Flux manages them (W2867). Newer Gateway API CRDs are no longer reverted.
   - upgrade.yml - a removed kube-proxy is no longer reinstalled.
-  - >-
-    ``extraEnvs``, ``dns.disabled``, ``proxy.disabled``, ``certificateValidityPeriod`` and ``encryptionAlgorithm`` in
-    ``kube_cluster_configuration`` now reach an existing cluster. So do kubelet and kube-proxy settings such as
-    ``conntrack.maxPerCore`` of 0, and their disabled feature gates. If one was ignored so far, the next ``cluster.yml``
-    applies it, which may restart that component. Fields that cannot be applied are reported (W1025).
   - Token Secrets in ``kube_manifests`` are no longer lost. ``-e kube_overwrite_manual_changes=true`` recreates lost ones.
   - Cilium's chart can be rendered on hosts that mount ``/var`` or ``/tmp`` with ``noexec``.

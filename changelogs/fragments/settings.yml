@@ -10,10 +10,6 @@ minor_changes:
     An ansible-core before 2.19 gets one clear message (E0922).
 bugfixes:
   - >-
-    Settings in the ``vars`` of ``import_playbook``, in play variables and in role parameters reach the checks and the plan, not
-    only the roles. If you set any there, run ``cluster.yml --check --diff`` first, because those that were ignored now take
-    effect.
-  - >-
     Settings in ``group_vars`` or ``host_vars`` next to a wrapper playbook, which Ansible ignores, are reported (E0916).
   - >-
     The roles no longer use a variable that is listed in ``kube_own_variables``.
