@@ -20,11 +20,13 @@
   ansible.builtin.debug:
     msg: "{{ __upgrade_lines }}"
   when: __upgrade_lines | length > 0
+  run_once: true
 
 - name: Plan | Show the steps of stacked etcd
   ansible.builtin.debug:
     msg: "{{ quorum_plan.etcd_upgrade.lines }}"
   when: not __upgrade_route and __upgrade_action in ['upgrade', 'commit'] and quorum_plan.etcd_upgrade.lines | default([]) | length > 0
+  run_once: true
 
 - name: Plan | Refuse a route that a later step would stop
   ansible.builtin.fail:
@@ -32,3 +34,4 @@
       E0535 the route to {{ __upgrade_route.step.last }} is blocked, so the upgrade has not started.
       Fix: resolve the errors in the plan above, and run again
   when: __upgrade_obstacles | length > 0
+  run_once: true

@@ -16,3 +16,4 @@
       commit:
         - "This upgrade commits the trial. It cannot be rolled back."
   when: quorum_plan.upgrade.action in ['trial', 'rollback', 'commit']
+  run_once: true

@@ -8,3 +8,4 @@
       trial: "Trial of {{ upgrade_version }} started on {{ __upgrade_switched }}. The cluster stays at {{ quorum_plan.upgrade.current }}."
       rollback: "Rolled back to {{ quorum_plan.upgrade.current }} on {{ __upgrade_switched }}."
   when: not ansible_check_mode
+  run_once: true

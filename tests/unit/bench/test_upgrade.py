@@ -24,9 +24,11 @@ def scripts(monkeypatch: pytest.MonkeyPatch) -> list[tuple[str, str]]:
     monkeypatch.setattr(upgrade.remote, "output", lambda host, script, **_limits: ran.append((host.name, script)))
     hostvars = {name: {"ansible_host": name} for members in GROUPS.values() for name in members}
     listing = {"_meta": {"hostvars": hostvars}, **{group: {"hosts": members} for group, members in GROUPS.items()}}
-    upgrade.by_kubeadm(
-        SimpleNamespace(inventory=parse_inventory(Path("inventory.ini"), listing)), [upgrade.release_of(VERSION)]
+    life, route = (
+        SimpleNamespace(inventory=parse_inventory(Path("inventory.ini"), listing)),
+        [upgrade.release_of(VERSION)],
     )
+    assert list(upgrade.by_kubeadm(life, route)) == route
     return ran
 
 
