@@ -55,17 +55,28 @@ obstacles:
 """
 
 import os
+import platform
+from collections.abc import Iterator
 
+from ..module_utils._adoption import containerd
+from ..module_utils._core.errors import QuorumError
 from ..module_utils._core.module import Json, Result, finish
 from ..module_utils._core.runner import SubprocessRunner
 from ..module_utils._distro import package_backends
-from ..module_utils._distro.package_manager import Repository
+from ..module_utils._distro.package_manager import PackageManager, Repository
 from ..module_utils._host.files import redact
 from ..module_utils._host.kernel import KernelView
 from ..module_utils._host.proxy import environment
 from ..module_utils._host_setup.setup import RedactingModule
 from ..module_utils._kubeadm import disk_facts
 from ..module_utils._lifecycle import upgrade_sources
+
+
+def swap_errors(manager: PackageManager) -> Iterator[QuorumError]:
+    try:
+        containerd.uninstall(manager, containerd.conflicts(manager), dry_run=True)
+    except QuorumError as error:
+        yield QuorumError(error.code, f"on {platform.node()}, {error.problem}", error.fix)
 
 
 def run(params: Json, check_mode: bool) -> Result:
@@ -80,7 +91,7 @@ def run(params: Json, check_mode: bool) -> Result:
         manager = package_backends.of_host(runner, kernel, check_mode=True, lock_timeout=300)
         errors = list(upgrade_sources.package_errors(manager, repositories, step))
         if step["containerd"]:
-            errors += upgrade_sources.swap_errors(manager)
+            errors += swap_errors(manager)
         if archive and step["etcdutl"]:
             errors += upgrade_sources.archive_errors(step["etcdutl"], **archive)
         if not check_mode:

@@ -9,7 +9,6 @@ import tempfile
 from collections.abc import Iterator, Mapping, Sequence
 from typing import TypedDict
 
-from .._adoption import containerd
 from .._core.errors import QuorumError
 from .._core.runner import Runner
 from .._distro.package_manager import KUBERNETES, Package, PackageManager, Repository
@@ -53,13 +52,6 @@ def _require(manager: PackageManager, repository: Repository, packages: Sequence
         other = ", or choose another patch release in kube_upgrade_via" if repository.name == KUBERNETES else ""
         problem = f"the {repository.name} repository lacks {', '.join(map(str, missing))}"
         raise QuorumError("E2416", problem, f"add the packages to your mirror{other}")
-
-
-def swap_errors(manager: PackageManager) -> Iterator[QuorumError]:
-    try:
-        containerd.uninstall(manager, containerd.conflicts(manager), dry_run=True)
-    except QuorumError as error:
-        yield QuorumError(error.code, f"on {platform.node()}, {error.problem}", error.fix)
 
 
 def archive_errors(version: str, url: str, checksum: str) -> Iterator[QuorumError]:

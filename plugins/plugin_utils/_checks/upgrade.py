@@ -155,7 +155,8 @@ def _check_upgrade(context: Context, current: versions.Version, desired: version
         if not versions.rolls_back_etcd(desired):
             problem = "has a kubeadm bug that restores etcd's data to the wrong directory if the etcd upgrade fails"
             fix = "use a later patch release, or have a backup ready: docs/upgrade.md explains how to restore the data"
-            yield Finding("W0516", "Kubernetes", str(desired), problem, fix)
+            of_step = Finding("W0516", "Kubernetes", str(desired), problem, fix)
+            yield of_step if context.in_route else about(context.inventory, "W0516", "kube_version", problem, fix)
 
 
 def check_early_end(context: Context) -> Iterator[Finding]:

@@ -14,6 +14,7 @@ from tools.collection_link import ROOT
 BACKENDS = re.compile(
     r"plugins/module_utils/_distro/(apt\w*|dnf\w*|rpm|os_family|package_backends)\.py"
     r"|plugins/plugin_utils/_bundle/(debs|rpms|systems)\.py"
+    r"|plugins/plugin_utils/_output/layout\.py"  # only recognizes commands in messages
 )
 NAME = re.compile(r"(apt|dnf)(_\w+)?|rpm|Apt|Dnf|DEBIAN|RED_HAT")
 COMMAND = re.compile(r"^(apt|dpkg|dnf|rpm|yum)( |$)|\b(apt-(get|mark|cache)|dpkg-query)\b|/etc/(apt|dnf|yum)")

@@ -130,6 +130,10 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
         "module_utils/_lifecycle/upgrade_kubelet.py restore: remove",
         "modules/kubelet_checkpoint.py discard: remove",
     ),
+    "The copies of static pod manifests in the directory quorum-upgrade.": (
+        "module_utils/_lifecycle/upgrade_pods.py PodUpgrade._restore: remove",
+        "module_utils/_lifecycle/upgrade_pods.py discard: shutil.rmtree",
+    ),
     "cri-dockerd's own files, and those whose first line says that this collection wrote them.": (
         "module_utils/_runtime/cri_dockerd.py install: os.chmod",
         "module_utils/_runtime/docker.py Docker.configure: remove_files",

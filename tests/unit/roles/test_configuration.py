@@ -36,7 +36,8 @@ SECRET_TASKS = {"quorum.kubernetes.kubeadm_token", "quorum.kubernetes.kubeadm_ce
 def test_a_role_without_a_plan_builds_the_same_configuration_as_the_plan(
     settings: dict[str, Any], host: str, kind: str
 ) -> None:
-    made = world()
+    # Without a mirror, only the plan selects etcd's security release.
+    made = world().set("kube_registry_mirrors", {"_default": ["https://mirror.example.com"]})
     for name, value in settings.items():
         made.set(name, value)
     plan: Any = cluster.make(made.inventory, made.context.facts)
