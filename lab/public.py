@@ -52,7 +52,7 @@ def invalid_key(container: str, release: Release) -> str:
     url = next(iter(probes(release)))
     for copy in (url, *signing_keys.fallback_urls(url)):
         text = try_podman("exec", container, *_CURL, copy).stdout
-        with contextlib.suppress(QuorumError):
+        with contextlib.suppress(QuorumError):  # not a key, such as the error page of an unreleased version
             if any(openpgp.expiry(key) > time.time() for key in openpgp.keys(openpgp.dearmor(text.encode())).values()):
                 return ""
     return f"{url} has expired, or is not a key"

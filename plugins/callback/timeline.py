@@ -157,6 +157,7 @@ class CallbackModule(CallbackBase):
         self._record_result(result, SKIPPED)
 
     def v2_runner_on_failed(self, result: CallbackTaskResult, ignore_errors: bool = False) -> None:
+        # As in Ansible's recap, a task with ignore_errors counts as ok. Its message is still shown.
         self._record_result(result, OK if ignore_errors else STOPPED if _concerns_cluster(result) else FAILED)
         if not (result.task.loop and "results" in result.result):
             self._report_failure(result, FAILED)

@@ -264,7 +264,7 @@ class Apt:
             return
         self._configure_pending()
         if all(map(_is_downloaded, packages)):  # so a drained node does not wait for any repository
-            with suppress(QuorumError):
+            with suppress(QuorumError):  # the indexes may be stale; the second attempt reports any error
                 self._run_install(packages, current)
                 return
             self._configure_pending()

@@ -10,7 +10,6 @@ date, and replaces any that differs from its own.
 from __future__ import annotations
 
 import shlex
-import shutil
 import time
 from collections.abc import Callable, Iterable, Mapping
 from typing import cast
@@ -63,7 +62,7 @@ def obstacle(old: Pod, new: Pod) -> str:
 
 
 def discard(disk: Disk) -> None:
-    shutil.rmtree(disk.path(DIRECTORY), ignore_errors=True)
+    disk.clear(DIRECTORY)
 
 
 class PodUpgrade:
@@ -145,6 +144,7 @@ class PodUpgrade:
         for name in reversed(pods):
             grace = STOP_SECONDS if name == drift.ETCD else static_pods.api_server_grace(self._disk)
             stop = shlex.join([*self._containers.runtime.crictl, "stop", f"--timeout={grace}"])
+            # The container may be gone already. One that survives fails the verification, or the kubelet stops it.
             lines += [f"{stop} {one['id']} || true" for one in static_pods.component_containers(running, name)]
         moves = ((f"{directory}/{name}.yaml", paths.manifest(name)) for name in pods)
         outcome = self._run([*lines, *(shlex.join(["mv", *map(self._disk.path, move)]) for move in moves)])

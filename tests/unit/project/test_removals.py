@@ -132,7 +132,7 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
     ),
     "The copies of static pod manifests in the directory quorum-upgrade.": (
         "module_utils/_lifecycle/upgrade_pods.py PodUpgrade._restore: remove",
-        "module_utils/_lifecycle/upgrade_pods.py discard: shutil.rmtree",
+        "module_utils/_lifecycle/upgrade_pods.py discard: clear",
     ),
     "cri-dockerd's own files, and those whose first line says that this collection wrote them.": (
         "module_utils/_runtime/cri_dockerd.py install: os.chmod",
