@@ -223,23 +223,34 @@ def etcd_problems(disk: Disk) -> list[str]:
         return [error.problem]
 
 
-def static_pod_problems(disk: Disk, containers: static_pods.Containers, check_mode: bool) -> list[str]:
-    """Describe the local static pods that do not match their manifests yet.
+class StaticPodCheck:
+    """Compares the local static pods with their manifests.
 
-    To shorten the wait, this also stops a replaced API server container early and resets restart back-offs.
+    To shorten the wait, it also stops a replaced API server container early and resets restart back-offs.
     """
-    manifests = host_state.static_pods(disk.has_content)
-    try:
-        desired, running = kubelet.pods(disk), containers.running()
-        if not check_mode:
-            replaced = static_pods.component_containers(kubelet.replaced_containers(desired, running), paths.API_SERVER)
-            containers.stop_by_id([str(item.get("id")) for item in replaced], static_pods.api_server_grace(disk))
-            containers.reset_backoff(kubelet.in_backoff(desired, running))
-        return kubelet.pending_restarts(desired, running, manifests)
-    except QuorumError as error:
-        return [error.problem]
-    except (OSError, ValueError, http.client.HTTPException) as error:
-        return [f"cannot list the kubelet's pods: {error}"]
+
+    def __init__(self, disk: Disk, containers: static_pods.Containers, check_mode: bool) -> None:
+        self._disk, self._containers, self._check_mode = disk, containers, check_mode
+        self._is_authorized = False  # the kubelet remembers it, and then responds while the API server restarts
+
+    def problems(self) -> list[str]:
+        if not self._is_authorized and (reason := kubelet.authorization_error(self._disk)):
+            return [f"{paths.API_SERVER} is not ready: {reason}"]
+        try:
+            desired, running = kubelet.pods(self._disk), self._containers.running()
+            self._is_authorized = True
+            if not self._check_mode:
+                self._shorten_restarts(desired, running)
+            return kubelet.pending_restarts(desired, running, host_state.static_pods(self._disk.has_content))
+        except QuorumError as error:
+            return [error.problem]
+        except (OSError, ValueError, http.client.HTTPException) as error:
+            return [f"cannot list the kubelet's pods: {error}"]
+
+    def _shorten_restarts(self, desired: list[Pod], running: list[static_pods.CriContainer]) -> None:
+        replaced = static_pods.component_containers(kubelet.replaced_containers(desired, running), paths.API_SERVER)
+        self._containers.stop_by_id([str(one.get("id")) for one in replaced], static_pods.api_server_grace(self._disk))
+        self._containers.reset_backoff(kubelet.in_backoff(desired, running))
 
 
 def read_objects(kubectl: Kubectl, monitor: heartbeats.Monitor, required: Requirements) -> Observation:
@@ -270,15 +281,14 @@ def observe(
     kubectl: Kubectl,
     monitor: heartbeats.Monitor,
     disk: Disk,
-    containers: static_pods.Containers,
+    local_pods: StaticPodCheck,
     required: Requirements,
-    check_mode: bool,
 ) -> Observation:
     """Observe the cluster once, running independent queries in parallel.
 
     Static pods are checked first, so that an old container that is about to stop cannot answer the other queries.
     """
-    pod_problems = static_pod_problems(disk, containers, check_mode) if required.static_pods else []
+    pod_problems = local_pods.problems() if required.static_pods else []
     queries: dict[str, Callable[[], object]] = {
         f"api {name}": partial(api_server_problem, name, disk.path(paths.CA_CERTIFICATE)) for name in required.apis
     }
@@ -403,7 +413,8 @@ def check_health(module: AnsibleModule, kubectl: Kubectl, disk: Disk, containers
         return {"changed": False, "nodes": [], "missing": ["there is no cluster yet"], "elapsed": 0.0}
     required = requirements_from_params(module, disk)
     monitor = heartbeats.Monitor(kubectl, fields=required.node_fields)
-    observe_once = partial(observe, kubectl, monitor, disk, containers, required, module.check_mode)
+    local_pods = StaticPodCheck(disk, containers, module.check_mode)
+    observe_once = partial(observe, kubectl, monitor, disk, local_pods, required)
     result: Result = {"missing": []}
     if module.check_mode:
         state = observe_once()

@@ -46,6 +46,21 @@ def pods(disk: Disk) -> list[Pod]:
     return [pod for pod in items if isinstance(pod, dict)]
 
 
+def authorization_error(disk: Disk) -> str:
+    """Why the local API server cannot authorize a request to the kubelet yet, "" if it can.
+
+    A starting API server denies requests until it has loaded the RBAC rules, and the kubelet caches a denial for 30 s.
+    """
+    api = pod_manifest.api_address(disk.read(paths.API_SERVER_MANIFEST))
+    if not api:
+        return ""
+    try:
+        with web.get(api[0], int(api[1]), "/readyz", REQUEST_SECONDS, tls.unverified()) as response:
+            return "status 403" if response.status == 403 else ""
+    except web.ERRORS as error:
+        return str(error) or type(error).__name__
+
+
 def health_error(disk: Disk) -> str:
     """Why this host's kubelet is not healthy, "" if it is, or if its configuration turns the health check off."""
     config = kubelet_config.read(disk)

@@ -233,6 +233,24 @@ def test_static_pods_are_checked_before_the_api_server(tmp_path: Path, monkeypat
     assert calls == ["kubelet", "API server"], "otherwise the old API server could respond before it stops"
 
 
+def test_the_kubelet_is_first_queried_when_the_api_server_can_authorize_it(tmp_path, monkeypatch, clock):
+    statuses, events = iter([0, 403, 500]), []
+
+    def readyz(*_unused):
+        events.append(next(statuses))
+        if not events[-1]:
+            raise ConnectionRefusedError
+        return nullcontext(SimpleNamespace(status=events[-1]))
+
+    monkeypatch.setattr(kubelet.web, "get", readyz)
+    monkeypatch.setattr(kubelet.pod_manifest, "api_address", lambda _text: ("10.0.0.11", "6443"))
+    monkeypatch.setattr(kubelet, "pods", lambda _disk: events.append("pods") or [static_pod("new", "etcd")])
+    containers = ([], [container("etcd", uid="new")])
+    runner = FakeRunner().on("crictl ps", *(Result(0, json.dumps({"containers": one})) for one in containers))
+    check_health(tmp_path, runner, nodes_ready=[], coredns=False, spread_coredns=False, static_pods=True, timeout=30)
+    assert events == [0, 403, 500, "pods", "pods"]
+
+
 def test_objects_are_read_only_if_a_condition_needs_them(tmp_path: Path) -> None:
     runner = FakeRunner()
     result = check_health(tmp_path, runner, nodes_ready=[], coredns=False, spread_coredns=False)
@@ -276,7 +294,7 @@ def test_scheduler_backoff_is_reset_except_in_check_mode(tmp_path, monkeypatch, 
     monkeypatch.setattr(kubelet, "passes_probe", lambda *_unused: True)
     running = Result(0, json.dumps({"containers": [container("kube-apiserver", uid="1")]}))
     runner = FakeRunner().on("crictl ps", running).on("crictl pods", Result(0, "sandbox\n")).on("crictl rmp")
-    reasons = kube_health.static_pod_problems(Host(tmp_path).disk, static_pods.Containers(runner), check)
+    reasons = kube_health.StaticPodCheck(Host(tmp_path).disk, static_pods.Containers(runner), check).problems()
     assert reasons == ["the kubelet is restarting kube-scheduler"]
     assert sum(line.endswith("rmp --force sandbox") for line in runner.lines()) == (0 if check else 1)
 
