@@ -2118,7 +2118,9 @@ Upgrades:
     explanation: Install the kubeadm package of that version first.
   E2561:
     title: kubeadm upgrade failed
-    explanation: The message has kubeadm's error and the path of its full output on the host. Correct the cause and run again.
+    explanation: >-
+      The message names the static pod that did not become ready, or has kubeadm's error and the path of its full output on the
+      host. Correct the cause and run again.
   E2562:
     title: This control plane cannot run an upgrade trial
     explanation: A trial needs the next minor version, kubeadm's image names and commands, and flags that the new binaries accept.

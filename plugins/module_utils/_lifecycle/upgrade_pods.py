@@ -40,7 +40,9 @@ START_ORDER = (drift.ETCD, *paths.COMPONENTS)
 # The kubelet is stopped while the API server terminates, and its Lease must not expire.
 MAX_GRACE_SECONDS = 15
 STOP_SECONDS = 30
-ROLLED_BACK = Failure("E2561", "correct the cause (crictl ps -a, crictl logs ID), and run again")
+ROLLED_BACK = Failure(
+    "E2561", "correct the cause (crictl ps -a, crictl logs ID), and run again; a running etcd keeps its new version"
+)
 
 
 def is_applicable(disk: Disk, versions: Versions, version: str) -> bool:
