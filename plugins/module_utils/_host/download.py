@@ -85,7 +85,8 @@ def _download_once(url: str, target: IO[bytes], timeout: int = TIMEOUT) -> None:
         with open_url(url, timeout=timeout) as response:
             while chunk := response.read(1 << 20):
                 target.write(chunk)
-                progress.report(f"Downloaded {target.tell() / (1 << 20):.1f} MiB")
+                if mebibytes := target.tell() >> 20:
+                    progress.report(f"Downloaded {mebibytes} MiB")
             length = "" if response.headers.get("Content-Encoding") else response.headers.get("Content-Length")
     except http.client.HTTPException as error:
         raise OSError(f"the connection was interrupted: {error}") from error
