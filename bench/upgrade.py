@@ -6,6 +6,7 @@ python -m bench.upgrade [--topology ha] [--way upgrade.yml] [--way kubeadm] [--v
 
 Without --topology it measures both ways on `ha`, then upgrade.yml on `local-lb` and `external-etcd`.
 With more than two --versions, upgrade.yml goes to each of them on a new cluster.
+On two cores, clients at the default --interval can leave almost no CPU time for the upgrade.
 """
 
 from __future__ import annotations
@@ -24,6 +25,7 @@ from pathlib import Path
 from lab.sources import DEFAULT_KUBERNETES, Release, release_of
 from lab.topology import TOPOLOGIES
 from tests.support.clients.kube_api import KubeConfig, is_ready
+from tests.support.clients.probe import INTERVAL
 from tests.support.clients.watch import Watch
 from tests.support.hosts import remote
 from tests.support.hosts.cpu_priority import prioritize_servers
@@ -98,7 +100,7 @@ def build(life: Life) -> KubeConfig:
     return replace(life.config, server=f"https://{worker}:{port}")
 
 
-def measure(lab: Lab, way: str, folder: Path, start: Release, *route: Release) -> dict[str, float]:
+def measure(lab: Lab, way: str, folder: Path, interval: float, start: Release, *route: Release) -> dict[str, float]:
     """Install the first version, upgrade it, and print the clients' results. Return the seconds until each version."""
     lab.renew()
     lab.offer(start.kubernetes)
@@ -108,10 +110,10 @@ def measure(lab: Lab, way: str, folder: Path, start: Release, *route: Release) -
     for release in route:
         life.set_version(release.kubernetes)
     with prioritize_servers(lab.containers(), partial(is_ready, config)) as first:
-        with Watch(config) as watch:
+        with Watch(config, interval) as watch:
             time.sleep(REST)
             rest = watch.seen()
-        with Watch(config) as watch:
+        with Watch(config, interval) as watch:
             begin = time.monotonic()
             seconds = {release.kubernetes: time.monotonic() - begin for release in WAYS[way](life, list(route))}
             life.wait_healthy()
@@ -142,6 +144,7 @@ def main() -> None:
     parser.add_argument(
         "--versions", nargs="+", default=["before", DEFAULT_KUBERNETES], help="one of each minor version"
     )
+    parser.add_argument("--interval", type=float, default=INTERVAL, help="seconds between the requests of a client")
     chosen = parser.parse_args()
     root = Path(tempfile.mkdtemp(prefix="quorum-bench-"))
     print(f"logs: {root}", flush=True)
@@ -152,7 +155,7 @@ def main() -> None:
         for length in range(len(route) if way == "kubeadm" else 1, len(route) + 1):
             folder = root / topology / f"{way}-{length}"
             folder.mkdir(parents=True)
-            seconds[topology, way] |= measure(lab, way, folder, start, *route[:length])
+            seconds[topology, way] |= measure(lab, way, folder, chosen.interval, start, *route[:length])
         lab.down()
     ours, theirs = (seconds[chosen.topology or "ha", way] for way in WAYS)
     for version in filter(theirs.__contains__, ours):

@@ -2,13 +2,13 @@
 # Upgrades etcd and the nodes to one version, as upgrade_plan.yml has planned it.
 
 # Download in advance, so that no host waits for downloads while it is out of service. Control planes download one at a time,
-# because unpacking competes with etcd for disk I/O. Then all workers download in parallel.
+# because unpacking competes with etcd for disk I/O. All workers download in parallel with the last one.
 - name: Download packages and images
   hosts: "{{ __control_planes + __workers + groups['quorum_upgrade_kubeadm'] | default([]) if __is_due | default(true) else [] }}"
   gather_facts: false
   become: true
   any_errors_fatal: true
-  serial: "{{ [1] * __control_planes | length + ['100%'] }}"
+  serial: "{{ [1] * __control_planes[1:] | length + ['100%'] }}"
   vars: &pending
     __plan: "{{ hostvars[(groups['quorum_planned'] | default(['localhost']))[0]].quorum_plan | default({}) }}"
     __steps: "{{ hostvars[__plan.first_control_plane].__upgrade_plan.hosts | default({}) if __plan and __is_due | default(true) else {} }}"
