@@ -19,13 +19,19 @@ _COLLECTION = "quorum.kubernetes."
 _DRY_OPTIONS = ("syntax", "listhosts", "listtasks", "listtags")
 
 
+def own_playbook(loader: DataLoader) -> str:
+    """The name of the collection's playbook that runs. It is "" if there are other plays too, or nothing is run."""
+    given = context.CLIARGS
+    if len(given.get("args") or ()) != 1 or any(given.get(name) for name in _DRY_OPTIONS):
+        return ""
+    return _own_name(given["args"][0]) or _own_name(_only_import(given["args"][0], loader))
+
+
 def require_supported(loader: DataLoader) -> None:
     """Exit with one line. If the run has other plays too, the options may be meant for those."""
     given = context.CLIARGS
-    if len(given.get("args") or ()) != 1 or any(given.get(name) for name in _DRY_OPTIONS):
-        return
     try:
-        if name := _own_name(given["args"][0]) or _own_name(_only_import(given["args"][0], loader)):
+        if name := own_playbook(loader):
             options.check_selection(name, given["tags"], given["skip_tags"], given["start_at_task"])
     except QuorumError as error:
         Display().display(str(error), color=constants.COLOR_ERROR, stderr=True)

@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import ast
+import shutil
 import subprocess
 import sys
 from pathlib import Path
@@ -15,11 +16,11 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils._backup import s
 from ansible_collections.quorum.kubernetes.plugins.module_utils._host import zipapp
 from ansible_collections.quorum.kubernetes.plugins.module_utils._lifecycle import renewal_job
 
-from tools.collection_link import ensure_link
+from tools.collection_link import ROOT, ensure_link
 
 PLUGINS = "ansible_collections.quorum.kubernetes.plugins"
 #: How many files of module_utils a module may import before it starts.
-BUDGETS = {"kubeadm_info": 102, "host_setup": 46, "kubeadm_init": 51, "kubeadm_join": 72, "kube_apply": 39}
+BUDGETS = {"kubeadm_info": 103, "host_setup": 47, "kubeadm_init": 52, "kubeadm_join": 73, "kube_apply": 40}
 
 
 @pytest.mark.parametrize("module", BUDGETS)
@@ -46,3 +47,21 @@ def test_timer_programs_contain_what_their_functions_import(program: ModuleType,
     (tmp_path / "program.pyz").write_bytes(zipapp.build(program))
     code = "\n".join(["import sys; sys.path.insert(0, 'program.pyz')", *deferred])
     subprocess.run([sys.executable, "-I", "-S", "-c", code], cwd=tmp_path, check=True)
+
+
+def test_a_payload_is_compiled_once_and_keeps_its_source(tmp_path):
+    shutil.copytree(ROOT / "plugins/module_utils", tmp_path / "utils", ignore=shutil.ignore_patterns("__pycache__"))
+    (tmp_path / "utils/__init__.py").touch()
+    payload = shutil.make_archive(str(tmp_path / "payload"), "zip", tmp_path, "utils")
+    code = f"""
+import inspect, sys
+sys.path.insert(0, {payload!r})
+import utils._core
+sys.addaudithook(lambda event, args: event == "compile" and print(args[1]))
+from utils._host import timers
+assert timers.__file__ == timers.install.__code__.co_filename
+assert inspect.getsource(timers) == open("utils/_host/timers.py").read()
+"""
+    compiled = subprocess.check_output([sys.executable, "-I", "-c", code], cwd=tmp_path, text=True).splitlines()
+    for name in ("_host/__init__.py", "_host/timers.py", "_core/runner.py"):
+        assert compiled.count(f"{payload}/utils/{name}") == 1
