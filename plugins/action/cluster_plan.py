@@ -69,7 +69,11 @@ class ActionModule(ControllerAction):
             decision = route.Decision(context, report.check_hosts(context))
         context, check_report = decision.context, decision.report
         result = output.report_findings(
-            check_report, "the preflight checks", warnings=not number, changed=run_record.has(run_record.CHANGED)
+            check_report,
+            "the preflight checks",
+            warnings=not number,
+            changed=run_record.has(run_record.CHANGED),
+            is_new=run_record.is_new_message,  # adopt.yml and restore.yml plan twice
         )
         if not result["failed"]:
             if is_own_play and not any(host in facts for host in inventory.control_planes):

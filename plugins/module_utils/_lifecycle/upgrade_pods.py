@@ -41,7 +41,7 @@ START_ORDER = (drift.ETCD, *paths.COMPONENTS)
 MAX_GRACE_SECONDS = 15
 STOP_SECONDS = 30
 ROLLED_BACK = Failure(
-    "E2561", "correct the cause (crictl ps -a, crictl logs ID), and run again; a running etcd keeps its new version"
+    "E2561", "correct the cause (crictl ps -a, crictl logs ID), and run again; a running stacked etcd stays upgraded"
 )
 
 

@@ -7,6 +7,7 @@ Each task runs in a forked process, so the record is a set of files in Ansible's
 
 from __future__ import annotations
 
+import hashlib
 import multiprocessing
 import os
 from pathlib import Path
@@ -41,6 +42,14 @@ def add(event: str, host: str = "") -> None:
 
 def has(event: str) -> bool:
     return (_directory() / event).exists()
+
+
+def is_new_message(message: str) -> bool:
+    """Record a message, and return whether it occurs for the first time."""
+    event = f"message-{hashlib.sha256(ascii(message).encode()).hexdigest()}"
+    is_new = not has(event)
+    add(event)
+    return is_new
 
 
 def hosts(event: str) -> list[str]:

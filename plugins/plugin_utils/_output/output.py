@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import os
+from collections.abc import Callable
 
 from ansible import constants
 from ansible.utils.display import Display
@@ -31,7 +32,14 @@ def show(message: str, color: str | None, *, stderr: bool = True) -> None:
     _display.display(Layout.current.format(message), color=color, stderr=stderr)
 
 
-def report_findings(report: Report, subject: str, *, warnings: bool = True, changed: bool = False) -> Result:
+def report_findings(
+    report: Report,
+    subject: str,
+    *,
+    warnings: bool = True,
+    changed: bool = False,
+    is_new: Callable[[str], bool] = lambda _warning: True,
+) -> Result:
     """Print a report, with or without its warnings, and return the result of the action.
 
     Ansible would print a failed task's message twice, once as escaped JSON, and would wrap warnings. So the findings
@@ -40,8 +48,10 @@ def report_findings(report: Report, subject: str, *, warnings: bool = True, chan
     if report.note:
         show(report.note, constants.COLOR_HIGHLIGHT)
     for finding in report.findings if warnings else (*report.errors, *report.unrelated):
-        color = constants.COLOR_ERROR if finding.severity == ERROR else constants.COLOR_WARN
-        show(str(finding), color)
+        if finding.severity == ERROR:
+            show(str(finding), constants.COLOR_ERROR)
+        elif is_new(str(finding)):
+            show(str(finding), constants.COLOR_WARN)
     for line in report.allowed_lines if warnings else ():
         show(line, constants.COLOR_HIGHLIGHT)
     if report.errors:

@@ -8,8 +8,9 @@ from pathlib import Path
 
 import pytest
 
-from bench import scale, simulation
+from bench import scale, simulation, validator
 from tests.support.runs import budget
+from tools.collection_link import ROOT
 
 HOSTS = 8
 
@@ -28,3 +29,12 @@ def test_an_unsimulated_module_fails_the_run(tmp_path: Path, monkeypatch: pytest
     seen = scale.measure(tmp_path, HOSTS)
     assert not seen.good
     assert "the simulation does not know host_setup" in seen.cost.output
+
+
+def test_a_run_that_plans_twice_prints_each_warning_once(tmp_path):
+    playbook = tmp_path / "twice.yml"
+    steps = ("inventory", "hosts", "hosts")
+    playbook.write_text("".join(f"- import_playbook: {ROOT}/playbooks/steps/{step}.yml\n" for step in steps))
+    inventory = simulation.write(tmp_path, HOSTS)
+    run = validator.run(playbook, inventory, tmp_path, ANSIBLE_CONNECTION_PLUGINS=str(simulation.PLUGINS))
+    assert (run.rc, run.output.count("W0611 stacked etcd")) == (0, 1)
