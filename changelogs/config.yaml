@@ -13,12 +13,12 @@ output:
 prelude_section_name: release_summary
 prelude_section_title: Release summary
 sections:
+  - - breaking_changes
+    - Breaking changes
   - - major_changes
     - Major changes
   - - minor_changes
     - Minor changes
-  - - breaking_changes
-    - Breaking changes
   - - deprecated_features
     - Deprecated features
   - - removed_features
