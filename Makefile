@@ -83,6 +83,7 @@ sanity: venv  ## Run ansible-test sanity on the built collection
 
 bench: venv  ## Compare cluster.yml with a hand-written parallel script, on identical fresh nodes; measure later runs
 	@.venv/bin/python -m bench
+	@.venv/bin/python -m bench.unchanged
 
 bench-upgrade: venv  ## Compare API availability during upgrade.yml and during kubeadm's documented procedure
 	@.venv/bin/python -m bench.upgrade $(OPTIONS)

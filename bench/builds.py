@@ -62,7 +62,9 @@ class BuildError(Exception):
     """A build failed. The message has the tail of its output."""
 
 
-def by_playbook(inventory: Path, folder: Path, name: str, *arguments: str, playbook: Path = CLUSTER) -> Cost:
+def by_playbook(
+    inventory: Path, folder: Path, name: str, *arguments: str, playbook: Path = CLUSTER, collections: Path | None = None
+) -> Cost:
     """Run a playbook, as `make lab` does, and read what its callback counted."""
     counts = folder / f"{name}.json"
     environment = dict(
@@ -71,6 +73,8 @@ def by_playbook(inventory: Path, folder: Path, name: str, *arguments: str, playb
         ANSIBLE_CALLBACKS_ENABLED="quorum.kubernetes.cost",
         QUORUM_COST_FILE=str(counts),
     )
+    if collections:
+        environment["ANSIBLE_COLLECTIONS_PATH"] = str(collections)
     command = [tool("ansible-playbook"), "-i", str(inventory), str(playbook), *arguments]
     cost = _timed(command, environment, folder / f"{name}.log")
     return replace(cost, counted=json.loads(counts.read_text(encoding="utf-8")))

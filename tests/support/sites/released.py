@@ -16,16 +16,22 @@ from tests.support.runs.playbook import PlaybookRun
 from tests.support.sites.restoring import RestoreSite
 
 
+def install(commit: str, collections: Path) -> Path:
+    """Extract a commit into a collections path, and return the collection's directory."""
+    tree = collections / "ansible_collections" / "quorum" / "kubernetes"
+    tree.mkdir(parents=True)
+    files = subprocess.run(["git", "archive", commit], cwd=ROOT, check=True, stdout=subprocess.PIPE).stdout
+    subprocess.run(["tar", "--extract", "--directory", str(tree)], input=files, check=True)
+    return tree
+
+
 class ReleasedSite(RestoreSite):
     """A cluster on which the playbooks of a released commit run."""
 
     def __init__(self, commit: str, inventory: Inventory, folder: Path) -> None:
         super().__init__(commit, inventory, folder)
         self._collections = folder / commit
-        self._tree = self._collections / "ansible_collections" / "quorum" / "kubernetes"
-        self._tree.mkdir(parents=True)
-        files = subprocess.run(["git", "archive", commit], cwd=ROOT, check=True, stdout=subprocess.PIPE).stdout
-        subprocess.run(["tar", "--extract", "--directory", str(self._tree)], input=files, check=True)
+        self._tree = install(commit, self._collections)
 
     def playbook(self, name: str) -> str:
         """The path of a playbook of that commit, which anybody may have copied, for a run with today's roles."""

@@ -13,7 +13,7 @@ from typing import Any
 
 import pytest
 
-from bench import builds
+from bench import builds, unchanged
 from bench.builds import (
     BuildError,
     Cost,
@@ -153,3 +153,10 @@ def test_cpu_seconds_are_the_machines_work_during_the_run_without_idle_and_stole
     (tmp_path / "bench").mkdir()
     (tmp_path / "bench" / "administrator.sh").write_text('echo "cpu  500 100 300 9000 900 40 60 700 250 0" >"$1"')
     assert builds.by_script(_inventory(), tmp_path, "script", {}).cpu_seconds == 800 / os.sysconf("SC_CLK_TCK")
+
+
+def test_an_earlier_commit_is_compared_only_on_runs_without_changes():
+    pairs = [(Cost(6), Cost(10)), (Cost(16), Cost(20)), (Cost(9), Cost(10))]
+    assert unchanged.summary("abc", pairs)[-1].endswith("0.80, target at most 0.7: not met")
+    with pytest.raises(BuildError, match="has changed"):
+        unchanged.summary("abc", [*pairs, (Cost(6), Cost(60, {"changed": {"cp1": 1}}))])
