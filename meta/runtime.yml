@@ -29,7 +29,6 @@ plugin_routing:
     host_firewall: *needs_lock
     host_packages: *needs_lock
     host_patch: *needs_lock
-    host_setup: *needs_lock
     host_reset: *needs_lock
     host_trust: *needs_lock
     host_tools: *needs_lock

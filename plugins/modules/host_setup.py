@@ -157,6 +157,7 @@ from ..module_utils._core.module import Json, Result, finish
 from ..module_utils._core.runner import Runner, SubprocessRunner
 from ..module_utils._host import options
 from ..module_utils._host.kernel import KernelView
+from ..module_utils._host_setup import last_setup
 from ..module_utils._host_setup.setup import RedactingModule, Setup, Steps
 from ..module_utils._runtime.registry_access import Access
 
@@ -184,6 +185,8 @@ def set_up(params: Json, check_mode: bool, runner: Runner, kernel: KernelView, c
                 setup.apply()
             else:
                 setup.apply_directly()
+        if not (check_mode or result["rollout"]):
+            last_setup.save(kernel.disk, params)
     except QuorumError as error:
         # Ansible neither counts nor shows the changes of a task that failed.
         changes = "" if check_mode else "; ".join(setup.changes)

@@ -67,6 +67,12 @@ options:
     type: str
     default: ''
     version_added: 1.1.0
+  compare_setup:
+    description:
+      - Internal. Compare the host with the options of the last M(quorum.kubernetes.host_setup). See RV(converged).
+    type: bool
+    default: false
+    version_added: 1.1.0
   api_timeout:
     description:
       - Seconds to wait for the API server of an initialized control plane whose kubelet runs. The API server needs
@@ -96,6 +102,11 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
+converged:
+  description: Internal. The fingerprint of the last host setup if the host still matches it, otherwise empty.
+  returned: with O(compare_setup)
+  type: str
+  version_added: 1.1.0
 host:
   description: The facts.
   returned: always
@@ -364,19 +375,25 @@ host:
 
 import contextlib
 from dataclasses import replace
+from functools import partial
 
 from ansible.module_utils.basic import AnsibleModule
 
+from ..module_utils._core import paths
 from ..module_utils._core.disk import Disk
 from ..module_utils._core.errors import QuorumError
 from ..module_utils._core.long_command import LongCommand
 from ..module_utils._core.module import Result, finish
 from ..module_utils._core.runner import Runner, SubprocessRunner
 from ..module_utils._facts import gather
+from ..module_utils._host.kernel import KernelView
+
+COMPARE_SECONDS = 10
 
 
 class Params(gather.Options):
     asked: float
+    compare_setup: bool
     running_timeout: int
 
 
@@ -387,7 +404,19 @@ def run(params: Params, runner: Runner, disk: Disk) -> Result:
     with contextlib.suppress(QuorumError):
         waited = LongCommand(runner).wait_for_running(params["running_timeout"])
     facts = replace(gather.host(runner, disk, params), asked=params["asked"], waited=waited)
-    return {"changed": False, "host": facts.to_json()}
+    result: Result = {"changed": False, "host": facts.to_json()}
+    return {**result, "converged": _converged(runner, disk)} if params.get("compare_setup") else result
+
+
+def _converged(runner: Runner, disk: Disk) -> str:
+    """If the comparison fails or is slow, host_setup runs, and reports the cause."""
+    if not disk.exists(paths.LAST_SETUP):
+        return ""
+    from ..module_utils._host_setup import setup  # other playbooks need not compile it
+
+    probe = gather.Probes()
+    compare = partial(setup.converged_fingerprint, runner, KernelView(disk.path("/")))
+    return probe.run(lambda: probe("converged", compare), COMPARE_SECONDS) or ""
 
 
 def main() -> None:
@@ -403,6 +432,7 @@ def main() -> None:
             "asked": {"type": "float", "default": 0.0, "aliases": ["controller_time"]},
             "peers": {"type": "bool", "default": False},
             "vip": {"type": "str", "default": ""},
+            "compare_setup": {"type": "bool", "default": False},
             "api_timeout": {"type": "int", "default": 45},
             "running_timeout": {"type": "int", "default": 900},
         },

@@ -9,6 +9,7 @@ KUBERNETES = "/etc/kubernetes"
 PKI = f"{KUBERNETES}/pki"
 KUBEADM_SCRATCH = f"{KUBERNETES}/tmp"  # noqa: S108 - kubeadm's directory, not /tmp
 KUBELET_CHECKPOINT = f"{KUBEADM_SCRATCH}/quorum-kubelet.json"
+LAST_SETUP = "/run/quorum/host-setup.json"
 KUBEADM_COPY_PREFIX = "kubeadm-backup-etcd-"  # the copies of the etcd data that kubeadm upgrade leaves
 MANIFESTS = f"{KUBERNETES}/manifests"
 ETCD_DATA = "/var/lib/etcd"

@@ -7,13 +7,16 @@ A new host is changed directly. On a cluster node, the change is verified and ro
 
 from __future__ import annotations
 
+import json
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from functools import partial
 from typing import TypedDict
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 
+from .._core import paths
 from .._core.errors import QuorumError
 from .._core.runner import Runner
 from .._distro import package_backends
@@ -22,13 +25,13 @@ from .._host import files
 from .._host.configuration import HostConfig, configure
 from .._host.files import redact
 from .._host.kernel import KernelView
-from .._host.options import BackendOptions, ConfigurationOptions, ImageOptions, PackageOptions
+from .._host.options import STEPS, BackendOptions, ConfigurationOptions, ImageOptions, PackageOptions
 from .._host.runtime import CONTAINERD
 from .._network import haproxy
 from .._runtime import images, registry_login, runtime_backends
 from .._runtime.pulls import pull_missing
 from .._runtime.registry_access import Access
-from . import checkpoint, probes, rollout, runtime_handlers
+from . import checkpoint, last_setup, probes, rollout, runtime_handlers
 
 BROKEN, HEALTHY = "broken", "healthy"
 # Calico and ipvs need these packages, which the host may have for other reasons.
@@ -111,6 +114,13 @@ class Setup:
         install(self._packages, self._steps["packages"], self._proxy)
         self._pull()
         return ""
+
+    def is_converged(self) -> bool:
+        """In check mode: whether `stage` would neither change nor report anything. Docker Engine is not compared."""
+        if self._backend or self._to_install or checkpoint.load(self._kernel.disk) or self._plan().changes:
+            return False
+        install(self._packages, self._steps["packages"], self._proxy)
+        return not (self.changes or self.warnings)
 
     def apply(self) -> None:
         """Make the change and verify it, or roll it back. The change of an interrupted run is rolled back first."""
@@ -214,6 +224,16 @@ class Setup:
         # The installed containerd may reject a configuration that is meant for the version to be installed.
         validates = not (check_mode and self._to_install)
         return HostConfig(self._runner, self._kernel, check_mode, validates, haproxy.around_reload)
+
+
+def converged_fingerprint(runner: Runner, kernel: KernelView) -> str:
+    """The fingerprint of the stored options if the host still matches them, otherwise "". It changes nothing."""
+    text = kernel.disk.read(paths.LAST_SETUP)
+    validation = ArgumentSpecValidator(STEPS).validate(json.loads(text))
+    if validation.error_messages:  # another version has stored them
+        return ""
+    setup = Setup(runner, kernel, validation.validated_parameters, {}, check_mode=True)
+    return last_setup.fingerprint(text) if setup.is_converged() else ""
 
 
 class RedactingModule(AnsibleModule):  # type: ignore[misc]  # Ansible ships no types

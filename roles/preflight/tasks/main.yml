@@ -11,6 +11,7 @@
     files: "{{ __preflight_files | default([]) }}"
     vip: "{{ __preflight_vip | default('') if preflight_purpose != 'maintain' else '' }}"
     peers: "{{ preflight_purpose == 'restore' or __probes_peers | default(false) }}"
+    compare_setup: "{{ preflight_purpose == 'build' }}"
     controller_time: "{{ now().timestamp() }}"
   register: __preflight_info
   any_errors_fatal: false  # the plan decides which hosts may be unreachable
