@@ -16,6 +16,7 @@ sys.path.insert(0, str(ensure_link()))
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.releases import READ
 
 ADOPTED = "1.31.4"  # in the scenario `outdated`
+PASSED_THROUGH = ("1.32.3", "1.33.4", "1.34.3")  # in the scenario `route`
 
 
 def main() -> int:
@@ -30,7 +31,7 @@ def places() -> dict[str, dict[str, str]]:
     """Return file -> pattern -> replacement."""
     was_run = f"{DEFAULT_KUBERNETES}, upgrades from {KUBERNETES_BEFORE}"
     was_run += f"; with one control plane, also {' and '.join(oldest_and_newest())}"
-    was_run += f"; an adopted {ADOPTED}"
+    was_run += f"; an adopted {ADOPTED}, upgraded through each minor version"
     collection = yaml.safe_load(ROOT.joinpath("galaxy.yml").read_text(encoding="utf-8"))["version"]
     return {
         **{
@@ -57,7 +58,7 @@ def oldest_and_newest() -> list[str]:
 
 def not_run() -> str:
     """Return the untested Kubernetes versions, marking those known only from a release candidate."""
-    tested = (ADOPTED, KUBERNETES_BEFORE, DEFAULT_KUBERNETES, *oldest_and_newest())
+    tested = (ADOPTED, *PASSED_THROUGH, KUBERNETES_BEFORE, DEFAULT_KUBERNETES, *oldest_and_newest())
     was_run = [version.rpartition(".")[0] for version in tested if "-" not in version]
     others = {line: f"{line} (known from {read})" if "-" in read else line for line, read in READ.items()}
     return ", ".join([*(text for line, text in others.items() if line not in was_run), "other patches"])
