@@ -5,7 +5,6 @@
   hosts: "{{ groups['quorum_first'] | default([]) }}"
   gather_facts: false
   become: true
-  run_once: true  # so that a failed health check is reported for the cluster, not for this host
   roles:
     - role: quorum.kubernetes.handover
       when: not ansible_check_mode or quorum_plan.can_check_cluster
@@ -14,7 +13,6 @@
   hosts: "{{ [] if 'quorum_first' in groups else (groups['quorum_planned'] | default([]))[:1] }}"
   gather_facts: false
   become: true
-  run_once: true  # so that a failed health check is reported for the cluster, not for this host
   roles:
     - role: quorum.kubernetes.handover
       delegate_to: "{{ quorum_plan.first_control_plane }}"

@@ -79,7 +79,8 @@ def _task_id(task: Task) -> str:
 
 
 def _concerns_cluster(result: CallbackTaskResult) -> bool:
-    return text.concerns_cluster(result.task.action, bool(result.task.run_once), result.result)
+    runs_once = bool(result.task.run_once) or "record_version" in result.task.args  # the final health check
+    return text.concerns_cluster(result.task.action, runs_once, result.result)
 
 
 class CallbackModule(CallbackBase):

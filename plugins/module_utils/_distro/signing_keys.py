@@ -13,8 +13,9 @@ from __future__ import annotations
 import math
 import re
 import time
-from collections.abc import Mapping
-from contextlib import suppress
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager, suppress
+from contextvars import ContextVar
 
 from .._core import versions
 from .._core.errors import QuorumError
@@ -31,6 +32,22 @@ _MINOR_IN_PATH = re.compile(r"(\w+://[^/]*/.*(?<![\d.])1\.)(\d\d)(?!\.?\d)(.*)")
 _KEY_FILE = "/Release.key"
 
 Keys = Mapping[str, bytes]
+
+_is_offline = ContextVar("is_offline", default=False)
+
+
+class DownloadNeededError(Exception):
+    """A key is missing or expires soon, and the caller is `offline`."""
+
+
+@contextmanager
+def offline() -> Iterator[None]:
+    """In this block, `renew` raises DownloadNeededError instead of using the network."""
+    token = _is_offline.set(True)
+    try:
+        yield
+    finally:
+        _is_offline.reset(token)
 
 
 def pinned_keys(text: str, fingerprints: str) -> Keys:
@@ -66,6 +83,8 @@ def renew(
     is_complete = list(keys) == fingerprints(repository.key_fingerprint)
     if is_complete and _expiry(keys) > deadline and not (for_install or force):
         return _content(keys, text), []
+    if _is_offline.get():
+        raise DownloadNeededError
     try:
         keys = _merge(_download(repository, repository.key_url, is_required), keys)
     except QuorumError as error:

@@ -30,10 +30,16 @@ def serialize(params: Json) -> str:
         return ""
     try:
         text = json.dumps({name: params[name] for name in _DESIRED_STATE}, sort_keys=True)
-        modes = [int(file.get("mode", "0644"), 8) for one in params["configurations"] for file in one.get("files", ())]
+        desired = [file for step in params["configurations"] for file in step.get("files", ())]
+        is_public = all(map(_is_public, desired)) and files.redact(text) == text
+        return text if is_public and not params["packages"].get("fetch") else ""  # check mode ignores `fetch`
     except (AttributeError, KeyError, TypeError, ValueError):  # an encrypted value, or one that the module converts
         return ""
-    return text if all(mode & stat.S_IROTH for mode in modes) and files.redact(text) == text else ""
+
+
+def _is_public(file: Json) -> bool:
+    content = file["content"] or ""
+    return bool(int(file.get("mode", "0644"), 8) & stat.S_IROTH) and files.redact(content) == content
 
 
 def fingerprint(text: str) -> str:

@@ -119,7 +119,13 @@ class Setup:
         """In check mode: whether `stage` would neither change nor report anything. Docker Engine is not compared."""
         if self._backend or self._to_install or checkpoint.load(self._kernel.disk) or self._plan().changes:
             return False
-        install(self._packages, self._steps["packages"], self._proxy)
+        from .._distro import signing_keys  # loaded with the package manager
+
+        try:
+            with signing_keys.offline():  # the inventory may have another mirror or proxy by now
+                install(self._packages, self._steps["packages"], self._proxy)
+        except signing_keys.DownloadNeededError:
+            return False
         return not (self.changes or self.warnings)
 
     def apply(self) -> None:

@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import json
 from pathlib import Path
 
 import pytest
@@ -38,3 +39,14 @@ def test_a_run_that_plans_twice_prints_each_warning_once(tmp_path):
     inventory = simulation.write(tmp_path, HOSTS)
     run = validator.run(playbook, inventory, tmp_path, ANSIBLE_CONNECTION_PLUGINS=str(simulation.PLUGINS))
     assert (run.rc, run.output.count("W0611 stacked etcd")) == (0, 1)
+
+
+def test_a_failed_final_health_check_names_no_host(tmp_path):
+    inventory = simulation.write(tmp_path, HOSTS)
+    for path in tmp_path.glob("answers/*.json"):
+        failure = {"kube_health": {"failed": True, "msg": "w1 is NotReady"}}
+        path.write_text(json.dumps(json.loads(path.read_text()) | failure))
+    plugins = {"ANSIBLE_CONNECTION_PLUGINS": str(simulation.PLUGINS)}
+    output = validator.run(ROOT / "playbooks/cluster.yml", inventory, tmp_path, **plugins).output
+    assert output.count("w1 is NotReady") == 1
+    assert ("FAILED" in output, "FAILED cp1" in output) == (True, False), output

@@ -11,8 +11,8 @@ from ansible_collections.quorum.kubernetes.plugins.action import host_setup as a
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core import paths
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.disk import Disk
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
-from ansible_collections.quorum.kubernetes.plugins.module_utils._distro import apt_manager
-from ansible_collections.quorum.kubernetes.plugins.module_utils._host_setup import checkpoint
+from ansible_collections.quorum.kubernetes.plugins.module_utils._distro import apt_manager, signing_keys
+from ansible_collections.quorum.kubernetes.plugins.module_utils._host_setup import checkpoint, last_setup
 from ansible_collections.quorum.kubernetes.plugins.modules import kubeadm_info
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
 from ansible_collections.quorum.kubernetes.tests.unit.modules.test_host_setup import set_up, writes
@@ -102,8 +102,30 @@ def test_a_task_in_a_users_play_always_calls(host, monkeypatch):
 
 
 @pytest.mark.parametrize(
-    ("file", "hidden"), [({"mode": "0640"}, []), ({"content": "https://me:secret@example.com"}, []), ({}, ["x"])]
+    ("file", "hidden"),
+    [
+        ({"mode": "0640"}, []),
+        ({"content": "https://me:secret@example.com"}, []),
+        ({"content": '{"password": "secret"}'}, []),
+        ({}, ["x"]),
+    ],
 )
 def test_options_with_secrets_are_not_stored(host, file, hidden):
     host.set_up(configurations=[writes(host.file, **file)], hidden=hidden)
+    assert not host.record.exists()
+
+
+def test_the_facts_download_no_signing_key(host, monkeypatch):
+    downloads = []
+    monkeypatch.setattr(signing_keys, "download", lambda url, _retry: downloads.append(url))
+    url = "https://example.com/"
+    host.params["packages"]["repositories"] = [
+        {"name": "x", "uris": [url], "key_url": url, "key_fingerprint": "A" * 40}
+    ]
+    last_setup.save(Disk(str(host.root)), host.params)
+    assert (host.is_skipped(), downloads) == (False, [])
+
+
+def test_the_downloads_of_an_upgrade_are_not_stored(host):
+    host.set_up(packages={"fetch": [{"name": "haproxy"}]})
     assert not host.record.exists()
