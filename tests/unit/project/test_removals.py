@@ -126,6 +126,9 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
         "module_utils/_host_setup/checkpoint.py discard: remove",
         "module_utils/_host_setup/checkpoint.py restore: remove_files",
     ),
+    "A fixed file in the collection's runtime directory.": (
+        "module_utils/_host_setup/last_setup.py save: os.chmod, remove",
+    ),
     "The kubelet's files that did not exist before its upgrade; and the checkpoint itself.": (
         "module_utils/_lifecycle/upgrade_kubelet.py restore: remove",
         "modules/kubelet_checkpoint.py discard: remove",

@@ -119,7 +119,7 @@ def test_a_reset_leaves_docker_and_unmanaged_files(node):
     node.write(certificate)
     node.run(mirrors=MIRRORS)
     assert (sorted(reset()), reset()) == (["cri-docker", "cri-docker.socket"], {})
-    assert node.files() == {DOCKER.config, certificate}
+    assert node.files() == {DOCKER.config, certificate, "/run/quorum/host-setup.json"}
 
 
 def test_systemd_reads_a_new_drop_in_before_the_restart(node):

@@ -64,7 +64,7 @@ def test_the_timeline_still_shows_changes_and_failures(monkeypatch: pytest.Monke
     callback._display = SimpleNamespace(verbosity=2, display=lambda line, color: printed.append(line))
     callback.host_label = lambda _result: "cp1"
     host = SimpleNamespace(get_name=lambda: "cp1")
-    task = SimpleNamespace(get_name=lambda: "Task", action="debug", loop=None, run_once=False)
+    task = SimpleNamespace(get_name=lambda: "Task", action="debug", args={}, loop=None, run_once=False)
 
     def result(**values: object) -> SimpleNamespace:
         return SimpleNamespace(host=host, task=task, task_name="Task", result=values)
