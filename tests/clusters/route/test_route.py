@@ -22,10 +22,12 @@ START, GOAL = os.environ.get("LAB_KUBERNETES", ""), os.environ.get("ROUTE_TO", "
 VIA = sorted(version for version in sources.RELEASES if START[:4] < version[:4] < GOAL[:4])
 HAND_OVER = "--extra-vars=kube_adopt_containerd=true"
 UPGRADE = ("upgrade.yml", "--extra-vars=kube_confirm_upgrade=kubernetes", HAND_OVER)
+# It must concern a later step: after an error in the first one, the plan does not try the downloads.
+GATE, REMOVED_IN = ("AppArmor", "1.33") if START < "1.32" else ("DevicePluginCDIDevices", "1.34")
 # The kubelet reads its flags only when it starts, and ignores a manifest of an unknown kind.
-PLANT = """
+PLANT = f"""
 cp /etc/default/kubelet /root/kubelet || touch /root/kubelet
-flags='--feature-gates=AppArmor=true --pod-infra-container-image=pause --containerd=/run/c.sock'
+flags='--feature-gates={GATE}=true --pod-infra-container-image=pause --containerd=/run/c.sock'
 echo "KUBELET_EXTRA_ARGS=$flags" >/etc/default/kubelet
 mkdir -p /etc/kubernetes/manifests
 printf 'kind: Draft\nspec:\n  serviceAccountName: agent\n' >/etc/kubernetes/manifests/agent.yaml
@@ -61,7 +63,7 @@ def test_1_the_route_needs_a_confirmation(site):
     site.refused("E0504", "upgrade.yml", HAND_OVER)
 
 
-def test_2_one_plan_names_the_obstacles_of_five_steps(site):
+def test_2_one_plan_names_the_obstacles_of_all_later_steps(site):
     variables = {"kube_version": sources.DEFAULT_KUBERNETES, "kube_upgrade_via": [*VIA[:2], "1.34.3", "1.36.99"]}
     images = site.on_all("crictl images --quiet | sort")
     remote.output(site.host("w1"), PLANT)
@@ -71,7 +73,7 @@ def test_2_one_plan_names_the_obstacles_of_five_steps(site):
         remote.output(site.host("w1"), CLEAR)
     assert (outcome.rc, outcome.changed, site.on_all("crictl images --quiet | sort")) == (2, {}, images)
     for obstacle in (
-        "E0830 .*AppArmor.* 1.33",
+        f"E0830 .*{GATE}.* {REMOVED_IN}",
         "E0534 .*agent.yaml.* 1.34",
         "E0816 .*pod-infra-container-image.* 1.35",
         "E2416 step 1.36.99",
