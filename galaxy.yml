@@ -17,6 +17,7 @@ repository: https://github.com/quorum-kubernetes/quorum.kubernetes
 documentation: https://github.com/quorum-kubernetes/quorum.kubernetes/tree/main/docs
 issues: https://github.com/quorum-kubernetes/quorum.kubernetes/issues
 build_ignore:
+  - changelogs/fragments
   - .ansible
   - .ansible-lint
   - .cache
