@@ -18,7 +18,7 @@ class ActionModule(RemoteAction):
     def perform(self, task_vars: TaskVars) -> Result:
         # Any change may outdate the facts. For example, a new CA requires a restart of containerd.
         are_facts_current = run_record.applies_to(self._task) and not run_record.has(run_record.CHANGED)
-        reported = cast("Json", task_vars.get("__preflight_info") or {}).get("converged")
+        reported = cast(Json, task_vars.get("__preflight_info") or {}).get("converged")
         if are_facts_current and reported and last_setup.covers(reported, self._task.args):
             return {"changed": False, "skipped": True, "msg": "the facts show that the host is up to date"}
         return super().perform(task_vars)
