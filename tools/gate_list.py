@@ -82,7 +82,7 @@ LONG = {
     "tutorial": ("the commands of the tutorial work with the installed archive", 30),
     "workflows": ("make native and make upstream work against the stand-in for the public repositories", 40),
     "public": ("make lab and the quick start work with the default URLs, for which the mirror stands in", 30),
-    "released": ("clusters and backups of the commits 70bc996 and 73046c7b work with today's playbooks", 55),
+    "released": ("clusters, backups and bundles of the commits 70bc996, 73046c7b and 8a4800f6 still work", 80),
     "released_922012a": ("a cluster and a backup of commit 922012a work with today's playbooks", 40),
     "take_over": ("a cluster built by kubeadm's instructions is adopted, upgraded and scaled down", 40),
     "take_over_ha": ("three control planes that an administrator's script built are adopted under load", 30),

@@ -1,4 +1,4 @@
-# The current playbooks run on a cluster and a backup of commit 73046c7b, then on those of 70bc996.
+# The current playbooks run on a cluster, a backup and a bundle of commit 8a4800f6, then on what 73046c7b and 70bc996 leave.
 ---
 ansible:
   env:
