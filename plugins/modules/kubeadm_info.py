@@ -385,6 +385,7 @@ from ..module_utils._core.errors import QuorumError
 from ..module_utils._core.long_command import LongCommand
 from ..module_utils._core.module import Result, finish
 from ..module_utils._core.runner import Runner, SubprocessRunner
+from ..module_utils._core.threads import parallel
 from ..module_utils._facts import gather
 from ..module_utils._host.kernel import KernelView
 
@@ -414,9 +415,8 @@ def _converged(runner: Runner, disk: Disk) -> str:
         return ""
     from ..module_utils._host_setup import setup  # other playbooks need not compile it
 
-    probe = gather.Probes()
     compare = partial(setup.converged_fingerprint, runner, KernelView(disk.path("/")))
-    return probe.run(lambda: probe("converged", compare), COMPARE_SECONDS) or ""
+    return str(parallel({"setup": compare}, COMPARE_SECONDS).results.get("setup", ""))
 
 
 def main() -> None:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Halves the time that a host spends compiling a module.
+"""Lets a host compile each of the collection's files only once per task.
 
 Ansible sends a module as a zip archive of source files. zipimport compiles each file twice: once to find its name,
 and once to run it.

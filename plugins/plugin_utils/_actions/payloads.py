@@ -21,7 +21,7 @@ from ansible.template import Templar
 
 from . import forks
 
-#: The modules that every run of cluster.yml calls, in that order.
+#: The modules that most runs of cluster.yml call, in that order.
 MODULES = ("kubeadm_info", "kube_lock", "host_setup", "kube_apply", "kube_health")
 
 
