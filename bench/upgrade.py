@@ -102,7 +102,7 @@ def build(life: Life) -> KubeConfig:
 
 def measure(lab: Lab, way: str, folder: Path, interval: float, start: Release, *route: Release) -> dict[str, float]:
     """Install the first version, upgrade it, and print the clients' results. Return the seconds until each version."""
-    lab.renew()
+    lab.down()
     lab.offer(start.kubernetes)
     life = Life(lab, read_inventory(lab.inventory()), folder)
     life.set_control_planes(*life.every_control_plane)

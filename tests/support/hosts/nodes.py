@@ -34,9 +34,9 @@ class Lab:
     addons: bool = False
     traits: str = ""
 
-    def _up(self, *more: str, timeout: float) -> None:
+    def _up(self, *more: str) -> None:
         options = ("--network", self.pod_network, *["--addons"] * self.addons, f"--traits={self.traits}")
-        self._run("up", *options, *more, timeout=timeout)
+        self._run("up", *options, *more, timeout=2700)  # it may compile Kubernetes
 
     def node(self, action: str, node: str, *, timeout: float = 180) -> float:
         """stop, kill, start, restart or replace a node and return the seconds it took."""
@@ -64,7 +64,7 @@ class Lab:
     def renew(self) -> None:
         """Recreate the nodes with the same names."""
         self.down()
-        self._up(timeout=900)
+        self._up()
 
     def down(self) -> None:
         """Remove the nodes."""
@@ -72,7 +72,7 @@ class Lab:
 
     def offer(self, kubernetes: str, system: str = DEFAULT_SYSTEM) -> None:
         """Add this version to the mirror and select it in the inventory. `system` is the nodes' OS."""
-        self._up("--kubernetes", kubernetes, "--os", system, timeout=2700)
+        self._up("--kubernetes", kubernetes, "--os", system)
 
     def inventory(self) -> Path:
         """The inventory that the lab wrote."""
