@@ -66,7 +66,7 @@ def check_kubernetes_version(inventory: Inventory) -> Iterator[Finding]:
         yield about(inventory, "E0503", "kube_version", problem, fix)
     elif release is not None and inventory.today > release.end_of_life:
         problem = f"reached end of life on {release.end_of_life}"
-        yield about(inventory, "W0506", "kube_version", problem, f"plan an upgrade to {versions.SUPPORTED[-1]}")
+        yield about(inventory, "W0506", "kube_version", problem, "plan an upgrade to a maintained minor version")
 
 
 def manual_route(current: versions.Version) -> str:
