@@ -106,7 +106,10 @@ def measure(lab: Lab, way: str, folder: Path, interval: float, start: Release, *
     lab.offer(start.kubernetes)
     life = Life(lab, read_inventory(lab.inventory()), folder)
     life.set_control_planes(*life.every_control_plane)
+    begin = time.monotonic()
     config = build(life)
+    # It is the same for every way, so a difference shows that the machine's speed has changed.
+    print(f"figure: {lab.topology}, installation before {way}: {time.monotonic() - begin:.0f} s", flush=True)
     for release in route:
         life.set_version(release.kubernetes)
     with prioritize_servers(lab.containers(), partial(is_ready, config)) as first:
