@@ -200,7 +200,7 @@ def plan(params: Params, kubectl: Kubectl, disk: Disk, more_lines: Sequence[str]
     if route:
         lines = [*upgrade_plan.blocker_lines(preview.blocked), *notes]
     else:
-        notes += upgrade_plan.addon_changes(workloads, target)
+        notes += [*upgrade_plan.api_downtime(planned, nodes), *upgrade_plan.addon_changes(workloads, target)]
         lines = upgrade_plan.lines(planned, preview.pods, preview.blocked, notes, params["batch"])
     return {
         "changed": False,

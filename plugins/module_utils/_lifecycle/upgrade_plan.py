@@ -23,6 +23,7 @@ from .._kubeadm.host_state import CONTROL_PLANE, WORKER
 ETCD = "etcd"
 DONE = "done"
 CONTROL_PLANE_MINUTES, BATCH_MINUTES = 2.5, 1.5
+API_DOWNTIME = "downtime: the API, whenever the only control plane restarts"
 #: More hosts than this share one line of the plan if their changes are identical.
 MAX_LISTED = 5
 
@@ -188,6 +189,11 @@ def addon_changes(workloads: Sequence[Workload], target: Target) -> list[str]:
     return changes
 
 
+def api_downtime(planned: Sequence[HostStep], node_objects: Sequence[Node]) -> list[str]:
+    control_planes = sum(nodes.CONTROL_PLANE_ROLE in nodes.summary(node)["roles"] for node in node_objects)
+    return [API_DOWNTIME] if control_planes == 1 and any(step.kind == CONTROL_PLANE for step in planned) else []
+
+
 def estimated_minutes(pending: Sequence[HostStep], batch: str) -> int:
     """Estimate the duration of the upgrade if drains are quick, from the figures in docs/measurements.md."""
     workers = sum(step.kind == WORKER for step in pending)
@@ -219,6 +225,8 @@ def lines(
     for name, row in rows.items():
         if count := sum(len(pods.get(step.host, ())) for step in row if step.drain):
             output.append(f"{name:<{width}}  will be drained: {count} pod{'s' * (count != 1)} to evict")
+        elif not any(step.drain for step in row):
+            output.append(f"{name:<{width}}  will not be drained: no other node is schedulable")
     output += blocker_lines({host: blockers[host] for host in blocked}, width)
     if pending:
         duration = f"estimated duration: {estimated_minutes(pending, batch)} minutes"

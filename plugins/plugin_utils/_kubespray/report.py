@@ -57,7 +57,7 @@ def _urgent(cluster: Cluster, today: date) -> Iterator[str]:
         yield f"A certificate {when}: run renew_certs.yml with the new inventory"
     line, etcd = cluster.version.rpartition(".")[0], versions.parse(cluster.etcd_version)
     if line in versions.RELEASES and (end := versions.RELEASES[line].end_of_life) < today:
-        yield f"Kubernetes {line} reached end of life on {end}: after the adoption, run upgrade.yml"
+        yield f"Kubernetes {line} reached end of life on {end}: upgrade after the adoption (docs/outdated.md)"
     if etcd and etcd < versions.ETCD_SECURITY_FLOORS.get(etcd.line, etcd):
         yield f"etcd {etcd} has vulnerabilities that {versions.ETCD_SECURITY_FLOORS[etcd.line]} fixes"
     if etcd and etcd.line == "3.5" and versions.below_etcd_floor(etcd, "3.6"):

@@ -65,7 +65,7 @@ class Preview:
         width = max(len(etcd) for _version, etcd, _nodes in rows)
         lines = [f"{version:<10}  {etcd:<{width}}  {nodes}" for version, etcd, nodes in rows]
         if len(self._inventory.control_planes) == 1:
-            lines.append("downtime: the API, whenever the only control plane restarts")
+            lines.append(upgrade_plan.API_DOWNTIME)
         return lines
 
     def sources(self, skips_first: bool) -> dict[str, list[Sources]]:

@@ -32,7 +32,14 @@ __upgrade_obstacles: >-
      + __upgrade_route.sources | default({}) | map('extract', hostvars, ['__upgrade_sources', 'obstacles']) | flatten | unique }}
 __upgrade_lines: >-
   {{ ['step ' ~ (__upgrade_route.round + 1) ~ ': Kubernetes ' ~ upgrade_version] if __upgrade_route.round | default(0)
-     else __upgrade_route.lines | default([]) + __upgrade_plan.lines + __upgrade_obstacles }}
+     else __upgrade_route.lines | default([]) + __upgrade_plan.lines + __upgrade_swap_lines + __upgrade_obstacles }}
+__upgrade_swaps: >-
+  {{ __upgrade_plan.hosts | dict2items | rejectattr('value.kind', 'eq', 'done') | map(attribute='key')
+     | map('extract', quorum_plan.hosts) | selectattr('adopts_runtime') | length if quorum_plan.hosts is defined else 0 }}
+# A route's table already shows them.
+__upgrade_swap_lines: >-
+  {{ ['the unmanaged containerd is replaced on ' ~ __upgrade_swaps ~ ' of these nodes, which stops their pods']
+     if not __upgrade_route and __upgrade_swaps > 0 else [] }}
 __upgrade_keeps_kubelet: "{{ __upgrade_step.keeps_kubelet | default(false) }}"
 # A route that ends early may have installed the kubeadm of its next step. That step has not begun (E0507).
 __upgrade_may_downgrade: >-

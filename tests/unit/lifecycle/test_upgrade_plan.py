@@ -219,3 +219,15 @@ def test_a_newer_etcd_is_kept() -> None:
         HOSTS, [control_plane("cp1", "1.37.3")], {"cp1": {"etcd": "3.7.3-0"}}, "1.37.3", TARGET
     )
     assert step.changes == ("kubelet 1.37.3 -> 1.37.1",)
+
+
+def test_the_plan_names_a_node_that_cannot_be_drained():
+    cluster = [node("cp1", version="v1.36.3", labels=ROLE), node("w1", version="v1.36.3")]
+    cluster[0]["spec"]["taints"] = TAINT
+    lines = upgrade_plan.lines(upgrade_plan.steps(HOSTS, cluster, {}, "1.36.3", TARGET), {}, {}, [])
+    assert [line.split()[0] for line in lines if "will not be drained" in line] == ["w1"]
+
+
+def test_three_control_planes_have_no_api_downtime():
+    cluster = [node(name, version="v1.36.3", labels=ROLE) for name in ("cp1", "cp2", "cp3")]
+    assert upgrade_plan.api_downtime(upgrade_plan.steps(HOSTS, cluster, {}, "1.36.3", TARGET), cluster) == []

@@ -147,3 +147,9 @@ def test_a_commit_includes_a_host_that_only_emulates(emulated: str, kind: str, m
     monkeypatch.setattr(client, "pods", lambda *_arguments: pods)
     result = plan({**params(), "version": "1.36.3", "emulated": emulated}, client, EMPTY_HOST)
     assert result["hosts"]["cp1"]["kind"] == kind
+
+
+@pytest.mark.parametrize(("version", "count"), [("1.37.1", 1), ("1.36.3", 0)])
+def test_the_downtime_of_a_single_control_plane_is_named_if_it_is_upgraded(version, count):
+    lines = plan({**params(), "version": version}, kubectl(pod("web")), EMPTY_HOST)["lines"]
+    assert sum("downtime: the API" in line for line in lines) == count

@@ -7,6 +7,7 @@ import re
 import pytest
 from ansible_collections.quorum.kubernetes.tests.unit.project.project import load
 from ansible_collections.quorum.kubernetes.tests.unit.roles.playing import run_plays
+from ansible_collections.quorum.kubernetes.tests.unit.roles.rendering import render
 
 from tools.collection_link import ROOT
 
@@ -48,3 +49,12 @@ def test_finished_hosts_lose_the_kubeadm_of_an_abandoned_run(tmp_path):
     play = {"hosts": "all", "gather_facts": False, "vars": variables, "tasks": tasks}
     done = run_plays([play], {"all": {"hosts": hosts}}, tmp_path)
     assert "<downgrade-1.37.1 downgrade-1.37.10 upgrade-1.37.1>" in done.stdout, done.stdout + done.stderr
+
+
+def test_the_plan_counts_the_pending_containerd_swaps():
+    kinds = {"cp1": "done", "w1": "worker", "w2": "worker"}
+    given = {"__upgrade_plan": {"lines": [], "hosts": {name: {"kind": kinds[name]} for name in kinds}}, "hostvars": {}}
+    plan = {"hosts": {name: {"adopts_runtime": name != "w2"} for name in kinds}}
+    (line,) = render("upgrade", "__upgrade_lines", quorum_plan=plan, **given)
+    assert "containerd is replaced on 1 " in line
+    assert render("upgrade", "__upgrade_lines", **given) == []  # the role also works without a plan
