@@ -373,7 +373,7 @@ Versions:
     explanation: The value is not a version, or a version pattern, in the format that this variable takes.
   W0516:
     title: This kubeadm version cannot roll back a failed etcd upgrade
-    explanation: It restores the etcd data to the wrong directory. Use a later patch release, or have a backup ready.
+    explanation: It restores the etcd data to the wrong directory. This is fixed in 1.36.7 and 1.37.3.
   E0517:
     title: A node has a newer package than the run would install
     explanation: >-

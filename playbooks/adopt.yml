@@ -20,7 +20,7 @@
   roles:
     - role: quorum.kubernetes.adopt
 
-- name: Recover from an interrupted run
+- name: Acquire the cluster lock
   hosts: "{{ groups['quorum_adopt_hosts'] | default([]) }}"
   gather_facts: false
   become: true

@@ -14,6 +14,7 @@ import tomllib
 import yaml
 
 from ..module_utils._adoption.survey import Survey
+from ..module_utils._backup.sealed import MINIMUM_LENGTH
 from ..module_utils._core.addresses import etcd_client_url
 from ..module_utils._core.module import Result
 from ..module_utils._facts import records
@@ -79,7 +80,7 @@ class ActionModule(ControllerAction):
         hosts_file = shlex.quote(f"{directory}/hosts.yml")
         lines = [
             *adoption_report.overview(cluster, date.today()),
-            f"Review {directory}, set KUBE_BACKUP_PASSPHRASE, then run:",
+            f"Review {directory}, set KUBE_BACKUP_PASSPHRASE (at least {MINIMUM_LENGTH} characters), then run:",
             f"  ansible-playbook -i {hosts_file} quorum.kubernetes.adopt",
         ]
         return {

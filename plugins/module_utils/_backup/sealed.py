@@ -38,7 +38,7 @@ def validate_passphrase(passphrase: str) -> None:
     if len(passphrase) < MINIMUM_LENGTH or "\n" in passphrase:
         raise QuorumError(
             "E2350",
-            f"the backup passphrase is missing, is shorter than {MINIMUM_LENGTH} characters, or contains a line break",
+            f"the backup passphrase must be one line of at least {MINIMUM_LENGTH} characters",
             "set kube_backup_passphrase with ansible-vault, or KUBE_BACKUP_PASSPHRASE in the environment",
         )
 

@@ -232,7 +232,7 @@ def lines(
         duration = f"estimated duration: {estimated_minutes(pending, batch)} minutes"
         output += [f"{'cluster':<{width}}  {one}" for one in (*cluster_changes, duration)]
     if done:
-        output.append(f"Kubernetes is up to date on {host_list(done)}")
+        output.append(f"Kubernetes already matches kube_version on {host_list(done)}")
     return output
 
 

@@ -38,7 +38,7 @@ _CRIO_SKEW = 2  # minor versions that CRI-O may be behind the kubelet
 def _hand_over_or(inventory: Inventory, host: str, alternative: str) -> str:
     if not runtime_ownership.can_hand_over(inventory, host):
         return alternative
-    return f"to replace it on drained nodes, pass -e {ADOPT}=true to patch.yml or upgrade.yml; or {alternative}"
+    return f"to replace it and restart its pods, pass -e {ADOPT}=true to patch.yml or upgrade.yml; or {alternative}"
 
 
 def check_new_nodes(context: Context) -> Iterator[Finding]:

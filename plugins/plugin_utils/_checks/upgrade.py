@@ -154,7 +154,9 @@ def _check_upgrade(context: Context, current: versions.Version, desired: version
         yield from stacked_etcd.check_upgrade_path(context, desired)
         if not versions.rolls_back_etcd(desired):
             problem = "has a kubeadm bug that restores etcd's data to the wrong directory if the etcd upgrade fails"
-            fix = "use a later patch release, or have a backup ready: docs/upgrade.md explains how to restore the data"
+            fix = "have a backup ready: docs/upgrade.md explains how to restore the data"
+            if fixed := versions.ETCD_ROLLBACK_SINCE.get(desired.line):
+                fix = f"use {fixed} or later, or {fix}"
             of_step = Finding("W0516", "Kubernetes", str(desired), problem, fix)
             yield of_step if context.in_route else about(context.inventory, "W0516", "kube_version", problem, fix)
 

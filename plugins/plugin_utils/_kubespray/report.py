@@ -11,6 +11,7 @@ from datetime import date
 from ...module_utils._adoption import layout
 from ...module_utils._adoption.survey import Survey
 from ...module_utils._core import log_lines, paths, versions
+from ...module_utils._host.runtime import by_socket
 from ...module_utils._kubeadm import control_plane_files
 from .._plan.predicates import API_PROXY
 from . import component_settings, runtime_settings
@@ -61,9 +62,28 @@ def _urgent(cluster: Cluster, today: date) -> Iterator[str]:
     if etcd and etcd < versions.ETCD_SECURITY_FLOORS.get(etcd.line, etcd):
         yield f"etcd {etcd} has vulnerabilities that {versions.ETCD_SECURITY_FLOORS[etcd.line]} fixes"
     if etcd and etcd.line == "3.5" and versions.below_etcd_floor(etcd, "3.6"):
-        yield f"etcd {etcd} can lose quorum at 3.6, unless it goes to {versions.ETCD_UPGRADE_FLOORS['3.6']} first"
+        floor = versions.ETCD_UPGRADE_FLOORS["3.6"]
+        step = f"upgrade.yml installs {floor} first" if cluster.is_stacked else f"install {floor} first"
+        yield f"etcd {etcd} can lose quorum in a direct upgrade to 3.6: {step}"
+    yield from _outdated_containerd(cluster)
     if cluster.api.etcd and len(cluster.api.etcd["members"]) == 2:
         yield "etcd has two members, so the loss of either stops the cluster: add a third"
+
+
+def _outdated_containerd(cluster: Cluster) -> Iterator[str]:
+    if (current := versions.parse(cluster.version)) is None:
+        return
+    target = current._replace(minor=current.minor + 1)
+    hosts = [
+        name
+        for name, host in cluster.nodes.items()
+        if by_socket(host.runtime_endpoint).is_installable
+        and (runtime := cluster.unmanaged_runtime(host))
+        and runtime.version
+        and not versions.containerd_accepted(target, runtime.version)
+    ]
+    if hosts:
+        yield f"{_list(hosts)}: containerd is too old for Kubernetes {target.line} (docs/containerd.md)"
 
 
 def changes(cluster: Cluster) -> list[str]:

@@ -110,6 +110,8 @@ class _Checker:
                 yield from self._check_file(path, source)
             elif path not in self.parsed and not os.path.exists(path):
                 fix = "correct the path in -i, ansible.cfg or ANSIBLE_INVENTORY"
+                if path == _DEFAULT_SOURCE:
+                    fix = "pass your inventory, for example with -i inventory.ini"
                 yield SkippedSource(path, 0, "does not exist", fix, code="E0119")
 
     def invisible_characters(self) -> Iterator[SkippedSource]:

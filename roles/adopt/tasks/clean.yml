@@ -12,5 +12,5 @@
 
 - name: Clean | Show what is left to you
   ansible.builtin.debug:
-    msg: "{{ ['The cluster is adopted.'] + __adopt_plan.plan.notes }}"
+    msg: "{{ ['The cluster is adopted.' ~ (' This stays yours:' if __adopt_plan.plan.notes else '')] + __adopt_plan.plan.notes }}"
   run_once: true

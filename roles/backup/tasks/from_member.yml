@@ -56,7 +56,7 @@
 - name: From member | Show how recent the backup is
   ansible.builtin.debug:
     msg:
-      - "Backup: {{ backup_fetch_directory or inventory_hostname ~ ':' ~ backup_directory }}/{{ __backup_result.path | basename }}"
+      - "Backup: {{ __backup_location }}"
       - >-
         Revision {{ __backup_result.manifest.snapshot.revision }}, newest Lease renewal {{ __backup_result.newest_renewal or 'unknown' }}.
         Later writes are missing, even if they were acknowledged.

@@ -34,6 +34,11 @@
   ansible.builtin.include_tasks: fetch.yml
   when: backup_fetch_directory | length > 0 and not ansible_check_mode
 
+- name: Show where the backup is
+  ansible.builtin.debug:
+    msg: "Backup: {{ __backup_location }}"
+  when: not ansible_check_mode
+
 # The upload is last, so that the local and the fetched backup exist even if it fails.
 - name: Copy the backup to the repository
   when: quorum_backup_repository | length > 0

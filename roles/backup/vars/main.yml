@@ -19,3 +19,4 @@ __backup_kubespray_etcdutl: "{{ __backup_kubespray_tools.installed.etcdutl | def
 __backup_etcdutl_is_old: "{{ __backup_kubespray_etcdutl != '' and __backup_kubespray_etcdutl is version('3.6', '<') }}"
 __backup_etcdutl_directory: "{{ '/usr/local/lib/quorum-etcdutl' if __backup_etcdutl_is_old else '/usr/local/bin' }}"
 __backup_etcdutl_version: "{{ backup_etcd_version or quorum_plan.kubespray.etcdutl_version | default('') }}"
+__backup_location: "{{ backup_fetch_directory or inventory_hostname ~ ':' ~ backup_directory }}/{{ __backup_result.path | basename }}"

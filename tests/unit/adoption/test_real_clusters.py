@@ -294,6 +294,13 @@ def test_the_report_fits_one_screen_and_names_what_is_urgent():
     assert all(text in "\n".join(lines) for text in ("in 12 days", "2025-10-28", "3.5.32", "containerd 1.6.20", "lb1"))
 
 
+@pytest.mark.parametrize(("runtime", "count"), [("distribution", 1), ("tarball", 0)])
+def test_a_containerd_that_blocks_the_next_upgrade_is_urgent(runtime, count):
+    lines = report.overview(cluster_of(manual_cluster("1.31.4", runtime, "plain")), world.TODAY)
+    urgent = lines[lines.index("Urgent") : lines.index("The adoption changes")]
+    assert sum("containerd is too old for Kubernetes 1.32" in line for line in urgent) == count
+
+
 def test_an_interrupted_adoption_has_work_but_is_not_described_again():
     hosts = cluster_of(manual_cluster("1.31.4", "distribution", "plain")).hosts
     cluster = Cluster({**hosts, "w1": replace(hosts["w1"], setup=ExistingSetup(managed=True))})

@@ -100,7 +100,9 @@ def test_a_finished_upgrade_has_no_steps() -> None:
     nodes = [control_plane("cp1", "1.37.1"), node("w1")]
     planned = upgrade_plan.steps(HOSTS, nodes, {"cp1": NEW}, "1.37.1", TARGET)
     assert [step.kind for step in planned] == ["done", "done"]
-    assert upgrade_plan.lines(planned, {}, {}, ["coredns 1.14.2 -> 1.14.6"]) == ["Kubernetes is up to date on cp1, w1"]
+    assert upgrade_plan.lines(planned, {}, {}, ["coredns 1.14.2 -> 1.14.6"]) == [
+        "Kubernetes already matches kube_version on cp1, w1"
+    ]
 
 
 def test_a_node_that_an_interrupted_run_left_cordoned_is_not_done() -> None:
@@ -190,7 +192,7 @@ def test_the_plan_is_shown_per_host() -> None:
         "w1  drain is currently blocked by default/web-1: kept by PodDisruptionBudget default/web",
         "cluster  coredns 1.14.2 -> 1.14.6",
         "cluster  estimated duration: 2 minutes",
-        "Kubernetes is up to date on cp1, w2",
+        "Kubernetes already matches kube_version on cp1, w2",
     ]
     assert upgrade_plan.lines(planned, {}, {}, [])[0] == "ready to upgrade"
 
@@ -211,7 +213,7 @@ def test_many_hosts_with_identical_changes_share_a_line() -> None:
         "w1, w2, w3 and 996 more  a",
         "w1, w2, w3 and 996 more  will be drained: 1998 pods to evict",
     ]
-    assert found[-1] == "Kubernetes is up to date on d0, d1, d2 and 997 more"
+    assert found[-1] == "Kubernetes already matches kube_version on d0, d1, d2 and 997 more"
 
 
 def test_a_newer_etcd_is_kept() -> None:

@@ -356,3 +356,8 @@ def test_an_invisible_character_in_a_name(tmp_path: Path, name: str, text: str, 
 
 def test_invisible_characters_elsewhere(tmp_path: Path) -> None:
     assert lines(tmp_path, {"inventory.ini": f"#\u00a0Ours\n{GOOD}[all:vars]\nmotd='Salut\u00a0!'\n"}) == []
+
+
+def test_a_run_without_an_inventory_is_told_to_pass_one(tmp_path, monkeypatch):
+    monkeypatch.setattr(inventory_sources, "_DEFAULT_SOURCE", str(tmp_path / "default"))
+    assert ["-i inventory.ini" in lines(tmp_path, {}, name)[0] for name in ("default", "misspelt")] == [True, False]

@@ -118,7 +118,7 @@ WRONG = [
         "W0516",
         value("kube_version", "1.37.2"),
         "kube_version",
-        "docs/upgrade.md",
+        "use 1.37.3 or later",
         upgrading,
         fix=value("kube_version", "1.37.3"),
     ),
