@@ -11,7 +11,7 @@ import pytest
 
 from lab.sources import DEFAULT_KUBERNETES, intermediate_etcd, release_of
 from tests.support.clients import balancers
-from tests.support.clients.etcd import views
+from tests.support.clients.etcd import ASK, parse, views
 from tests.support.clients.watch import MAY_FAIL
 from tests.support.clients.workload import Workload
 from tests.support.figures import Figure
@@ -22,7 +22,7 @@ from tests.support.runs.resume import Moment
 from tests.support.sites.life import Life
 
 TARGET = release_of(DEFAULT_KUBERNETES)
-# True from the point at which kubeadm has upgraded etcd and written the API server's manifest.
+# True once the new manifests are in place. The host's etcd member and API server are down at that point.
 NEW_API_SERVER = f"grep -q kube-apiserver:v{TARGET.kubernetes} /etc/kubernetes/manifests/kube-apiserver.yaml"
 SAVED = "/var/backups/kubernetes/upgrades"
 CORDONED = (
@@ -84,14 +84,14 @@ def test_the_upgrade_has_no_downtime_despite_killed_runs_and_a_blocked_drain(lif
     The first is killed during a control plane's upgrade. The second stops at the first worker, whose
     PodDisruptionBudget blocks the drain. The third is killed while that worker is drained.
     """
-    first, *_others = life.inventory.control_planes
+    first, *others = life.inventory.control_planes
     first_worker, second_worker = life.inventory.group("kube_node")
     workload = Workload(life.api)
     workload.start(may_miss=0)
     with life.watch() as watch:
         upgraded = kill_at(moment(first, NEW_API_SERVER), life, "upgrade.yml")
-        others = {view.version for name, view in views(life.inventory).items() if name != first.name}
-        assert others == set(intermediate_etcd(release_of("before")))
+        running = {parse(text).version for text in remote.on_all(others, ASK).values()}
+        assert running == set(intermediate_etcd(release_of("before")))
         left_out = {host.name: [node_name(first)] for host in life.inventory.load_balancers}
         assert balancers.drained(life.inventory) == left_out
         blocked, _errors = life.run("upgrade.yml", "--extra-vars=kube_drain_timeout=15", minutes=20)
