@@ -43,7 +43,7 @@ def _is_public(file: Json) -> bool:
 
 
 def fingerprint(text: str) -> str:
-    return hashlib.sha256(text.encode()).hexdigest()
+    return f"sha256:{hashlib.sha256(text.encode()).hexdigest()}"  # bare digits look like a certificate key in a log
 
 
 def save(disk: Disk, params: Json) -> None:

@@ -17,6 +17,8 @@ from ansible_collections.quorum.kubernetes.plugins.modules import kubeadm_info
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
 from ansible_collections.quorum.kubernetes.tests.unit.modules.test_host_setup import set_up, writes
 
+from tests.support.inspection import leaks
+
 
 class Host:
     def __init__(self, root):
@@ -129,3 +131,7 @@ def test_the_facts_download_no_signing_key(host, monkeypatch):
 def test_the_downloads_of_an_upgrade_are_not_stored(host):
     host.set_up(packages={"fetch": [{"name": "haproxy"}]})
     assert not host.record.exists()
+
+
+def test_a_logged_fingerprint_does_not_look_like_a_certificate_key():
+    assert list(leaks.in_log(f'"converged": "{last_setup.fingerprint("{}")}"')) == []
