@@ -463,6 +463,8 @@ releases:
         - containerd keeps its snapshotter unless ``kube_containerd_config`` sets
           one. To return to the default, set ``overlayfs``.
       bugfixes:
+        - A reset also removes a pod whose containerd task was left behind by a kubelet
+          restart.
         - A Ready node whose kubeadm files were edited or deleted is no longer reset
           without ``kube_confirm_rejoin`` (E1390). A worker with a copy of ``admin.conf``
           is left as it is.

@@ -299,8 +299,15 @@ def _remove_remaining_pods(runner: Runner, disk: Disk, runtime: Runtime, timeout
 
     Stopping the systemd slice kills any process that the runtime could not stop.
     """
-    runner.run([*runtime.crictl, "rmp", "--all", "--force"], timeout=timeout)
+    remove_all = [*runtime.crictl, "rmp", "--all", "--force"]
+    removal = runner.run(remove_all, timeout=timeout)
     runner.run(["systemctl", "stop", POD_SLICE], timeout=STOP_SECONDS)
+    if not removal.ok and runtime.uses_cri_plugin:
+        # containerd leaks a task if the kubelet stops during StartContainer. The CRI cannot remove that pod.
+        tasks = ["ctr", f"--address={runtime.socket}", f"--namespace={runtime.namespace}", "tasks"]
+        for task in runner.run([*tasks, "list", "--quiet"], timeout=30).stdout.split():
+            runner.run([*tasks, "delete", "--force", task], timeout=30)
+        runner.run(remove_all, timeout=timeout)
     listening = network.parse_listening(runner.run(["ss", "-Hltnp"], timeout=10).stdout)
     remaining = [
         f"{listener['process']} on port {port}"

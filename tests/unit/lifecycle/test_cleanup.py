@@ -206,6 +206,22 @@ def test_a_host_on_which_pods_still_listen_is_not_called_clean(tmp_path: Path) -
     assert paths.KUBELET_CONF in host.files()
 
 
+def test_a_pod_with_a_leaked_containerd_task_is_removed(tmp_path):
+    left = {"task", "pod"}
+
+    def remove(name):
+        if name == "pod" and "task" in left:
+            return Result(1, "", "cannot delete running task 4f3b: failed precondition")
+        left.discard(name)
+        return Result(0)
+
+    runner = programs().on("ctr --namespace=k8s.io tasks list", Result(0, "4f3b\n"))
+    runner.on("ctr --namespace=k8s.io tasks delete 4f3b", lambda *_: remove("task"))
+    runner.on("crictl rmp --all --force", lambda *_: remove("pod"))
+    clean(runner, used_host(tmp_path).disk)
+    assert left == set()
+
+
 def test_containers_of_other_networks_keep_their_addresses(tmp_path: Path) -> None:
     host = used_host(tmp_path).write("/etc/cni/net.d/87-podman.conflist", '{"cniVersion": "1.0.0", "name": "podman"}')
     foreign = {"/var/lib/cni/networks/podman/10.88.0.2", "/var/lib/cni/results/podman-abc-eth0"}
