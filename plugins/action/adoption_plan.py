@@ -34,6 +34,7 @@ from ..plugin_utils._plan.sans import api_server_sans
 from ..plugin_utils._sources.ansible_types import TaskVars
 
 _REGISTERED = "__adopt_survey"
+_CENSORED = "censored due to no log"  # what the ssh connection plugin puts in place of its error
 _GROUPS = ("kube_control_plane", "kube_node", "etcd")
 
 
@@ -131,8 +132,13 @@ def parsed(survey: Survey) -> Survey:
 
 def _not_surveyed(task_vars: TaskVars, host: str) -> Finding:
     result = task_vars["hostvars"].raw_get(host).get(_REGISTERED) or {}
-    problem = f"was not inspected: {result.get('msg') or 'it is not part of this run'}"
-    return Finding("E1320", "", "", problem, "make all hosts reachable, and do not use --limit", host)
+    reason = str(result.get("msg") or "").removeprefix("Task failed: ")
+    if not reason:
+        return Finding("E1320", "", "", "is not part of this run", "omit --limit", host)
+    if _CENSORED in reason:
+        fix = "check ansible_host, ansible_user and the SSH key"
+        return Finding("E1320", "", "", "is unreachable; the SSH error is printed above", fix, host)
+    return Finding("E1320", "", "", f"was not inspected: {reason}", "make all hosts reachable", host)
 
 
 def _failure(findings: list[Finding]) -> Result:

@@ -25,7 +25,6 @@ requirements:
   - set as stdout callback in the configuration
 """
 
-import shutil
 import sys
 import threading
 import time
@@ -78,6 +77,10 @@ def _task_id(task: Task) -> str:
     return getattr(task, "_uuid", "")  # a private attribute; without it, a result is attributed to the current task
 
 
+def _is_loop_summary(result: CallbackTaskResult) -> bool:
+    return bool(result.task.loop) and "results" in result.result
+
+
 def _concerns_cluster(result: CallbackTaskResult) -> bool:
     runs_once = bool(result.task.run_once) or "record_version" in result.task.args  # the final health check
     return text.concerns_cluster(result.task.action, runs_once, result.result)
@@ -105,8 +108,7 @@ class CallbackModule(CallbackBase):
         path = Path(getattr(playbook, "_file_name", "")).resolve()
         name = path.stem if path.parent == PLAYBOOKS else ""
         self._quiet = name in QUIET_PLAYBOOKS
-        width = shutil.get_terminal_size().columns if sys.stdout.isatty() and sys.stderr.isatty() else 0
-        Layout.current = self._layout = Layout(width, name, context.CLIARGS)
+        Layout.current = self._layout = Layout.of_terminal(name, context.CLIARGS)
         if context.CLIARGS["check"]:
             self._print(["Check mode: nothing is changed; 'changed' means 'would change'."], C.COLOR_HIGHLIGHT)
         self._status.start()
@@ -160,16 +162,18 @@ class CallbackModule(CallbackBase):
     def v2_runner_on_failed(self, result: CallbackTaskResult, ignore_errors: bool = False) -> None:
         # As in Ansible's recap, a task with ignore_errors counts as ok. Its message is still shown.
         self._record_result(result, OK if ignore_errors else STOPPED if _concerns_cluster(result) else FAILED)
-        if not (result.task.loop and "results" in result.result):
+        if not _is_loop_summary(result):
             self._report_failure(result, FAILED)
 
     def v2_runner_on_unreachable(self, result: CallbackTaskResult) -> None:
         self._record_result(result, UNREACHABLE)
-        self._report_failure(result, UNREACHABLE)
+        if not _is_loop_summary(result):
+            self._report_failure(result, UNREACHABLE)
 
     def v2_runner_item_on_failed(self, result: CallbackTaskResult) -> None:
         """Show which item of a loop failed and why."""
-        self._report_failure(result, FAILED, f" (item {self._base_helper('_get_item_label', result.result)})")
+        state = UNREACHABLE if result.result.get("unreachable") else FAILED
+        self._report_failure(result, state, f" (item {self._base_helper('_get_item_label', result.result)})")
 
     def v2_runner_retry(self, result: CallbackTaskResult) -> None:
         remaining = result.result.get("retries", 0) - result.result.get("attempts", 0)
@@ -178,8 +182,7 @@ class CallbackModule(CallbackBase):
 
     def v2_on_file_diff(self, result: CallbackTaskResult) -> None:
         """Show differences. Ansible calls this only with --diff, and never for a task with no_log."""
-        is_loop = result.task.loop and "results" in result.result
-        for item in result.result["results"] if is_loop else [result.result]:
+        for item in result.result["results"] if _is_loop_summary(result) else [result.result]:
             if item.get("diff") and item.get("changed") and (diff := self._base_helper("_get_diff", item["diff"])):
                 self._announce()
                 self._print_verbatim(
@@ -245,7 +248,7 @@ class CallbackModule(CallbackBase):
         title = f"{text.task_title(result.task_name)}{item}"
         host = "" if _concerns_cluster(result) else self.host_label(result)
         if is_skipped:
-            lines = [line for line in lines if not line.startswith(text.UNREACHABLE)]
+            lines = [line for line in lines if not line.startswith((text.UNREACHABLE, text.CENSORED))]
         else:
             may_repeat = not host or result.task.action.rpartition(".")[2] == "fail"
             lines = self._timeline.fail(host, title, lines, may_repeat)

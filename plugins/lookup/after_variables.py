@@ -44,6 +44,7 @@ from ..plugin_utils._actions import ansible_version, command_line, payloads, wor
 from ..plugin_utils._checks import report
 from ..plugin_utils._inventory.model import RawInventory
 from ..plugin_utils._output import output
+from ..plugin_utils._output.layout import Layout
 from ..plugin_utils._sources import broken_variables
 from ..plugin_utils._sources.ansible_types import TaskVars
 
@@ -58,5 +59,6 @@ class LookupModule(LookupBase):
             payloads.build_in_background()
         errors = tuple(broken_variables.find(variables or {}, self._loader))
         if errors:
+            Layout.current = Layout.of_terminal("", context.CLIARGS)  # no callback has started yet
             output.report_findings(report.check_inventory(RawInventory(unread=errors), date.today()), "the inventory")
         return terms

@@ -13,6 +13,7 @@ from ansible.utils.display import Display
 
 from ...module_utils._core.errors import QuorumError
 from .._checks import options
+from .._output.layout import Layout
 from .run_record import PLAYBOOKS
 
 _COLLECTION = "quorum.kubernetes."
@@ -28,13 +29,13 @@ def own_playbook(loader: DataLoader) -> str:
 
 
 def require_supported(loader: DataLoader) -> None:
-    """Exit with one line. If the run has other plays too, the options may be meant for those."""
-    given = context.CLIARGS
+    """Exit with one message. If the run has other plays too, the options may be meant for those."""
+    given, name = context.CLIARGS, own_playbook(loader)
     try:
-        if name := own_playbook(loader):
+        if name:
             options.check_selection(name, given["tags"], given["skip_tags"], given["start_at_task"])
     except QuorumError as error:
-        Display().display(str(error), color=constants.COLOR_ERROR, stderr=True)
+        Display().display(Layout.of_terminal(name, given).format(str(error)), color=constants.COLOR_ERROR, stderr=True)
         sys.exit(2)
 
 

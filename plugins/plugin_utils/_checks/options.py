@@ -34,6 +34,8 @@ def check_selection(playbook: str, tags: Collection[str], skipped: Collection[st
     selected = {*own, "all"}.intersection(tags)
     if not selected or ("inventory" in tags and selected != {"inventory"}):
         fix = f"omit it, or use --tags {' or '.join(own)}" if own else "omit it"
+        if "inventory" in tags and playbook != "cluster":  # omitting the tag would start the operation
+            fix = "to validate the inventory, run cluster.yml --tags inventory"
         raise _refusal(f"{playbook}.yml does not support --tags {','.join(sorted(tags))}", fix)
     needed = {*own, "inventory"} if playbook in ("adopt", "restore") else set(own)  # both include cluster.yml
     if playbook == "maintenance":

@@ -7,6 +7,8 @@ from __future__ import annotations
 import os
 import re
 import shlex
+import shutil
+import sys
 import textwrap
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
@@ -61,6 +63,11 @@ class Layout:
 
     #: Set by the timeline callback. Workers, which print findings themselves, inherit it.
     current: ClassVar[Layout]
+
+    @classmethod
+    def of_terminal(cls, playbook: str, options: Mapping[str, object]) -> Layout:
+        is_terminal = sys.stdout.isatty() and sys.stderr.isatty()
+        return cls(shutil.get_terminal_size().columns if is_terminal else 0, playbook, options)
 
     def format(self, message: str) -> str:
         """Return the problem, then each alternative of its fix. Commands are never broken."""

@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import os
+import re
 from collections.abc import Iterator, Mapping
 
 import yaml
@@ -14,6 +15,9 @@ from ansible.parsing.dataloader import DataLoader
 from .._inventory.model import UNLESS_CLUSTER_EXISTS, SkippedSource
 from . import inventory_parser, lookalikes
 from .ansible_types import TaskVars
+
+# Only unindented lines, because an indented one may be part of a block scalar.
+_WRONG_SEPARATOR = re.compile(r"[A-Za-z_]\w*( *= *[^=\s]|:[!-~])")
 
 
 def find(task_vars: TaskVars, loader: DataLoader) -> Iterator[SkippedSource]:
@@ -25,16 +29,27 @@ def find(task_vars: TaskVars, loader: DataLoader) -> Iterator[SkippedSource]:
             if isinstance(error.__cause__, UnicodeError):
                 yield inventory_parser.describe(name, error)
             elif isinstance(error.__cause__, yaml.YAMLError):
-                cause = lookalikes.cause_of_syntax_error(loader.get_text_file_contents(path))
-                yield cause.in_file(name) if cause else inventory_parser.describe(name, error)
+                text = loader.get_text_file_contents(path)
+                cause = lookalikes.cause_of_syntax_error(text)
+                yield _typo(name, text, cause) or inventory_parser.describe(name, error)
             else:
                 yield SkippedSource(name, 0, "cannot be opened", "make it readable, or provide the vault password")
         else:
             if content and not isinstance(content, Mapping):
                 # Without a single valid key, the file is one string.
-                cause = next(lookalikes.find(loader.get_text_file_contents(path)), None)
+                text = loader.get_text_file_contents(path)
                 problem, fix = "is not a dictionary of variables", "use NAME: VALUE lines without a dash"
-                yield cause.in_file(name) if cause else SkippedSource(name, 0, problem, fix)
+                yield _typo(name, text, next(lookalikes.find(text), None)) or SkippedSource(name, 0, problem, fix)
+
+
+def _typo(name: str, text: str, lookalike: lookalikes.Lookalike | None) -> SkippedSource | None:
+    """YAML reads a line with a wrong separator as the start of a string, and fails only at the next key."""
+    if lookalike:
+        return lookalike.in_file(name)
+    for number, line in enumerate(text.splitlines(), 1):
+        if _WRONG_SEPARATOR.match(line):
+            return SkippedSource(name, number, "is not a NAME: VALUE line", "put a colon and a space after the name")
+    return None
 
 
 def invisible_characters(task_vars: TaskVars, loader: DataLoader) -> Iterator[SkippedSource]:

@@ -12,6 +12,13 @@
       ansible.builtin.fail:
         msg: "{{ ansible_failed_result.msg | default('another host has failed') }}"
 
+- name: Connect to the host
+  quorum.kubernetes.builtin_stat:
+    path: /
+  when: "'censored due to no log' in __adopt_survey.msg | default('')"  # this task shows the SSH error
+  ignore_unreachable: true
+  any_errors_fatal: false
+
 - name: Check and describe the cluster
   quorum.kubernetes.adoption_plan:
     directory: "{{ adopt_directory }}"

@@ -6,6 +6,7 @@ import contextlib
 import json
 import os
 import pty
+import re
 import subprocess
 import sys
 from collections.abc import Callable
@@ -82,6 +83,23 @@ def run(tmp_path: Path) -> Run:
     return start
 
 
+def refusing_ssh(directory):
+    ssh = directory / "ssh"
+    ssh.write_text("#!/bin/sh\necho 'Permission denied (publickey).' >&2\nexit 255\n")
+    ssh.chmod(0o700)
+    return str(ssh)
+
+
+def on_terminal(run, *arguments, plays=None):
+    screen, terminal = pty.openpty()
+    run(*arguments, plays=plays, output=terminal)
+    os.close(terminal)
+    lines = []
+    with open(screen, encoding="utf-8") as stream, contextlib.suppress(OSError):  # Linux ends with EIO
+        lines.extend(line.rstrip() for line in stream)
+    return lines
+
+
 def test_a_good_run(run: Run, tmp_path: Path) -> None:
     finished = run("-e", "refuse=false")
     assert finished.returncode == 0, finished.stdout + finished.stderr
@@ -122,6 +140,15 @@ def test_a_host_is_named_once_and_only_if_it_is_meant(run: Run) -> None:
     assert "failed h1" not in output
 
 
+def test_an_unreachable_delegate_in_a_loop_is_printed_once(run, tmp_path):
+    ssh = refusing_ssh(tmp_path)
+    task = {"ping": {}, "delegate_to": "{{ item }}", "loop": ["lost"], "ignore_unreachable": True, "run_once": True}
+    output = run(plays=[{"tasks": [task], "vars": {"ansible_connection": "ssh", "ansible_ssh_executable": ssh}}])
+    assert [line.split(":")[0] for line in output.stdout.splitlines() if re.match("  +[A-Z0-9]{5}", line)] == [
+        "  UNREACHABLE h1 -> lost"
+    ], output.stdout
+
+
 def test_a_slow_phase_is_in_the_log_while_its_task_runs(run: Run, tmp_path: Path) -> None:
     wait = {"raw": f"timeout 30 sh -c 'until grep -q Slow {tmp_path}/log; do sleep 0.2; done'", "changed_when": False}
     plays = [{"name": "Idle", "tasks": [{"debug": {"msg": []}}]}, {"name": "Slow", "tasks": [wait]}]
@@ -134,17 +161,39 @@ def test_warnings_and_findings_fit_the_terminal(run: Run, tmp_path: Path) -> Non
     result = json.dumps({"warnings": [f"W2000 {'word ' * 20}end. Fix: run check.yml"]})
     tmp_path.joinpath("library").mkdir()
     tmp_path.joinpath("library/warn").write_text(f"#!/bin/sh\necho '{result}'\n")
-    screen, terminal = pty.openpty()
     tasks = [{"warn": {}}, {"quorum.kubernetes.validate_inventory": {}, "run_once": True}]
-    run(plays=[{"tasks": tasks}], output=terminal)
-    os.close(terminal)
-    lines: list[str] = []
-    with open(screen, encoding="utf-8") as stream, contextlib.suppress(OSError):  # Linux ends with EIO
-        lines.extend(line.rstrip() for line in stream)
+    lines = on_terminal(run, plays=[{"tasks": tasks}])
     assert max(map(len, lines)) <= 60, lines
     assert lines.count("         ansible-playbook -i hosts quorum.kubernetes.check") == 1, lines
     assert any(line.startswith("E0") for line in lines)
     assert not any("h1 :" in line for line in lines)
+
+
+@pytest.mark.parametrize(
+    ("option", "variables", "expected"),
+    [
+        ("--tags=inventory", "", "ansible-playbook -i hosts quorum.kubernetes.cluster --tags inventory"),
+        ("--check", "kube_version=1.37.3\n\nkube_api_port: 6443\n", "E0118 group_vars/all.yml line 1"),
+    ],
+)
+def test_errors_before_the_first_play_fit_the_terminal(run, tmp_path, option, variables, expected):
+    tmp_path.joinpath("play.yml").write_text("- import_playbook: quorum.kubernetes.upgrade\n")
+    tmp_path.joinpath("group_vars").mkdir()
+    tmp_path.joinpath("group_vars/all.yml").write_text(variables)
+    lines = on_terminal(run, option)
+    assert any(expected in line for line in lines), lines
+    assert any(line.startswith("  Fix: ") for line in lines), lines
+
+
+def test_an_adoption_shows_once_why_ssh_has_failed(run, tmp_path):
+    tmp_path.joinpath("play.yml").write_text("- import_playbook: quorum.kubernetes.adopt\n")
+    tmp_path.joinpath("hosts").write_text(f"cp1 ansible_ssh_executable={refusing_ssh(tmp_path)}\n")
+    finished = run("--check")
+    output = finished.stdout + finished.stderr
+    counts = [
+        output.count(text) for text in ("Permission denied", "UNREACHABLE", "E1320", "no log", "no_log", "--limit")
+    ]
+    assert (finished.returncode, counts) == (2, [1, 1, 1, 0, 0, 0]), output
 
 
 @pytest.mark.parametrize("verbosity", ["-v", "-vv", "-vvvv"])

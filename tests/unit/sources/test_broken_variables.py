@@ -66,3 +66,11 @@ def test_a_no_break_space_in_a_text_is_not_blamed_for_another_error(tmp_path: Pa
     text = "motd: |\n  Attention\u00a0: prod\nkube_version: 1.37.1\n  kube_api_port: 6443\n"
     [found] = broken_variables.find(variables_with(tmp_path, text.encode()), DataLoader())
     assert (found.line, "U+" in found.message) == (4, False)
+
+
+@pytest.mark.parametrize("separator", [":", "=", " = "])
+@pytest.mark.parametrize("rest", ["", "\n# a comment\n\nkube_api_port: 6443\n"])
+def test_a_wrong_separator_is_named_on_its_own_line(tmp_path, separator, rest):
+    text = f"---\nkube_version{separator}1.37.1\n{rest}"
+    [found] = broken_variables.find(variables_with(tmp_path, text.encode()), DataLoader())
+    assert (found.line, "1.37.1" in str(found)) == (2, False)
