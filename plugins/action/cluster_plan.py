@@ -78,7 +78,9 @@ class ActionModule(ControllerAction):
         if not result["failed"]:
             if is_own_play and not any(host in facts for host in inventory.control_planes):
                 problem = "no control plane is available: each is unreachable or excluded by --limit"
-                raise QuorumError("E2650", problem, "include one that is reachable; check.yml shows their state")
+                raise QuorumError(
+                    "E2650", problem, "include one that is reachable; or, to see their state, run check.yml"
+                )
             unreachable = [*context.lost, *(str(info["item"]) for info in items if not info.get("host"))]
             result["plan"] = plan = report.plan(context, check_report)
             plan["unreachable"] = unreachable

@@ -35,14 +35,8 @@ def check_missing_hosts(context: Context) -> Iterator[Finding]:
                     HostAction.REPLACE.of(), *rebuild(context).steps, when="if it had a cluster and is lost for good"
                 )
                 fix = advise(_START, lost, HostAction.REMOVE_FROM_INVENTORY.of())
-                yield Finding(
-                    "E1012",
-                    "",
-                    "",
-                    "is unreachable or excluded by --limit, and may already belong to a cluster",
-                    fix,
-                    host,
-                )
+                reason = context.lost.get(host, "is excluded by --limit")
+                yield Finding("E1012", "", "", f"{reason}, and may already belong to a cluster", fix, host)
         elif host not in context.lost:
             yield Finding(
                 "W1011", "", "", "is excluded by --limit and will be skipped", "include it in a later run", host
@@ -53,7 +47,7 @@ def check_missing_hosts(context: Context) -> Iterator[Finding]:
             or (host in inventory.workers and host not in inventory.load_balancers)
         ):
             fix = advise(_START, _REPLACE, _REMOVE)
-            yield Finding("W1011", "", "", f"{context.lost[host]}; the run continues without it", fix, host)
+            yield Finding("W1011", "", "", f"{context.lost[host]}; the playbook can continue without it", fix, host)
         else:
             fix = advise(_START, _REPLACE, Route(Run(context.playbook, limit=f"!{host}"), when="to skip it"))
             yield Finding("E1015", "", "", f"{context.lost[host]}; the playbook cannot continue without it", fix, host)
