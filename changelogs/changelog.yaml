@@ -520,6 +520,7 @@ releases:
           changes (W1043).
         - An external etcd member that runs but is unhealthy gets changed settings
           first, instead of blocking the others (E2307).
+        - An adoption shows why the SSH connection to a host has failed.
         - An unavailable admission webhook is no longer reported as an unreachable
           API server.
         - An unreachable server that ``--limit`` excludes no longer ends ``patch.yml``,

@@ -145,9 +145,11 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
     "The probe's own sandbox, by the id that the runtime returned.": (
         "module_utils/_host_setup/probes.py sandbox: rmp",
     ),
+    "The pods of a node that is reset, and the tasks that they left in the CRI's containerd namespace.": (
+        "module_utils/_lifecycle/cleanup.py _remove_remaining_pods: delete, rmp",
+    ),
     "Only what kubeadm, network plugins and pods make, by name; others' files beside it stay.": (
         "modules/restore_pod_network.py run: remove",
-        "module_utils/_lifecycle/cleanup.py _remove_remaining_pods: rmp",
         "module_utils/_lifecycle/cleanup.py _remove_networked_pods: remove",
         "module_utils/_runtime/sandboxes.py remove: remove, rmp",
         "module_utils/_lifecycle/cleanup.py _remove_cgroups: os.rmdir",
