@@ -62,7 +62,7 @@
         host_rollout: apply
 
 # keepalived starts only after all other hosts are configured, because peers with different settings could both claim the virtual IP.
-- name: Start keepalived now that its peers are configured
+- name: Start keepalived
   hosts: "{{ groups['quorum_keepalived'] | default([]) }}"
   gather_facts: false
   become: true

@@ -115,7 +115,7 @@ class ActionModule(ControllerAction):
             "localhost_port": inventory.number("kube_api_port") if inventory.flag("kube_api_on_localhost") else 0,
             "notes": adoption_report.notes(cluster),
         }
-        return {"changed": self._task.check_mode, "lines": adoption_report.changes(cluster), "plan": plan}
+        return {"changed": self._task.check_mode, "lines": adoption_report.announcement(cluster), "plan": plan}
 
 
 def parsed(survey: Survey) -> Survey:

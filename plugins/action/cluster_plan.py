@@ -13,7 +13,7 @@ from ..module_utils._core.module import Json, Result
 from ..module_utils._facts.model import HostFacts
 from ..plugin_utils._actions import run_record, upgrade_route
 from ..plugin_utils._actions.controller_action import ControllerAction, read_inventory
-from ..plugin_utils._checks import report, route, scope
+from ..plugin_utils._checks import reachability, report, route, scope
 from ..plugin_utils._checks.context import BUILD, MAINTAIN, RESTORE, UPGRADE, Context
 from ..plugin_utils._output import output
 from ..plugin_utils._plan import cluster, identity, restore
@@ -55,7 +55,7 @@ class ActionModule(ControllerAction):
         inventory = identity.as_joined(inventory, facts)
         in_play = set(task_vars["ansible_play_hosts_all"])
         failure_reasons = {
-            host: "is unreachable" if info.get("unreachable") else "failed to report its facts"
+            host: reachability.failure_reason(info)
             for host, info in results.items()
             if host in in_play and host not in gathered
         }

@@ -25,6 +25,7 @@ from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
 
 from ...module_utils._core import progress
+from .._output.layout import Layout
 from .._output.status_line import StatusLine
 from .._sources.ansible_types import TaskVars
 from . import forks
@@ -70,11 +71,11 @@ def _printing(line: Callable[[], str]) -> Iterator[None]:
 
     def repeat() -> None:
         while not finished.wait(INTERVAL_SECONDS):
-            text = line()
+            text = Layout.current.format(f"{' ' * 10}{line()}")
             with sending:
                 if not finished.is_set():
                     # Standard output may be JSON, and Ansible does not flush it.
-                    Display().display(f"{StatusLine.eraser}{' ' * 10}{text}", stderr=True, screen_only=True)
+                    Display().display(f"{StatusLine.eraser}{text}", stderr=True, screen_only=True)
 
     with contextlib.suppress(RuntimeError):  # the limit of threads is reached
         threading.Thread(target=contextvars.copy_context().run, args=(repeat,), daemon=True).start()

@@ -7,15 +7,24 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from ...module_utils._core.advice import HostAction, Route, Run, advise
+from ...module_utils._core.module import Json
 from .._inventory.model import split_list
 from .._plan import cluster
 from .context import ALL, BUILD, Context, HostRule
 from .findings import Finding
 from .restore import rebuild
 
+_LOGIN_REJECTED = "rejects the SSH login"
 _START = HostAction.START.of()
 _REMOVE = Route(Run("remove_node", {"kube_remove_hosts": "HOST"}), when="for a node that is not needed")
 _REPLACE = Route(HostAction.REPLACE.of(), Run("cluster"), when="if it is lost for good")
+
+
+def failure_reason(result: Json) -> str:
+    """Why a host has no facts, given the result of the task that gathers them."""
+    if not result.get("unreachable"):
+        return "failed to report its facts"
+    return _LOGIN_REJECTED if "Permission denied (" in str(result.get("msg")) else "is unreachable"
 
 
 def check_missing_hosts(context: Context) -> Iterator[Finding]:
@@ -34,8 +43,12 @@ def check_missing_hosts(context: Context) -> Iterator[Finding]:
                 lost = Route(
                     HostAction.REPLACE.of(), *rebuild(context).steps, when="if it had a cluster and is lost for good"
                 )
-                fix = advise(_START, lost, HostAction.REMOVE_FROM_INVENTORY.of())
                 reason = context.lost.get(host, "is excluded by --limit")
+                fix = (
+                    "check ansible_user and the SSH key"
+                    if reason == _LOGIN_REJECTED
+                    else advise(_START, lost, HostAction.REMOVE_FROM_INVENTORY.of())
+                )
                 yield Finding("E1012", "", "", f"{reason}, and may already belong to a cluster", fix, host)
         elif host not in context.lost:
             yield Finding(

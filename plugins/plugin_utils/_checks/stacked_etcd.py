@@ -10,7 +10,7 @@ from ...module_utils._core import versions
 from ...module_utils._core.advice import Route, Run, SetVariable, advise
 from ...module_utils._etcd.members import DIFFERENT_LISTS
 from .._inventory.model import Inventory
-from .._plan.stacked_etcd import CONFIGURATION, TAG, VARIABLE, StackedEtcd
+from .._plan.stacked_etcd import CONFIGURATION, TAG, VARIABLE, StackedEtcd, pulls_directly
 from .._plan.upgrade import Action, action
 from .common import Rule, about
 from .context import BUILD, UPGRADE, Context, HostRule
@@ -109,8 +109,9 @@ def _check_defects(context: Context, etcd: StackedEtcd) -> Iterator[Finding]:
     fixed = max(floor, default, versions.ETCD_SECURITY_FLOORS.get(default.line, floor))
     tag = versions.etcd_tag(fixed)
     setting = SetVariable(VARIABLE, str(fixed)) if etcd.pin.variable == VARIABLE else SetVariable(TAG, tag)
-    condition = "" if fixed in (default, *versions.ETCD_PUBLIC_IMAGES) else f"if your registry has etcd:{tag}"
-    fix = advise(Route(setting, Run("upgrade"), when=condition))
+    is_available = fixed == default or (fixed in versions.ETCD_PUBLIC_IMAGES and pulls_directly(context.inventory))
+    upgrade = [Run("upgrade")] if context.existing() else []
+    fix = advise(Route(setting, *upgrade, when="" if is_available else f"if your registry has etcd:{tag}"))
     is_future = context.purpose == UPGRADE and version not in etcd.running.values()
     observed = f"{version}, which this upgrade installs," if is_future else str(version)
     yield Finding("W0611", "stacked etcd", observed, VULNERABLE, fix)

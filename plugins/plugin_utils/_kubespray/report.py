@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from datetime import date
 
 from ...module_utils._adoption import layout
@@ -19,15 +19,25 @@ from .cluster import Cluster
 from .description import api_endpoint
 
 _URGENT_DAYS, _LISTED = 60, 6
+_CHANGES = "The adoption changes"
 
 
 def overview(cluster: Cluster, today: date) -> list[str]:
     sections = {
         "Cluster": list(_summary(cluster)),
         "Urgent": list(_urgent(cluster, today)),
-        "The adoption changes": changes(cluster),
+        _CHANGES: changes(cluster),
         "Stays yours": notes(cluster),
     }
+    return _with_headings(sections)
+
+
+def announcement(cluster: Cluster) -> list[str]:
+    """What the adoption prints before it starts."""
+    return _with_headings({_CHANGES: changes(cluster)})
+
+
+def _with_headings(sections: Mapping[str, list[str]]) -> list[str]:
     return [
         line
         for title, lines in sections.items()
@@ -128,7 +138,7 @@ def notes(cluster: Cluster) -> list[str]:
 def _unmanaged(cluster: Cluster) -> Iterator[str]:
     managed = ("kube-proxy",) if cluster.is_kubesprays else ("kube-proxy", "coredns")
     if workloads := [name for name in dict.fromkeys((*cluster.api.cni, *cluster.api.workloads)) if name not in managed]:
-        yield f"You upgrade {', '.join(workloads)}"
+        yield f"{', '.join(workloads)}: not upgraded by the playbooks"
     runtimes = {name: cluster.unmanaged_runtime(host) for name, host in cluster.nodes.items()}
     for runtime in filter(None, dict.fromkeys(runtimes.values())):
         yield f"{_list(name for name in runtimes if runtimes[name] == runtime)}: {runtime} (docs/containerd.md)"

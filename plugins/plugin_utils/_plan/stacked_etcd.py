@@ -60,15 +60,19 @@ def security_tag(inventory: Inventory) -> str:
     return versions.etcd_tag(fixed) if default < fixed and fixed in versions.ETCD_PUBLIC_IMAGES else ""
 
 
-def patched_tag(inventory: Inventory) -> str:
-    """The `security_tag`, unless the image would come from a mirror or a bundle, which may not have it."""
+def pulls_directly(inventory: Inventory) -> bool:
+    """Whether etcd's image comes from the public registry. A mirror or a bundle may lack some of its tags."""
     registries = [inventory.nested(CONFIGURATION, path) for path in (REPOSITORY, drift.IMAGE_REPOSITORY)]
     is_public = all(
         one in (None, "", PUBLIC_REGISTRY) for one in (*registries, inventory.text("kube_image_repository"))
     )
     mirrored = {name for host in inventory.control_planes for name in inventory.mapping("kube_registry_mirrors", host)}
-    is_direct = is_public and not (mirrored & {PUBLIC_REGISTRY, "_default"} or inventory.text("kube_bundle"))
-    return security_tag(inventory) if is_direct else ""
+    return is_public and not (mirrored & {PUBLIC_REGISTRY, "_default"} or inventory.text("kube_bundle"))
+
+
+def patched_tag(inventory: Inventory) -> str:
+    """The `security_tag`, if its image is known to be available."""
+    return security_tag(inventory) if pulls_directly(inventory) else ""
 
 
 def cluster_configuration(inventory: Inventory, is_new: bool) -> object:

@@ -1,4 +1,12 @@
 ---
+- name: Check the passphrase before anything is installed
+  ansible.builtin.assert:
+    that: backup_passphrase | string is match('.{12,}\Z')
+    fail_msg: >-
+      E2350 the backup passphrase {{ 'must be one line of at least 12 characters' if backup_passphrase else 'is not set' }}.
+      Fix: set kube_backup_passphrase with ansible-vault, or KUBE_BACKUP_PASSPHRASE in the environment
+    quiet: true
+
 - name: Check the version of kubespray's etcdutl
   quorum.kubernetes.etcd_release:
     version: "{{ __backup_etcdutl_version }}"

@@ -5,12 +5,15 @@
 
 from __future__ import annotations
 
+import queue
 import shutil
 import subprocess
 import sys
 from pathlib import Path
 
 import pytest
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._actions import slow_tasks
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._output.layout import Layout
 from ansible_collections.quorum.kubernetes.tests.unit.roles.playing import write_plays
 
 from tests.support.runs.forkserver import ENVIRONMENT
@@ -75,3 +78,13 @@ def test_progress_is_live_and_never_fails_a_task(collections: Path, tmp_path: Pa
                 (tmp_path / "seen").touch()
     assert run.returncode == 0, latest
     assert list((collections / "run").iterdir()) == []
+
+
+def test_a_progress_line_fits_the_terminal(monkeypatch):
+    shown = queue.Queue()
+    monkeypatch.setattr(Layout, "current", Layout(width=40))
+    monkeypatch.setattr(slow_tasks, "INTERVAL_SECONDS", 0.01)
+    monkeypatch.setattr(slow_tasks.Display, "display", lambda _self, text, **_options: shown.put(text))
+    with slow_tasks._printing(lambda: "cp1: Install packages and pull images (30 s): still running"):
+        lines = shown.get(timeout=30).splitlines()
+    assert lines == [f"{' ' * 10}cp1: Install packages and pull", f"{' ' * 12}images (30 s): still running"]

@@ -301,6 +301,13 @@ def test_a_containerd_that_blocks_the_next_upgrade_is_urgent(runtime, count):
     assert sum("containerd is too old for Kubernetes 1.32" in line for line in urgent) == count
 
 
+def test_the_adoption_announces_its_changes_as_the_report_does():
+    cluster = cluster_of(manual_cluster("1.31.4", "distribution", "plain"))
+    lines = report.announcement(cluster)
+    assert lines[0] == "The adoption changes"
+    assert "\n".join([*lines, "Stays yours"]) in "\n".join(report.overview(cluster, world.TODAY))
+
+
 def test_an_interrupted_adoption_has_work_but_is_not_described_again():
     hosts = cluster_of(manual_cluster("1.31.4", "distribution", "plain")).hosts
     cluster = Cluster({**hosts, "w1": replace(hosts["w1"], setup=ExistingSetup(managed=True))})

@@ -152,13 +152,19 @@ def test_kubeadms_etcd_gets_one_warning_whose_advice_removes_it(make):
     made = mirrored(make())
     (finding,) = findings(made)
     (route,) = routes_of(finding.fix)
-    setting, run = route.steps
-    assert (finding.code, bool(route.when)) == ("W0611", setting.value == "3.6.14")
+    setting, *runs = route.steps
+    assert (finding.code, route.when) == ("W0611", f"if your registry has etcd:{setting.value}-0")
+    assert len(runs) == any(clusters(made))
     made.set(setting.name, setting.value)
-    if any(clusters(made)):
+    for run in runs:
         made.purpose = run.playbook
     assert not {"W0611", "W1025"} & {one.code for one in findings(made)}
     assert pulled(made) == [f"{setting.value}-0"]
+
+
+def test_the_advice_has_no_condition_if_the_public_registry_has_the_fix():
+    (finding,) = findings(members(deployed(), "3.7.0", "3.7.0", "3.7.0"))
+    assert (finding.code, routes_of(finding.fix)[0].when) == ("W0611", "")
 
 
 @pytest.mark.parametrize(

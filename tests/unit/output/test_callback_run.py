@@ -83,9 +83,9 @@ def run(tmp_path: Path) -> Run:
     return start
 
 
-def refusing_ssh(directory):
+def refusing_ssh(directory, error="Permission denied (publickey)."):
     ssh = directory / "ssh"
-    ssh.write_text("#!/bin/sh\necho 'Permission denied (publickey).' >&2\nexit 255\n")
+    ssh.write_text(f"#!/bin/sh\necho '{error}' >&2\nexit 255\n")
     ssh.chmod(0o700)
     return str(ssh)
 
@@ -194,6 +194,16 @@ def test_an_adoption_shows_once_why_ssh_has_failed(run, tmp_path):
         output.count(text) for text in ("Permission denied", "UNREACHABLE", "E1320", "no log", "no_log", "--limit")
     ]
     assert (finished.returncode, counts) == (2, [1, 1, 1, 0, 0, 0]), output
+
+
+@pytest.mark.parametrize(("error", "is_login"), [("Permission denied (publickey).", True), ("No route to host", False)])
+def test_a_wrong_ssh_user_is_not_taken_for_a_lost_cluster(run, tmp_path, error, is_login):
+    tmp_path.joinpath("play.yml").write_text("- import_playbook: quorum.kubernetes.cluster\n")
+    host = f"cp1 ansible_host=10.0.0.11 ansible_ssh_executable={refusing_ssh(tmp_path, error)}"
+    tmp_path.joinpath("hosts").write_text(f"[kube_control_plane]\n{host}\n[kube_node]\ncp1\n")
+    finished = run("-e", "kube_version=1.37.3")
+    (line,) = [line for line in (finished.stdout + finished.stderr).splitlines() if line.startswith("E1012")]
+    assert ("ansible_user" in line, "restore.yml" in line) == (is_login, not is_login), line
 
 
 @pytest.mark.parametrize("verbosity", ["-v", "-vv", "-vvvv"])

@@ -11,8 +11,9 @@ import sys
 from pathlib import Path
 
 import pytest
+from ansible_collections.quorum.kubernetes.plugins.module_utils._backup.sealed import MINIMUM_LENGTH
 from ansible_collections.quorum.kubernetes.tests.unit.project.project import load, tasks_in
-from ansible_collections.quorum.kubernetes.tests.unit.roles.playing import write_plays
+from ansible_collections.quorum.kubernetes.tests.unit.roles.playing import run_plays, write_plays
 from ansible_collections.quorum.kubernetes.tests.unit.roles.rendering import render
 
 from tools.collection_link import COLLECTIONS, ROOT
@@ -39,6 +40,28 @@ def test_without_the_key_of_the_ca_nothing_is_backed_up(etcd1: list[str], etcd2:
     }
     scope = {"hostvars": found | {"etcd3": {}}, "ansible_play_hosts": list(found)}
     assert render("backup", asked["ansible.builtin.assert"]["that"], **scope) is enough
+
+
+@pytest.mark.parametrize(
+    ("passphrase", "problem"),
+    [
+        ("", "is not set"),
+        ("x" * (MINIMUM_LENGTH - 1), "must be one line"),
+        ("x" * MINIMUM_LENGTH + "\n", "must be one line"),
+        ("x" * MINIMUM_LENGTH, ""),
+        (10**MINIMUM_LENGTH, ""),
+    ],
+)
+def test_an_unusable_passphrase_stops_the_backup_before_its_first_change(tmp_path, passphrase, problem):
+    role = {"role": "quorum.kubernetes.backup", "backup_passphrase": passphrase}
+    play = {"hosts": "cp1", "gather_facts": False, "roles": [role]}
+    variables = {"ansible_connection": "trace", "kube_version": "1.37.3"}
+    plugins = {"ANSIBLE_CONNECTION_PLUGINS": str(ROOT / "tests/unit/fakes/connection")}
+    done = run_plays([play], {"all": {"hosts": {"cp1": variables}}}, tmp_path, "-v", **plugins)
+    output = done.stdout + done.stderr
+    assert (f"E2350 the backup passphrase {problem}" in output) == bool(problem), output
+    assert tmp_path.joinpath("a-connection-was-tried").exists() != bool(problem), output
+    assert "xxxx" not in output
 
 
 def test_upgrade_snapshots_are_kept_apart_from_scheduled_ones() -> None:
