@@ -25,6 +25,7 @@ requirements:
   - set as stdout callback in the configuration
 """
 
+import atexit
 import sys
 import threading
 import time
@@ -112,6 +113,7 @@ class CallbackModule(CallbackBase):
         if context.CLIARGS["check"]:
             self._print(["Check mode: nothing is changed; 'changed' means 'would change'."], C.COLOR_HIGHLIGHT)
         self._status.start()
+        atexit.register(self._report_interruption)  # after Ctrl-C, Ansible sends no further event
 
     def v2_playbook_on_vars_prompt(self, varname: str, *_args: object, **_kwargs: object) -> None:
         """Remove the status line before a prompt."""
@@ -191,6 +193,7 @@ class CallbackModule(CallbackBase):
 
     def v2_playbook_on_stats(self, stats: AggregateStats) -> None:
         """Show the summary, the time of each phase, and the totals of each host."""
+        atexit.unregister(self._report_interruption)
         self._cancel_timer()
         with self._lock:
             self._print_progress(self._timeline.end_phase())
@@ -212,6 +215,12 @@ class CallbackModule(CallbackBase):
         # Ansible counts a finding about the cluster as some host's failure. Only programs need that.
         if not (self._layout.width and any(STOPPED in phase.failed.values() for phase in self._timeline.phases)):
             self._print_recap(stats)
+
+    def _report_interruption(self) -> None:
+        self._status.stop()
+        phase = self._timeline.phase
+        if phase and self._layout.playbook and not (self._quiet or context.CLIARGS["check"]):
+            self._print([f"The run stopped in the phase '{phase.name}'. To resume, repeat the command."], C.COLOR_WARN)
 
     def _print_recap(self, stats: AggregateStats) -> None:
         self._print(["", "Hosts"])

@@ -1,7 +1,10 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Predicts which workloads lose all their ready pods in a rollout. Capacity and pod affinity are not considered."""
+"""Predicts which workloads lose all their ready pods in a rollout, and which Jobs it interrupts.
+
+Capacity and pod affinity are not considered.
+"""
 
 from __future__ import annotations
 
@@ -12,7 +15,7 @@ from typing import NamedTuple, cast
 
 from .._api import nodes, workloads
 from .._api.kubectl import Kubectl
-from .._api.pods import node_name
+from .._api.pods import is_terminating, node_name
 from .._api.schema import Node, NodeSelector, Pod, PodSpec
 from .._api.workloads import Owner
 from .._core.module import Json
@@ -37,12 +40,17 @@ class Forecast:
         self._batch_of = {name: batch for batch in batches for name in batch}
         self._ready: Counter[Owner] = Counter()
         self._at_risk: dict[Owner, _Placement] = {}
+        self._jobs: set[Owner] = set()
 
     def add(self, pod: Pod, has_budget: bool) -> None:
-        if not workloads.is_serving(pod) or (workloads.runs_to_completion(pod) and workloads.of(pod)):
+        batch = self._batch_of.get(node_name(pod))
+        if workloads.runs_to_completion(pod) and (job := workloads.of(pod)):
+            if batch and pod["status"].get("phase") == "Running" and not is_terminating(pod):
+                self._jobs.add(job)
+            return
+        if not workloads.is_serving(pod):
             return
         owner = workloads.of(pod) or Owner("", "Pod", pod["metadata"]["namespace"], pod["metadata"]["name"])
-        batch = self._batch_of.get(node_name(pod))
         if batch and not self._ready[owner]:
             spec = {key: one for key, one in pod["spec"].items() if key in ("nodeSelector", "affinity", "tolerations")}
             self._at_risk[owner] = _Placement(batch, cast(PodSpec, spec), tuple(volumes.claims(pod)), has_budget)
@@ -56,6 +64,8 @@ class Forecast:
             if count == 1 or not placement.has_budget:  # a budget moves the pods one after the other
                 subject = "its only ready pod is" if count == 1 else f"all its {count} ready pods are"
                 yield f"downtime: {owner}: {subject} on {', '.join(placement.batch)}{self._obstacle(owner, placement)}"
+        for job in sorted(self._jobs):
+            yield f"interrupted: {job}: stopping a running pod may count as a failure"
 
     def _obstacle(self, owner: Owner, placement: _Placement) -> str:
         if owner.kind == "Pod":

@@ -15,7 +15,7 @@ from . import kubespray, trial
 from .control_plane import voting_members
 from .diagnosis import CONDITIONS, Problem
 from .machines import DAY
-from .model import Cluster, abridged
+from .model import ERROR, Cluster, abridged
 from .network import service_diagnosis
 
 _MAX_EFFECTS_SHOWN = 4
@@ -77,6 +77,8 @@ def lines(cluster: Cluster, problems: Sequence[Problem]) -> list[tuple[str, str]
     for name, total in counts.items():
         if total > _MAX_PROBLEMS_SHOWN:
             output.append(("", f"{name}: {total - _MAX_PROBLEMS_SHOWN} more; -e kube_check_json=FILE writes all."))
+    if all(one.fault.state != ERROR for one in problems):
+        output.append(("", f"No errors, {tally(problems)}."))
     return output
 
 

@@ -1,5 +1,5 @@
 ---
-- name: Kubelet report | Stop after a rollback
+- name: Kubelet report | Check for a rollback
   ansible.builtin.fail:
     msg: >-
       E2566 {{ __upgrade_kubelet_problem }}. The node was rolled back to kubelet {{ __upgrade_kubeadm.previous_kubelet }} and is Ready.

@@ -34,12 +34,12 @@ __upgrade_lines: >-
   {{ ['step ' ~ (__upgrade_route.round + 1) ~ ': Kubernetes ' ~ upgrade_version] if __upgrade_route.round | default(0)
      else __upgrade_route.lines | default([]) + __upgrade_plan.lines + __upgrade_swap_lines + __upgrade_obstacles }}
 __upgrade_swaps: >-
-  {{ __upgrade_plan.hosts | dict2items | rejectattr('value.kind', 'eq', 'done') | map(attribute='key')
-     | map('extract', quorum_plan.hosts) | selectattr('adopts_runtime') | length if quorum_plan.hosts is defined else 0 }}
+  {{ quorum_plan.hosts | default({}) | dict2items | selectattr('value.adopts_runtime') | map(attribute='key')
+     | select('in', __upgrade_plan.hosts | dict2items | rejectattr('value.kind', 'eq', 'done') | map(attribute='key') | list) | list }}
 # A route's table already shows them.
 __upgrade_swap_lines: >-
-  {{ ['the unmanaged containerd is replaced on ' ~ __upgrade_swaps ~ ' of these nodes, which stops their pods']
-     if not __upgrade_route and __upgrade_swaps > 0 else [] }}
+  {{ [__upgrade_swaps | join(', ') ~ ': the unmanaged containerd is replaced, which stops the pods there']
+     if not __upgrade_route and __upgrade_swaps | length > 0 else [] }}
 __upgrade_keeps_kubelet: "{{ __upgrade_step.keeps_kubelet | default(false) }}"
 # A route that ends early may have installed the kubeadm of its next step. That step has not begun (E0507).
 __upgrade_may_downgrade: >-

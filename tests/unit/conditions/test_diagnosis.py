@@ -124,7 +124,7 @@ def test_each_certificate_has_the_advice_that_renews_it(name: str, fix: str) -> 
 def test_etcd_is_defragmented_if_that_frees_much(used: int, fix: str) -> None:
     world = World()
     world.on_control_planes("etcd", {"members": [{**member("cp2"), "db_size": 1900, "db_size_in_use": used}]})
-    assert fix in report.lines(world.cluster, world.look())[-1][1]
+    assert fix in report.lines(world.cluster, world.look())[-2][1]
 
 
 def test_cluster_wide_problems_precede_host_problems() -> None:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._conditions import diagnosis, report
 from ansible_collections.quorum.kubernetes.tests.unit.conditions.cases.control_plane import lose_quorum
-from ansible_collections.quorum.kubernetes.tests.unit.conditions.world import World, node, stop
+from ansible_collections.quorum.kubernetes.tests.unit.conditions.world import DAY, NOW, World, node, stop
 
 
 def test_a_healthy_cluster_is_one_line() -> None:
@@ -28,6 +28,14 @@ def test_the_first_line_names_the_cause_and_its_worst_effect() -> None:
     )
     assert lines[1].startswith("         Also: the API is down: no API server is ready; ")
     assert lines[4] == "error    KubeletRuns  w1: kubelet is not running: exited 3 minutes ago: signal 15."
+
+
+def test_warnings_alone_end_with_a_verdict():
+    world = World()
+    world.facts["cp2"]["certificates"] = [{"name": "apiserver", "not_after": NOW + 10 * DAY}]
+    assert report.lines(world.cluster, world.look())[-1] == ("", "No errors, 1 warning.")
+    stop("w1", "kubelet")(world)
+    assert "No errors" not in str(report.lines(world.cluster, world.look()))
 
 
 def test_the_json_report_has_the_same_content() -> None:

@@ -31,6 +31,17 @@ def test_downtime_needs_all_ready_pods_in_one_batch_and_no_budget() -> None:
     assert "Deployment default/spread" in preview(cluster, [["w1", "w2"]]).lines[-1]
 
 
+def test_the_plan_names_the_jobs_that_it_interrupts():
+    cluster, job = Cluster(), {"kind": "Job", "restartPolicy": "Never"}
+    cluster.deploy("running", "w1", "w1", **job).deploy("unready", "w1", ready=False, **job)
+    cluster.deploy("elsewhere", "w2", **job).deploy("leaving", "w1", terminating=True, **job)
+    cluster.deploy("finished", "w1", phase="Succeeded", **job).deploy("pending", "w1", phase="Pending", **job)
+    assert [line.split(": ")[:2] for line in preview(cluster, [["w1"]]).lines] == [
+        ["interrupted", "Job default/running"],
+        ["interrupted", "Job default/unready"],
+    ]
+
+
 def test_the_plan_says_why_a_pod_cannot_move() -> None:
     cluster, tolerations = Cluster(), [{"key": "gpu", "operator": "Exists"}]
     cluster.nodes["w2"]["spec"]["taints"] = [{"key": "gpu", "effect": "NoSchedule"}]

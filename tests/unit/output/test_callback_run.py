@@ -73,11 +73,14 @@ def run(tmp_path: Path) -> Run:
         "QUORUM_COST_FILE": str(tmp_path / "cost.json"),
     }
 
-    def start(*arguments: str, plays: list | None = None, output: int = subprocess.PIPE) -> subprocess.CompletedProcess:
+    def start(
+        *arguments: str, plays: list | None = None, output: int = subprocess.PIPE, playbook: str = "play.yml"
+    ) -> subprocess.CompletedProcess:
         if plays:
             defaults = {"name": "Phase", "hosts": "all", "gather_facts": False}
             tmp_path.joinpath("play.yml").write_text(json.dumps([defaults | play for play in plays]), encoding="utf-8")
-        argv = [str(Path(sys.executable).with_name("ansible-playbook")), "-i", "hosts", "play.yml", *arguments]
+        argv = [str(Path(sys.executable).with_name("ansible-playbook")), "-i", "hosts", playbook, *arguments]
+        argv = ["sh", "-c", 'echo $$ >pid; exec "$@"', "sh", *argv]
         return subprocess.run(argv, cwd=tmp_path, env=environment, stdout=output, stderr=output, text=True, check=False)
 
     return start
@@ -204,6 +207,21 @@ def test_a_wrong_ssh_user_is_not_taken_for_a_lost_cluster(run, tmp_path, error, 
     finished = run("-e", "kube_version=1.37.3")
     (line,) = [line for line in (finished.stdout + finished.stderr).splitlines() if line.startswith("E1012")]
     assert ("ansible_user" in line, "restore.yml" in line) == (is_login, not is_login), line
+
+
+@pytest.mark.parametrize(
+    ("arguments", "stops", "count"),
+    [(["cluster"], True, 1), (["cluster"], False, 0), (["cluster", "--check"], True, 0), (["check"], True, 0)],
+)
+def test_an_interrupted_run_says_how_to_resume(run, tmp_path, arguments, stops, count):
+    ssh = refusing_ssh(tmp_path)
+    if stops:
+        Path(ssh).write_text(f"#!/bin/sh\ncd {tmp_path}; mkdir sent && kill -INT $(cat pid); sleep 1; exit 255\n")
+    host = f"cp1 ansible_host=10.0.0.11 ansible_ssh_executable={ssh}"
+    tmp_path.joinpath("hosts").write_text(f"[kube_control_plane]\n{host}\n[kube_node]\ncp1\n")
+    finished = run("-e", "kube_version=1.37.3", *arguments[1:], playbook=f"quorum.kubernetes.{arguments[0]}")
+    output = finished.stdout + finished.stderr
+    assert ("User interrupted" in output, output.count("repeat the command")) == (stops, count), output
 
 
 @pytest.mark.parametrize("verbosity", ["-v", "-vv", "-vvvv"])

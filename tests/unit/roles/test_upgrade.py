@@ -51,10 +51,10 @@ def test_finished_hosts_lose_the_kubeadm_of_an_abandoned_run(tmp_path):
     assert "<downgrade-1.37.1 downgrade-1.37.10 upgrade-1.37.1>" in done.stdout, done.stdout + done.stderr
 
 
-def test_the_plan_counts_the_pending_containerd_swaps():
+def test_the_plan_names_the_pending_containerd_swaps():
     kinds = {"cp1": "done", "w1": "worker", "w2": "worker"}
     given = {"__upgrade_plan": {"lines": [], "hosts": {name: {"kind": kinds[name]} for name in kinds}}, "hostvars": {}}
     plan = {"hosts": {name: {"adopts_runtime": name != "w2"} for name in kinds}}
     (line,) = render("upgrade", "__upgrade_lines", quorum_plan=plan, **given)
-    assert "containerd is replaced on 1 " in line
+    assert line.startswith("w1: the unmanaged containerd is replaced")
     assert render("upgrade", "__upgrade_lines", **given) == []  # the role also works without a plan
