@@ -730,6 +730,8 @@ releases:
         - A drain waits for volumes to detach, and ``kube_drain_timeout`` counts the
           time without progress.
         - A failed module names the host's full file systems.
+        - After Ctrl-C, the timeline callback says how to resume the run.
+        - With warnings but no errors, ``check.yml`` ends with their number.
         - A joined node keeps its name when its host gets another name in the inventory.
           Only ``kube_node_name`` asks for a new one.
         - A new ``kube_api_vip`` is refused if another machine has it, or if it is
@@ -812,7 +814,8 @@ releases:
         - The paths of kubeconfigs and fetched backups are checked before the run
           (E0917, W0918), and missing directories are created.
         - The plans of upgrades, patches, maintenance and removals name the workloads
-          that will have downtime, and warn about kured.
+          that will have downtime and the Jobs that are interrupted, and warn about
+          kured.
         - The playbook ``reset.yml`` names the nodes and etcd members that the inventory
           lacks (W1027).
         - The preflight checks report missing cgroup controllers (E0862), sysctl files

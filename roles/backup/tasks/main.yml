@@ -1,10 +1,13 @@
 ---
 - name: Check the passphrase before anything is installed
   ansible.builtin.assert:
-    that: backup_passphrase | string is match('.{12,}\Z')
+    that:
+      - backup_passphrase | string | length >= 12
+      - (backup_passphrase | string).split('\n') | length == 1
     fail_msg: >-
-      E2350 the backup passphrase {{ 'must be one line of at least 12 characters' if backup_passphrase else 'is not set' }}.
-      Fix: set kube_backup_passphrase with ansible-vault, or KUBE_BACKUP_PASSPHRASE in the environment
+      E2350 kube_backup_passphrase, or KUBE_BACKUP_PASSPHRASE in the environment,
+      {{ 'is too short or has a line break' if backup_passphrase else 'is not set' }}.
+      Fix: set one of them to a line of at least 12 characters. In the inventory, encrypt it with ansible-vault
     quiet: true
 
 - name: Check the version of kubespray's etcdutl

@@ -46,8 +46,8 @@ def test_without_the_key_of_the_ca_nothing_is_backed_up(etcd1: list[str], etcd2:
     ("passphrase", "problem"),
     [
         ("", "is not set"),
-        ("x" * (MINIMUM_LENGTH - 1), "must be one line"),
-        ("x" * MINIMUM_LENGTH + "\n", "must be one line"),
+        ("x" * (MINIMUM_LENGTH - 1), "is too short"),
+        ("x" * MINIMUM_LENGTH + "\n", "is too short or has a line break"),
         ("x" * MINIMUM_LENGTH, ""),
         (10**MINIMUM_LENGTH, ""),
     ],
@@ -59,7 +59,7 @@ def test_an_unusable_passphrase_stops_the_backup_before_its_first_change(tmp_pat
     plugins = {"ANSIBLE_CONNECTION_PLUGINS": str(ROOT / "tests/unit/fakes/connection")}
     done = run_plays([play], {"all": {"hosts": {"cp1": variables}}}, tmp_path, "-v", **plugins)
     output = done.stdout + done.stderr
-    assert (f"E2350 the backup passphrase {problem}" in output) == bool(problem), output
+    assert (f"in the environment, {problem}" in output) == bool(problem), output
     assert tmp_path.joinpath("a-connection-was-tried").exists() != bool(problem), output
     assert "xxxx" not in output
 
