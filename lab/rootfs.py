@@ -36,6 +36,13 @@ _NGINX_HOOKS = (
     'mkdir -p "$1"/run "$1"/var/lib/nginx "$1"/var/log/nginx',
     'echo nobody:x:65534:65534::/:/bin/false >"$1"/etc/passwd && echo nogroup:x:65534: >"$1"/etc/group',
 )
+_POSTGRESQL_HOOKS = (
+    'mkdir "$1"/keep && mv "$1"/usr/share/postgresql "$1"/usr/share/zoneinfo "$1"/keep',
+    *_SHELL_HOOKS,
+    'mv "$1"/keep "$1"/usr/share',
+    'cd "$1"/usr/lib && rm -rf */libLLVM* */libz3* */libperl* */perl* postgresql/*/lib/bitcode postgresql/*/lib/llvm*',
+    'echo postgres:x:26:26::/var/lib/postgresql:/bin/sh >"$1"/etc/passwd && echo postgres:x:26: >"$1"/etc/group',
+)
 _E2E_HOOKS = (
     'rm -rf "$1"/usr/share "$1"/usr/lib/*/gconv',
     'chroot "$1" /usr/bin/busybox --install -s /usr/bin',
@@ -70,6 +77,11 @@ def compiler_base() -> Path:
 def nginx_base() -> Path:
     """Return a tar archive with nginx and its stream module."""
     return _base("nginx", ["busybox-static", "nginx", "libnginx-mod-stream"], _NGINX_HOOKS)
+
+
+def postgresql_base() -> Path:
+    """Return a tar archive with PostgreSQL 15, without its JIT compiler."""
+    return _base("postgresql", ["busybox-static", "libc-bin", "postgresql-15"], _POSTGRESQL_HOOKS)
 
 
 def e2e_busybox_base() -> Path:

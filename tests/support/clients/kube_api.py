@@ -152,7 +152,7 @@ class KubeApi:
             connection.close()
         if response.status >= http.client.BAD_REQUEST:
             raise ApiError(response.status, f"{method} {path}: {response.status}: {text[:300]}")
-        return json.loads(text) if text.startswith(("{", "[")) else text
+        return json.loads(text) if text.startswith(("{", "[")) and "/log?" not in path else text
 
 
 def node_ready(node: dict[str, Any]) -> bool:
