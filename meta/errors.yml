@@ -2001,9 +2001,10 @@ Drains and maintenance:
       Evicting them would lose data or pods that no controller recreates. Move or delete them, or set the variable that the
       message names.
   E2502:
-    title: The drain timed out
+    title: The drain timed out, or cannot finish
     explanation: >-
-      A PodDisruptionBudget usually blocks the eviction. Add replicas, lower `minAvailable`, or raise `kube_drain_timeout`.
+      A PodDisruptionBudget usually blocks the eviction. If it requires all replicas, add one, or
+      [accept the downtime](databases.md#a-single-instance). Otherwise repair the application, or raise `kube_drain_timeout`.
       If evicted pods are not replaced, run `check.yml`: the controller manager or the scheduler may be down.
   E2503:
     title: The node to drain does not exist
@@ -2023,15 +2024,16 @@ Drains and maintenance:
       seconds, as in a crash loop. Without a leader, evicted pods stay in their Services' endpoints and are not replaced.
       `check.yml` shows the cause. If you have disabled leader election, delete that Lease.
   E2507:
-    title: Replacement pods would be rejected
+    title: Replacement pods would be rejected, or would not start
     explanation: >-
-      A server-side dry run showed that a webhook, policy or quota would reject the pod that replaces a running one, so that
-      pod was not removed. Resolve the rejection, or set `kube_allow_workload_downtime`.
+      A webhook, policy or quota would reject the pod that replaces a running one, or a ConfigMap, Secret or claim that it
+      requires was deleted. So the pod was not removed. Resolve the cause, or set `kube_allow_workload_downtime`.
   E2508:
-    title: Workloads did not recover from a drain
+    title: A node does not provide what it did before
     explanation: >-
-      They have fewer ready pods than before. No other node is drained, even by a later run, until they recover, are scaled
-      down or are deleted. Raise `kube_drain_timeout` if they start slowly, or set `kube_allow_workload_downtime`.
+      A workload, DaemonSet, driver, budget or replicated volume [has not recovered](databases.md#what-a-run-waits-for), or waits
+      for a node in maintenance. No other node is disturbed, even by a later run, until it recovers, is scaled down or is
+      deleted. `kube_allow_workload_downtime` overrides this.
   W2509:
     title: The run continues although a workload loses pods
     explanation: >-
@@ -2060,6 +2062,11 @@ Removing nodes:
   E2521:
     title: No hosts were given for removal
     explanation: Name them with `-e kube_remove_hosts=HOST`.
+  E2522:
+    title: A removal would strand the last copy of a workload's data
+    explanation: >-
+      The node has a bound local volume, and no ready pod of that application has a volume on another node. Nothing was changed.
+      [Move the data](databases.md#remove-a-node-with-local-volumes), or pass `-e kube_confirm_stranded_data=HOST`.
 
 haproxy:
   E2530:

@@ -61,6 +61,11 @@
         name: quorum.kubernetes.adopt
         tasks_from: prepare
 
+- name: Plan the batches of kubelet restarts
+  ansible.builtin.import_playbook: steps/restart_batches.yml
+  vars:
+    __restarting: "{{ groups['quorum_adopt_in_batches'] | default([]) }}"
+
 # One worker goes first, then each control plane, then the other workers in batches. A node that fails is rolled back.
 - name: Switch the nodes to packages
   hosts: "{{ __batches | flatten }}"
@@ -72,12 +77,26 @@
     __one_by_one: "{{ groups['quorum_adopt_one_by_one'] | default([]) }}"
     __plan: &plan "{{ hostvars[(groups['quorum_planned'] | default(['localhost']))[0]].quorum_plan | default({}) }}"
     __hosts: "{{ __one_by_one + groups['quorum_adopt_in_batches'] | default([]) }}"
-    __batches: "{{ __hosts | quorum.kubernetes.worker_batches(__plan, __one_by_one | length) }}"
+    __apart: "{{ hostvars[(groups['quorum_first'] | default(['localhost']))[0]].__maintenance_apart | default([]) }}"
+    __batches: "{{ __hosts | quorum.kubernetes.worker_batches(__plan, __one_by_one | length, apart=__apart) }}"
+    __maintenance_restarted: "{{ ansible_play_batch | select('in', groups['quorum_restart_disturbs_pods'] | default([])) }}"
   tasks:
+    - name: Record what the nodes provide
+      ansible.builtin.include_role:
+        name: quorum.kubernetes.maintenance
+        tasks_from: before_restart
+      when: __maintenance_restarted | length > 0 and not ansible_check_mode
+
     - name: Switch the node
       ansible.builtin.import_role:
         name: quorum.kubernetes.adopt
         tasks_from: node
+
+    - name: Wait for their workloads
+      ansible.builtin.include_role:
+        name: quorum.kubernetes.maintenance
+        tasks_from: after_restart
+      when: __maintenance_restarted | length > 0 and not ansible_check_mode
 
 - name: Prepare external etcd
   hosts: "{{ groups['etcd'] + groups['kube_control_plane'] if 'quorum_adopt_etcd' in groups and groups['etcd'] | default([]) else [] }}"

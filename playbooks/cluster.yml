@@ -61,6 +61,21 @@
 - name: Schedule the hooks of new nodes
   ansible.builtin.import_playbook: steps/before_join.yml
 
+# A repair waits for no other node. Its own workloads are awaited when the cluster is complete.
+- name: Record what the rejoining nodes provide
+  hosts: &rejoining "{{ groups['quorum_rejoin_disturbs_pods'] | default([]) if not ansible_check_mode else [] }}"
+  gather_facts: false
+  become: true
+  any_errors_fatal: true
+  vars: &repair
+    __maintenance_restarted: "{{ ansible_play_batch }}"
+    __maintenance_is_repair: true
+  tasks:
+    - name: Record what the nodes provide
+      ansible.builtin.include_role:
+        name: quorum.kubernetes.maintenance
+        tasks_from: before_restart
+
 - name: Initialize the first control plane
   hosts: "{{ groups['quorum_init'] | default([]) }}"
   gather_facts: false
@@ -157,6 +172,18 @@
 
 - name: Run the hooks of new nodes
   ansible.builtin.import_playbook: steps/after_join.yml
+
+- name: Wait for the workloads of the rejoined nodes
+  hosts: *rejoining
+  gather_facts: false
+  become: true
+  any_errors_fatal: true
+  vars: *repair
+  tasks:
+    - name: Wait for their workloads
+      ansible.builtin.include_role:
+        name: quorum.kubernetes.maintenance
+        tasks_from: after_restart
 
 - name: Release the cluster lock
   ansible.builtin.import_playbook: steps/unlock.yml

@@ -47,7 +47,8 @@
   serial: "{{ __batches | map('length') }}"
   vars:
     __plan: "{{ hostvars[(groups['quorum_planned'] | default(['localhost']))[0]].quorum_plan | default({}) }}"
-    __batches: "{{ groups['quorum_patch_in_batches'] | default([]) | quorum.kubernetes.worker_batches(__plan) }}"
+    __apart: "{{ hostvars[(groups['quorum_planned'] | default(['localhost']))[0]].__patch_plan.apart | default([]) }}"
+    __batches: "{{ groups['quorum_patch_in_batches'] | default([]) | quorum.kubernetes.worker_batches(__plan, apart=__apart) }}"
   roles:
     - role: quorum.kubernetes.patch
 

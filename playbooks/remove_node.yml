@@ -7,6 +7,7 @@
   ansible.builtin.import_playbook: steps/inventory.yml
   vars:
     __operation: remove_node
+    __confirmations: [kube_confirm_stranded_data]
 
 - name: Validate the host names
   hosts: all

@@ -33,6 +33,11 @@
 - name: Re-enable API servers that an interrupted run disabled in the load balancers
   ansible.builtin.import_playbook: steps/enable_api_servers.yml
 
+- name: Plan the batches of kubelet restarts
+  ansible.builtin.import_playbook: steps/restart_batches.yml
+  vars:
+    __restarting: "{{ groups['quorum_planned'] | default([]) }}"
+
 - name: Turn back, if the rotation is abandoned
   ansible.builtin.import_playbook: steps/rotation_stage.yml
   vars:

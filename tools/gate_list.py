@@ -68,6 +68,7 @@ LONG = {
         "one control plane becomes three behind load balancers, and the virtual IP changes, under load",
         40,
     ),
+    "database": ("PostgreSQL on local volumes loses no insert in an upgrade, reboots, a rotation and repairs", 90),
     "defrag": ("a full etcd accepts writes again after defrag.yml, and Prometheus scrapes all components", 30),
     "defrag_external": ("a full external etcd is recovered, and Prometheus scrapes it", 30),
     "patch": ("all hosts are patched and rebooted under load, and every playbook runs the user's hooks", 50),

@@ -38,6 +38,11 @@
         tasks_from: group
         rolespec_validate: false
 
+- name: Plan the batches of kubelet restarts
+  ansible.builtin.import_playbook: restart_batches.yml
+  vars:
+    __restarting: "{{ groups['quorum_rollout_kubelet'] | default([]) }}"
+
 # Changes are applied to one host at a time in this order: unhealthy hosts, a canary worker, then load balancers and control
 # planes. The other workers follow in batches. If a host fails, its change is rolled back and the run stops.
 - name: Roll out changed host settings
@@ -52,14 +57,30 @@
     __one_by_one: >-
       {{ groups['quorum_rollout_broken'] | default([]) + __workers[:1] + groups['quorum_rollout_server'] | default([]) }}
     __plan: "{{ hostvars[(groups['quorum_planned'] | default(['localhost']))[0]].quorum_plan | default({}) }}"
-    __batches: "{{ (__one_by_one + __workers[1:]) | quorum.kubernetes.worker_batches(__plan, __one_by_one | length) }}"
+    __apart: "{{ hostvars[(groups['quorum_first'] | default(['localhost']))[0]].__maintenance_apart | default([]) }}"
+    __batches: "{{ (__one_by_one + __workers[1:]) | quorum.kubernetes.worker_batches(__plan, __one_by_one | length, apart=__apart) }}"
+    __maintenance_restarted: >-
+      {{ ansible_play_batch | select('in', groups['quorum_rollout_kubelet'] | default([]))
+         | select('in', groups['quorum_restart_disturbs_pods'] | default([])) }}
   tasks:
+    - name: Record what the nodes provide
+      ansible.builtin.include_role:
+        name: quorum.kubernetes.maintenance
+        tasks_from: before_restart
+      when: __maintenance_restarted | length > 0 and not ansible_check_mode
+
     - name: Apply the settings and verify the host
       ansible.builtin.include_role:
         name: quorum.kubernetes.host
         rolespec_validate: false
       vars:
         host_rollout: apply
+
+    - name: Wait for their workloads
+      ansible.builtin.include_role:
+        name: quorum.kubernetes.maintenance
+        tasks_from: after_restart
+      when: __maintenance_restarted | length > 0 and not ansible_check_mode
 
 # keepalived starts only after all other hosts are configured, because peers with different settings could both claim the virtual IP.
 - name: Start keepalived

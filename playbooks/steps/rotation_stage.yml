@@ -13,7 +13,8 @@
     __rollout_stages: [trust, switch, serve, distrust]
     __plan: "{{ hostvars[(groups['quorum_planned'] | default(['localhost']))[0]].quorum_plan | default({}) }}"
     __is_rollout: "{{ __is_due and __stage in __rollout_stages }}"
-    __batches: "{{ __next.hosts | quorum.kubernetes.worker_batches(__plan, __next.one_by_one) }}"
+    __apart: "{{ hostvars[(groups['quorum_first'] | default(['localhost']))[0]].__maintenance_apart | default([]) }}"
+    __batches: "{{ __next.hosts | quorum.kubernetes.worker_batches(__plan, __next.one_by_one, apart=__apart) }}"
   tasks:
     - name: Update the cluster's objects and pods
       ansible.builtin.include_role:
@@ -27,12 +28,28 @@
   become: true
   any_errors_fatal: true
   serial: "{{ __batches | map('length') if __is_rollout else '100%' }}"
-  vars: *next
+  vars:
+    <<: *next
+    __maintenance_restarted: >-
+      {{ ansible_play_batch | select('in', groups['quorum_restart_disturbs_pods'] | default([]))
+         if __is_rollout and 'kubelet' in __next.restarts[inventory_hostname] else [] }}
   tasks:
+    - name: Record what the nodes provide
+      ansible.builtin.include_role:
+        name: quorum.kubernetes.maintenance
+        tasks_from: before_restart
+      when: __maintenance_restarted | length > 0 and not ansible_check_mode
+
     - name: Perform the stage on this host
       ansible.builtin.include_role:
         name: quorum.kubernetes.rotate
         rolespec_validate: false
+
+    - name: Wait for their workloads
+      ansible.builtin.include_role:
+        name: quorum.kubernetes.maintenance
+        tasks_from: after_restart
+      when: __maintenance_restarted | length > 0 and not ansible_check_mode
 
 - name: Check that all hosts have finished the stage {{ __stage | default('') }}
   hosts: >-

@@ -69,7 +69,9 @@
   vars:
     <<: *pending
     __resumed: "{{ __workers | select('in', groups['quorum_upgrade_resumed'] | default([])) }}"
+    __apart: "{{ hostvars[__plan.first_control_plane].__upgrade_plan.apart | default([]) if __workers else [] }}"
     __batches: >-
-      {{ (__resumed + __workers) | unique(case_sensitive=true) | quorum.kubernetes.worker_batches(__plan, __resumed | length) }}
+      {{ (__resumed + __workers) | unique(case_sensitive=true)
+         | quorum.kubernetes.worker_batches(__plan, __resumed | length, apart=__apart) }}
   roles:
     - role: quorum.kubernetes.upgrade

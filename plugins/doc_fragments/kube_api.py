@@ -31,6 +31,18 @@ options:
     version_added: 1.1.0
 """
 
+    BUDGETS = r"""
+options:
+  ignore_budgets:
+    description:
+      - PodDisruptionBudgets, as C(NAMESPACE/NAME), whose pods may have downtime.
+      - If their eviction is refused, they are deleted with their grace period, after the node's other pods have left.
+    type: list
+    elements: str
+    default: []
+    version_added: 1.2.0
+"""
+
     ROLLOUT = r"""
 options:
   timeout:

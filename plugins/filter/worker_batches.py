@@ -26,6 +26,12 @@ options:
     description: How many of the first hosts go alone.
     type: int
     default: 0
+  apart:
+    description: Groups of hosts of which no two may be in one batch.
+    type: list
+    elements: list
+    default: []
+    version_added: 1.2.0
 """
 
 EXAMPLES = r"""
@@ -47,10 +53,12 @@ from ..module_utils._core.module import Json
 from ..module_utils._drain import batches
 
 
-def worker_batches(hosts: Sequence[str], plan: Json, one_by_one: int = 0) -> list[list[str]]:
+def worker_batches(
+    hosts: Sequence[str], plan: Json, one_by_one: int = 0, apart: Sequence[Sequence[str]] = ()
+) -> list[list[str]]:
     if not hosts:  # an invalid size must not stop a playbook that has no use for it
         return []
-    return batches.split(list(hosts), plan.get("zones", {}), str(plan.get("upgrade_batch") or 1), one_by_one)
+    return batches.split(list(hosts), plan.get("zones", {}), str(plan.get("upgrade_batch") or 1), one_by_one, apart)
 
 
 class FilterModule:

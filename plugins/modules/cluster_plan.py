@@ -309,6 +309,7 @@ plan:
         unmanaged_runtime: {type: bool, description: "Whether the package and configuration of the container runtime are
           left as they are."}
         adopts_runtime: {type: bool, description: "Whether that runtime is replaced when the node is drained."}
+        keeps_node: {type: bool, description: "Whether only the node's etcd member has to be replaced."}
         containerd_snapshotter: {type: str, description: "containerd's current snapshotter, unless it is the default or
           in the inventory."}
         containerd_directories: {type: dict, description: "containerd's current C(root) and C(state), unless they are

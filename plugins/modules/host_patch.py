@@ -22,10 +22,12 @@ options:
       - V(plan) refreshes the package indexes, downloads the updates and returns RV(pending).
       - V(update) records which probes pass, hands the virtual IP over, installs the updates and returns RV(reboot).
         A containerd that fails the probes is rolled back. Before a reboot, the API server closes its connections.
+      - V(stop) stops the kubelet and, with their hooks and grace periods, the applications of a node that reboots
+        without a drain. Added in version 1.2.0.
       - V(verify) waits until the probes pass again, and until the Node object has the host's current boot ID.
       - V(complete) records that the host is back in service, and V(end) that all hosts are.
     type: str
-    choices: [plan, update, verify, complete, end]
+    choices: [plan, update, stop, verify, complete, end]
     required: true
   containerd_version:
     description: Version pattern of containerd, whose newest match is installed. Empty on a host that is not a node.
@@ -125,6 +127,9 @@ from ..module_utils._host_setup.rollout import Rollout
 from ..module_utils._host_setup.setup import Setup
 from ..module_utils._kubeadm import disk_facts, node_name
 from ..module_utils._network import failover
+from ..module_utils._runtime.pod_shutdown import PodShutdown
+
+REBOOT_SECONDS = 60
 
 
 class Params(TypedDict):
@@ -199,6 +204,17 @@ def update(params: Params, patch: Patch, runner: Runner) -> Result:
     return {**changed(changes), "reboot": reboot}
 
 
+def stop(runner: Runner, disk: Disk) -> Result:
+    """A transient timer starts the kubelet again if the reboot does not happen."""
+    runner.run(["systemctl", "stop", "kubelet.service"], timeout=60)
+    try:
+        PodShutdown(runner, disk, disk_facts.runtime(disk).crictl).stop_applications()
+    finally:
+        start = ["systemctl", "start", "kubelet.service"]
+        runner.run(["systemd-run", "--collect", f"--on-active={REBOOT_SECONDS}", *start], timeout=30)
+    return changed(["stop the kubelet and the applications"])
+
+
 def verify(params: Params, patch: Patch, runner: Runner) -> Result:
     patch.verify(rollout_of(params, runner, patch.disk))
     reason = patch.manager.reboot_reason(patch.disk)
@@ -222,6 +238,8 @@ def run(params: Params, patch: Patch, runner: Runner, check_mode: bool) -> Resul
             return plan(params, patch)
         if step == "update":
             return update(params, patch, runner)
+        if step == "stop":
+            return stop(runner, patch.disk)
         if step == "verify":
             return verify(params, patch, runner)
         if step == "complete":
@@ -234,7 +252,11 @@ def run(params: Params, patch: Patch, runner: Runner, check_mode: bool) -> Resul
 def main() -> None:
     module = AnsibleModule(
         argument_spec={
-            "step": {"type": "str", "choices": ["plan", "update", "verify", "complete", "end"], "required": True},
+            "step": {
+                "type": "str",
+                "choices": ["plan", "update", "stop", "verify", "complete", "end"],
+                "required": True,
+            },
             "containerd_version": {"type": "str", "default": ""},
             "keep_runtime": {"type": "bool", "default": False},
             "pins": {"type": "dict", "default": {}},

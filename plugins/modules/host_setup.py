@@ -145,6 +145,12 @@ rollout:
   returned: success
   type: str
   sample: healthy
+restarts:
+  description: The services that V(apply) will restart, if the step V(stage) found that it is needed.
+  returned: success
+  type: list
+  elements: str
+  version_added: 1.2.0
 """
 
 import contextlib
@@ -174,13 +180,14 @@ def set_up(params: Json, check_mode: bool, runner: Runner, kernel: KernelView, c
     proxy = params["proxy"] if any(params["proxy"].values()) else {}
     registries = [Access(**entry) for entry in params.get("registries", ())]
     setup = Setup(runner, kernel, steps, proxy, check_mode, registries)
-    result: Result = {"rollout": ""}
+    result: Result = {"rollout": "", "restarts": []}
     # A module keeps running if ansible-playbook is killed. The lock makes the next run wait until this one is done.
     needs_lock = step == "apply" or (steps["images"]["images"] and not check_mode)
     try:
         with command.sequence(PREVIOUS_RUN_TIMEOUT) if needs_lock else contextlib.nullcontext():
             if step == "stage":
                 result["rollout"] = setup.stage()
+                result["restarts"] = setup.restarts
             elif step == "apply":
                 setup.apply()
             else:

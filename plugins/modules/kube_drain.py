@@ -12,16 +12,19 @@ author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Runs on a control plane. Pods are evicted through the Eviction API, which respects PodDisruptionBudgets. A refused
     eviction is retried until O(timeout). The error then names the pods, the budget and its allowed disruptions.
-  - DaemonSet pods and static pods are not evicted. The drain succeeds when all other pods have terminated.
+  - DaemonSet pods and static pods are not evicted. The drain succeeds when all other pods that the node had at the
+    cordon have terminated. Each gets its whole grace period.
   - Before the first eviction, a drain waits up to 60 s for an active controller manager, and warns if there is none.
-  - A drain fails if admission would reject the replacement of a ready pod, or if the workloads of an earlier drain have
-    not recovered. After the evictions, it waits for volumes to detach. None of this applies to a NotReady node.
+  - A drain fails before its first eviction if a budget cannot open, if the replacement of a ready pod would be rejected
+    or not start, or if the workloads of an earlier drain have not recovered. After the evictions, it waits for volumes
+    to detach. None of this applies to a NotReady node.
   - If a drain fails, the node is uncordoned, unless it was cordoned for another purpose.
   - The annotation C(quorum.kubernetes/cordoned) lets later runs distinguish this module's cordon from a manual one.
     A drain is aborted if another drain takes over or the node is uncordoned.
 extends_documentation_fragment:
   - quorum.kubernetes.kube_api
   - quorum.kubernetes.kube_api.eviction
+  - quorum.kubernetes.kube_api.budgets
 options:
   node:
     description: Name of the node.
@@ -32,12 +35,20 @@ options:
       - V(cordoned) marks the node as unschedulable.
       - V(drained) cordons it and evicts its pods.
       - V(schedulable) uncordons it.
-      - V(recovered) waits until the workloads of this node, and of all others that were drained and uncordoned, have as
-        many ready pods as before. Added in version 1.1.0.
+      - V(recovered) waits until this node, and all others that are back in service, provide what they did before, such
+        as ready pods, DaemonSets and budgets that allow a disruption. Added in version 1.1.0.
+      - V(admitted) and V(recorded) are internal. They precede a step that disturbs the node, and the latter replaces
+        the drain of a node that keeps its pods.
       - V(absent) deletes its Node object. The control plane then deletes the node's pods.
     type: str
-    choices: [cordoned, drained, schedulable, recovered, absent]
+    choices: [cordoned, drained, schedulable, recovered, admitted, recorded, absent]
     required: true
+  batch:
+    description: Internal. Other nodes that the same step disturbs.
+    type: list
+    elements: str
+    default: []
+    version_added: 1.2.0
   purpose:
     description:
       - Why the node is cordoned.
@@ -57,9 +68,16 @@ options:
     default: false
     version_added: 1.1.0
   timeout:
-    description: Seconds without progress after which the drain fails. Workloads get at least 120 to recover.
+    description: Seconds without progress after which the drain fails. Workloads get at least 120 to move.
     type: int
     default: 300
+  recovery_timeout:
+    description:
+      - Seconds without progress after which O(state=recovered) fails, unless O(timeout) is longer.
+      - With O(allow_downtime=true), only O(timeout) applies.
+    type: int
+    default: 3600
+    version_added: 1.2.0
 attributes:
   check_mode:
     support: full
@@ -103,24 +121,46 @@ blockers:
   elements: str
 """
 
+import contextlib
+from collections.abc import Sequence
+from dataclasses import replace
+
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils._api.kubectl import Kubectl
+from ..module_utils._api.direct import DirectKubectl
+from ..module_utils._api.kubectl import ADMIN_KUBECONFIG, Kubectl
+from ..module_utils._core.disk import Disk
+from ..module_utils._core.errors import QuorumError
 from ..module_utils._core.module import Result, changed, finish
 from ..module_utils._core.runner import SubprocessRunner
 from ..module_utils._drain.drainer import Drainer
-from ..module_utils._drain.eviction import Policy
+from ..module_utils._drain.eviction import MAINTENANCE, Policy
+from ..module_utils._drain.workload_gate import RECOVERY_SECONDS
+from ..module_utils._kubeadm import cluster_facts
+
+GATE_STATES = ("admitted", "recorded", "recovered")
 
 
-def run(drainer: Drainer, state: str, own_only: bool, wait_for_workloads: bool = False) -> Result:
+def run(
+    drainer: Drainer, state: str, own_only: bool, wait_for_workloads: bool = False, batch: Sequence[str] = ()
+) -> Result:
     pods: list[str] = []
     blockers: list[str] = []
+    batch = list(dict.fromkeys([drainer.node, *batch]))
     if state == "schedulable":
         drainer.uncordon(own_only)
     elif state == "cordoned":
-        drainer.cordon(ahead_of_drain=True)
+        drainer.cordon(ahead_of_drain=True, record=drainer.purpose == MAINTENANCE)
     elif state == "recovered":
-        drainer.wait_for_workloads()
+        drainer.wait_for_workloads(batch)
+    elif state in ("admitted", "recorded"):
+        # A maintenance cordons all its nodes ahead of their drains, and a cordon starts switchovers.
+        for node in batch if drainer.purpose == MAINTENANCE and not drainer.check_mode else ():
+            replace(drainer, node=node).require_budgets_can_open()
+        if state == "admitted" or wait_for_workloads:
+            drainer.gate.admit(batch, wait=not drainer.check_mode)
+        if state == "recorded" and not drainer.check_mode:
+            drainer.gate.record(batch)
     elif state == "absent":
         drainer.delete_node()
     else:
@@ -131,15 +171,26 @@ def run(drainer: Drainer, state: str, own_only: bool, wait_for_workloads: bool =
     return {**changed(drainer.steps), **result}
 
 
+def connect(kubeconfig: str, is_gate: bool) -> Kubectl:
+    """The gate also precedes the kubelet restarts that move a cluster away from a broken endpoint."""
+    kubectl = DirectKubectl(SubprocessRunner(), kubeconfig)
+    if is_gate and kubeconfig == ADMIN_KUBECONFIG and not kubectl.raw("/readyz").ok:
+        with contextlib.suppress(QuorumError):
+            own = cluster_facts.own_api_server(SubprocessRunner(), Disk(), 10)
+            return own if own.raw("/readyz").ok else kubectl
+    return kubectl
+
+
 def main() -> None:
     module = AnsibleModule(
         argument_spec={
             "node": {"type": "str", "required": True},
             "state": {
                 "type": "str",
-                "choices": ["cordoned", "drained", "schedulable", "recovered", "absent"],
+                "choices": ["cordoned", "drained", "schedulable", "recovered", "admitted", "recorded", "absent"],
                 "required": True,
             },
+            "batch": {"type": "list", "elements": "str", "default": []},
             "purpose": {"type": "str", "choices": ["run", "maintenance"], "default": "run"},
             "own_only": {"type": "bool", "default": False, "aliases": ["own_cordon_only"]},
             "empty_dir": {"type": "bool", "default": True},
@@ -147,21 +198,26 @@ def main() -> None:
             "wait_for_workloads": {"type": "bool", "default": False},
             "allow_downtime": {"type": "bool", "default": False},
             "timeout": {"type": "int", "default": 300},
+            "recovery_timeout": {"type": "int", "default": RECOVERY_SECONDS},
+            "ignore_budgets": {"type": "list", "elements": "str", "default": []},
             "kubeconfig": {"type": "path", "default": "/etc/kubernetes/admin.conf"},
         },
         supports_check_mode=True,
     )
     params = module.params
+    is_gate = params["state"] in GATE_STATES
     drainer = Drainer(
-        kubectl=Kubectl(SubprocessRunner(), params["kubeconfig"]),
+        kubectl=connect(params["kubeconfig"], is_gate),
         node=params["node"],
-        policy=Policy(params["empty_dir"], params["unmanaged"], params["allow_downtime"]),
-        timeout=params["timeout"],
+        policy=Policy(params["empty_dir"], params["unmanaged"], params["allow_downtime"], params["ignore_budgets"]),
+        timeout=max(params["timeout"], params["recovery_timeout"] if is_gate and not params["allow_downtime"] else 0),
         check_mode=module.check_mode,
         purpose=params["purpose"],
         lock_path=params["kubeconfig"],
     )
-    finish(module, lambda: run(drainer, params["state"], params["own_only"], params["wait_for_workloads"]))
+    finish(
+        module, lambda: run(drainer, params["state"], params["own_only"], params["wait_for_workloads"], params["batch"])
+    )
 
 
 if __name__ == "__main__":

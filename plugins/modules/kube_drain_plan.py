@@ -14,12 +14,18 @@ description:
     the evictions that PodDisruptionBudgets currently block.
 extends_documentation_fragment:
   - quorum.kubernetes.kube_api
+  - quorum.kubernetes.kube_api.budgets
 options:
   nodes:
     description: Names of the nodes that will be out of service together.
     type: list
     elements: str
     required: true
+  restart_batch:
+    description: Internal. The size of the batches in which these nodes' kubelets restart. Only RV(apart) is computed.
+    type: str
+    default: ''
+    version_added: 1.2.0
 seealso:
   - module: quorum.kubernetes.kube_drain
 attributes:
@@ -38,6 +44,12 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
+apart:
+  description: Groups of nodes of which no two may be in one batch, because their pods belong together and cannot move.
+  returned: with O(restart_batch)
+  type: list
+  elements: list
+  version_added: 1.2.0
 lines:
   description: The plan as lines of text. Empty if there is nothing to report.
   returned: success
@@ -52,12 +64,23 @@ from ansible.module_utils.basic import AnsibleModule
 from ..module_utils._api.kubectl import Kubectl
 from ..module_utils._core.module import Result, finish
 from ..module_utils._core.runner import SubprocessRunner
+from ..module_utils._drain import separation
 from ..module_utils._drain.drain_preview import preview_drains
 from ..module_utils._drain.eviction import Policy
 
 
-def plan(nodes: Sequence[str], kubectl: Kubectl) -> Result:
-    policy = Policy(unmanaged=True, allow_downtime=True)  # the drain enforces the real one
+def plan(
+    nodes: Sequence[str], kubectl: Kubectl, ignored_budgets: Sequence[str] = (), restart_batch: str = ""
+) -> Result:
+    if restart_batch:
+        return {
+            "changed": False,
+            "lines": [],
+            "apart": separation.groups(kubectl, (), nodes, restart_batch, is_drained=False),
+        }
+    policy = Policy(
+        unmanaged=True, allow_downtime=True, ignored_budgets=ignored_budgets
+    )  # the drain enforces the real one
     preview = preview_drains(kubectl, dict(zip(nodes, nodes)), policy, kubectl.nodes(), [nodes])
     lines = [f"{node}  drain is currently blocked by {one}" for node in nodes for one in preview.blocked[node]]
     return {"changed": False, "lines": lines + preview.lines, "warnings": preview.warnings}
@@ -67,12 +90,15 @@ def main() -> None:
     module = AnsibleModule(
         argument_spec={
             "nodes": {"type": "list", "elements": "str", "required": True},
+            "restart_batch": {"type": "str", "default": ""},
+            "ignore_budgets": {"type": "list", "elements": "str", "default": []},
             "kubeconfig": {"type": "path", "default": "/etc/kubernetes/admin.conf"},
         },
         supports_check_mode=True,
     )
-    kubectl = Kubectl(SubprocessRunner(), module.params["kubeconfig"])
-    finish(module, lambda: plan(module.params["nodes"], kubectl))
+    params = module.params
+    kubectl = Kubectl(SubprocessRunner(), params["kubeconfig"])
+    finish(module, lambda: plan(params["nodes"], kubectl, params["ignore_budgets"], params["restart_batch"]))
 
 
 if __name__ == "__main__":

@@ -17,6 +17,7 @@ description:
 extends_documentation_fragment:
   - quorum.kubernetes.kube_api
   - quorum.kubernetes.kube_api.eviction
+  - quorum.kubernetes.kube_api.budgets
 options:
   hosts:
     description:
@@ -57,6 +58,12 @@ steps:
   returned: success
   type: list
   elements: dict
+apart:
+  description: Groups of hosts of which no two may be in one batch, because their pods belong together and cannot move.
+  returned: success
+  type: list
+  elements: list
+  version_added: 1.2.0
 lines:
   description: The plan as lines of text.
   returned: success
@@ -72,7 +79,7 @@ from ..module_utils._api.direct import DirectKubectl
 from ..module_utils._api.kubectl import Kubectl
 from ..module_utils._core.module import Result, finish
 from ..module_utils._core.runner import SubprocessRunner
-from ..module_utils._drain import batches
+from ..module_utils._drain import batches, separation
 from ..module_utils._drain.drain_preview import preview_drains
 from ..module_utils._drain.eviction import Policy
 from ..module_utils._lifecycle import patch_plan
@@ -83,12 +90,17 @@ def plan(hosts: Sequence[patch_plan.Host], policy: Policy, kubectl: Kubectl, bat
     steps = patch_plan.steps(hosts, nodes)
     stopping = [step for step in steps if step.drain or (step.host.node and step.host.reboots)]
     together = [[step.host.node] for step in stopping if not step.in_batch]
-    together += batches.split([step.host.node for step in stopping if step.in_batch], batches.zones_of(nodes), batch)
+    workers = {step.host.node: step.host.name for step in stopping if step.in_batch}
+    apart = separation.groups(kubectl, nodes, workers, batch)
+    together += batches.split(list(workers), batches.zones_of(nodes), batch, apart=apart)
     drained = {step.host.name: step.host.node for step in steps if step.drain}
-    preview = preview_drains(kubectl, drained, policy, nodes, together)
+    preview = preview_drains(
+        kubectl, drained, policy, nodes, together, {step.host.node for step in steps if step.host.reboots}
+    )
     return {
         "changed": False,
         "steps": [{**step._asdict(), "host": step.host.name, "in_batch": step.in_batch} for step in steps],
+        "apart": [[workers[node] for node in group] for group in apart],
         "lines": [*patch_plan.lines(hosts, steps, preview.blocked), *preview.lines],
         "warnings": preview.warnings,
     }
@@ -102,6 +114,7 @@ def main() -> None:
             "empty_dir": {"type": "bool", "default": True},
             "unmanaged": {"type": "bool", "default": False},
             "allow_downtime": {"type": "bool", "default": False},
+            "ignore_budgets": {"type": "list", "elements": "str", "default": []},
             "kubeconfig": {"type": "path", "default": "/etc/kubernetes/admin.conf"},
         },
         supports_check_mode=True,
@@ -109,7 +122,7 @@ def main() -> None:
     params = module.params
     hosts = [patch_plan.Host(**host) for host in params["hosts"]]
     kubectl = DirectKubectl(SubprocessRunner(), params["kubeconfig"])
-    policy = Policy(params["empty_dir"], params["unmanaged"], params["allow_downtime"])
+    policy = Policy(params["empty_dir"], params["unmanaged"], params["allow_downtime"], params["ignore_budgets"])
     finish(module, lambda: plan(hosts, policy, kubectl, params["batch"]))
 
 

@@ -15,6 +15,7 @@ description:
     detect. All other hosts are drained.
   - Fails if no healthy control plane would remain, or if a step would endanger etcd's quorum. When a healthy control
     plane is removed, another one that is in maintenance counts as down.
+  - Fails if a Ready node has a bound local volume that may be the last copy of a workload's data.
 extends_documentation_fragment:
   - quorum.kubernetes.kube_api
 options:
@@ -32,6 +33,12 @@ options:
     description: Whether the cluster uses stacked etcd.
     type: bool
     default: true
+  confirm_stranded_data:
+    description: Inventory names of the hosts that may be removed although they have such a volume.
+    type: list
+    elements: str
+    default: []
+    version_added: 1.2.0
 attributes:
   check_mode:
     support: full
@@ -59,6 +66,12 @@ removals:
   returned: success
   type: dict
   sample: {w3: {host: w3, kind: worker, drain: true, member: false, reset: true, node: true}}
+lines:
+  description: A line for each bound local volume of the nodes that are drained.
+  returned: success
+  type: list
+  elements: str
+  version_added: 1.2.0
 next:
   description: Next steps for the administrator after the removal.
   returned: success
@@ -66,6 +79,7 @@ next:
   elements: str
 """
 
+from collections.abc import Sequence
 from dataclasses import asdict
 from typing import TypedDict
 
@@ -73,11 +87,13 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils._api import heartbeats, nodes
 from ..module_utils._api.kubectl import Kubectl
-from ..module_utils._core import paths
+from ..module_utils._core import paths, progress
+from ..module_utils._core.advice import Route, Run, advise
 from ..module_utils._core.disk import Disk
 from ..module_utils._core.errors import QuorumError
 from ..module_utils._core.module import Result, finish
 from ..module_utils._core.runner import SubprocessRunner
+from ..module_utils._drain import stranded_volumes
 from ..module_utils._drain.eviction import MAINTENANCE, Cordon
 from ..module_utils._etcd import client as etcd_client
 from ..module_utils._etcd.quorum import ControlPlane, MemberView
@@ -145,8 +161,28 @@ def next_steps(removed: list[str], planned: dict[str, PlannedHost]) -> list[str]
     return steps
 
 
+def stranded_data(
+    found: Sequence[stranded_volumes.Stranded], host_of: dict[str, str], removed: list[str], confirmed: Sequence[str]
+) -> list[str]:
+    """The plan's lines. Raises QuorumError if a host that is not `confirmed` has the last copy of a workload's data."""
+    confirmed = [host.strip() for host in confirmed if host.strip() in removed]
+    if last := [one for one in found if one.is_last_copy and host_of[one.node] not in confirmed]:
+        listed = "; ".join(progress.summarize(list(map(str, last)), "stranded-volumes"))
+        hosts = ",".join(sorted({*confirmed, *(host_of[one.node] for one in last)}))
+        run = Run("remove_node", {"kube_remove_hosts": ",".join(removed), "kube_confirm_stranded_data": hosts})
+        fix = f"move the data and delete these claims; or {advise(Route(run, when='to leave it on the disk'))}"
+        raise QuorumError("E2522", f"no other node has a copy of the data in these local volumes: {listed}", fix)
+    lines = [f"stranded: {one}{', the last copy' * one.is_last_copy}" for one in found]
+    return progress.summarize(lines, "stranded-volumes", 20)
+
+
 def plan(
-    removed: list[str], planned: dict[str, PlannedHost], kubectl: Kubectl, etcd: list[MemberView], port: str
+    removed: list[str],
+    planned: dict[str, PlannedHost],
+    kubectl: Kubectl,
+    etcd: list[MemberView],
+    port: str,
+    confirmed: Sequence[str] = (),
 ) -> Result:
     """Plan the removal of all hosts. `port` is the API servers' port."""
     objects = kubectl.nodes()
@@ -175,7 +211,10 @@ def plan(
         }
         for removal in removal_plan.plan(list(hosts.values()), summaries, etcd, control_planes, in_maintenance, names)
     }
-    return {"changed": False, "removals": removals, "next": next_steps(removed, planned)}
+    live = {hosts[host].name for host, removal in removals.items() if removal["drain"]}
+    found = stranded_volumes.find(kubectl, objects, {host.name for host in hosts.values()}) if live else []
+    lines = stranded_data([one for one in found if one.node in live], names, removed, confirmed)
+    return {"changed": False, "removals": removals, "lines": lines, "next": next_steps(removed, planned)}
 
 
 def main() -> None:
@@ -184,6 +223,7 @@ def main() -> None:
             "hosts": {"type": "list", "elements": "str", "required": True},
             "found": {"type": "dict", "required": True, "aliases": ["host_plans"]},
             "local_etcd": {"type": "bool", "default": True},
+            "confirm_stranded_data": {"type": "list", "elements": "str", "default": []},
             "kubeconfig": {"type": "path", "default": "/etc/kubernetes/admin.conf"},
         },
         supports_check_mode=True,
@@ -195,7 +235,8 @@ def main() -> None:
         if on_disk.api is None:
             raise QuorumError("E2520", "this host has no API server", "run this task on a control plane")
         members = etcd_members(Disk()) if module.params["local_etcd"] else []
-        return plan(module.params["hosts"], module.params["found"], kubectl, members, on_disk.api[1])
+        confirmed = module.params["confirm_stranded_data"]
+        return plan(module.params["hosts"], module.params["found"], kubectl, members, on_disk.api[1], confirmed)
 
     finish(module, plan_removal)
 

@@ -19,6 +19,7 @@ description:
 extends_documentation_fragment:
   - quorum.kubernetes.kube_api
   - quorum.kubernetes.kube_api.eviction
+  - quorum.kubernetes.kube_api.budgets
 options:
   version:
     description: The Kubernetes version to upgrade to.
@@ -101,6 +102,12 @@ disabled_addons:
   type: list
   elements: str
   version_added: 1.1.0
+apart:
+  description: Groups of hosts of which no two may be in one batch, because their pods belong together and cannot move.
+  returned: unless O(trial=true)
+  type: list
+  elements: list
+  version_added: 1.2.0
 lines:
   description: The plan as lines of text.
   returned: success
@@ -123,7 +130,7 @@ from ..module_utils._core.disk import Disk
 from ..module_utils._core.errors import QuorumError
 from ..module_utils._core.module import Result, finish
 from ..module_utils._core.runner import SubprocessRunner
-from ..module_utils._drain import batches
+from ..module_utils._drain import batches, separation
 from ..module_utils._drain.drain_preview import preview_drains
 from ..module_utils._drain.eviction import Policy
 from ..module_utils._kubeadm import cluster_facts
@@ -154,6 +161,7 @@ class Params(TypedDict):
     empty_dir: bool
     unmanaged: bool
     allow_downtime: bool
+    ignore_budgets: list[str]
 
 
 def configured_version(kubectl: Kubectl) -> str:
@@ -183,11 +191,15 @@ def plan(params: Params, kubectl: Kubectl, disk: Disk, more_lines: Sequence[str]
             upgrade_plan.keep_kubelet(one, one.host in route["unfinished"]) if one.host in kept else one
             for one in planned
         ]
-    policy = Policy(params["empty_dir"], params["unmanaged"], params["allow_downtime"])
+    policy = Policy(
+        params["empty_dir"], params["unmanaged"], params["allow_downtime"], params.get("ignore_budgets", ())
+    )
     drained = {step.host: step.node for step in overall if step.drain}
     workers = [step.node for step in overall if step.drain and step.kind == WORKER and not step.resumed]
     together = [[node] for node in drained.values() if node not in workers]
-    together += batches.split(workers, batches.zones_of(nodes), params["batch"])
+    hosts = {step.node: step.host for step in overall if step.kind == WORKER}
+    apart = separation.groups(kubectl, nodes, hosts, params["batch"])
+    together += batches.split(workers, batches.zones_of(nodes), params["batch"], apart=apart)
     preview = preview_drains(kubectl, drained, policy, nodes, together)
     skipped: dict[str, str] = {}
     if any(step.kind == CONTROL_PLANE for step in planned):
@@ -198,7 +210,7 @@ def plan(params: Params, kubectl: Kubectl, disk: Disk, more_lines: Sequence[str]
     workloads = [one for one in workloads if one["metadata"]["name"] not in skipped]
     notes = [f"{name} is not upgraded, because {reason}" for name, reason in skipped.items()]
     if route:
-        lines = [*upgrade_plan.blocker_lines(preview.blocked), *notes]
+        lines = [*upgrade_plan.blocker_lines(preview.blocked), *notes, *upgrade_plan.readiness_downtime(planned, nodes)]
     else:
         notes += [*upgrade_plan.api_downtime(planned, nodes), *upgrade_plan.addon_changes(workloads, target)]
         lines = upgrade_plan.lines(planned, preview.pods, preview.blocked, notes, params["batch"])
@@ -206,6 +218,7 @@ def plan(params: Params, kubectl: Kubectl, disk: Disk, more_lines: Sequence[str]
         "changed": False,
         "hosts": {step.host: {**asdict(step), "changes": list(step.changes)} for step in planned},
         "disabled_addons": disabled,
+        "apart": [[hosts[node] for node in group] for group in apart],
         "lines": [*lines, *preview.lines, *more_lines],
         "warnings": preview.warnings,
     }
@@ -236,6 +249,7 @@ def main() -> None:
             "empty_dir": {"type": "bool", "default": True},
             "unmanaged": {"type": "bool", "default": False},
             "allow_downtime": {"type": "bool", "default": False},
+            "ignore_budgets": {"type": "list", "elements": "str", "default": []},
             "kubeconfig": {"type": "path", "default": "/etc/kubernetes/admin.conf"},
         },
         supports_check_mode=True,

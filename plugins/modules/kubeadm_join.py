@@ -17,7 +17,7 @@ description:
     interrupted join left, with M(quorum.kubernetes.etcd_member). The module fails on a host that is still a voting etcd
     member, and on one that has etcd data but not this cluster's CA.
   - The reset renames etcd's data to C(member.before-TIME) and never deletes it. Files in C(/etc/kubernetes/pki) that
-    kubeadm does not manage are preserved.
+    kubeadm does not manage are preserved. Applications are stopped first, with their hooks and grace periods.
   - If the cluster still has a Ready node with the same name, waits until that node is NotReady.
   - The token and the certificate key are written to a file that only root can read and that is removed when kubeadm
     exits.
@@ -57,6 +57,13 @@ options:
     type: bool
     default: false
     aliases: [removed_from_etcd]
+  keep_node:
+    description:
+      - Whether to replace only the etcd member, with O(clean=true), if the node's files are complete and its kubelet is
+        running. Its other pods keep running.
+    type: bool
+    default: false
+    version_added: 1.2.0
   local_etcd:
     description: Whether the cluster uses stacked etcd.
     type: bool
@@ -139,7 +146,7 @@ from ..module_utils._etcd import data_directory, data_guard
 from ..module_utils._facts import current_state
 from ..module_utils._kubeadm import disk_facts, documents, host_state, trial
 from ..module_utils._kubeadm.command import CommonParams, common_options, ignore_flag, run_module
-from ..module_utils._lifecycle import cleanup, join_order
+from ..module_utils._lifecycle import cleanup, join_order, member_replacement
 from ..module_utils._lifecycle.discovery import with_endpoint_advice
 from ..module_utils._rotation import stages
 
@@ -160,6 +167,7 @@ class Params(CommonParams):
     endpoint: str
     clean: bool
     forgotten: bool
+    keep_node: bool
     local_etcd: bool
     after: list[str]
     trial: Json
@@ -204,6 +212,9 @@ def join(params: Params, check_mode: bool, runner: Runner, disk: Disk, long_comm
 
         refuse_foreign_etcd_data(on_disk, [*params["ca_cert_hashes"], *joining.ca_hashes(disk)], check_mode)
         cleanup.refuse_voting_member(disk)
+        if params.get("keep_node") and runs_etcd and member_replacement.is_sufficient(runner, on_disk):
+            result["diff"] = {"prepared": "+ replace the etcd member\n"}
+            return result if check_mode else {**result, "kept": replace_member(params, runner, disk, long_command)}
         result["removed"] = cleanup.find_for_rejoin(runner, disk).describe()
     result["diff"] = {"before": "", "after": documents.to_text(params["documents"])}
     if not check_mode:
@@ -215,6 +226,27 @@ def join(params: Params, check_mode: bool, runner: Runner, disk: Disk, long_comm
         if "controlPlane" in document:
             first_start.restart_once()
     return result
+
+
+def replace_member(params: Params, runner: Runner, disk: Disk, long_command: LongCommand) -> str:
+    """Return the path of the old member's data."""
+    argv = member_replacement.command(disk, ["kubeadm", "join", f"--config={long_command.config_path}"])
+    text = documents.to_text(data_guard.with_patches(with_discovery(params)))
+    stop_api_server = member_replacement.api_server_stopper(runner, disk)
+    with long_command.sequence(params["timeout"]):
+        kept = member_replacement.retire(runner, disk)
+        data_guard.prepare(disk)
+        outcome = long_command.run(TITLE, argv, params["timeout"], text, stop_api_server)
+    if not outcome.ok:
+        raise with_endpoint_advice(failure(TITLE, outcome, long_command.log_path, "E2111"), outcome.log)
+    member_replacement.restart_api_server(runner, disk, params["timeout"])
+    return kept
+
+
+def with_discovery(params: Params) -> list[documents.Document]:
+    return documents.with_discovery(
+        params["documents"], params["token"], params["ca_cert_hashes"], params["endpoint"], params["certificate_key"]
+    )
 
 
 def refuse_foreign_etcd_data(on_disk: disk_facts.OnDisk, ca_cert_hashes: list[str], check_mode: bool) -> None:
@@ -239,9 +271,7 @@ def run(
     After a host is reset, its old Node stays Ready until the cluster notices the missing heartbeats. Until then kubeadm
     rejects the join without changing the cluster, so the host is reset again and the join retried.
     """
-    config = documents.with_discovery(
-        params["documents"], params["token"], params["ca_cert_hashes"], params["endpoint"], params["certificate_key"]
-    )
+    config = with_discovery(params)
     needs_patches = runs_etcd or params["trial"] or disk.exists(data_guard.PATCHES)
     text = documents.to_text(data_guard.with_patches(config) if needs_patches else config)
     ignore = data_guard.ignored_preflight_checks(
@@ -310,6 +340,7 @@ def main() -> None:
         "endpoint": {"type": "str", "required": True},
         "clean": {"type": "bool", "default": False},
         "forgotten": {"type": "bool", "default": False, "aliases": ["removed_from_etcd"]},
+        "keep_node": {"type": "bool", "default": False},
         "local_etcd": {"type": "bool", "default": True},
         "after": {"type": "list", "elements": "str", "default": []},
         "trial": {"type": "dict", "default": {}},

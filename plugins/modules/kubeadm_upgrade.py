@@ -93,6 +93,7 @@ from ansible.module_utils.basic import AnsibleModule
 from ..module_utils._api import nodes
 from ..module_utils._api.direct import DirectKubectl
 from ..module_utils._api.schema import Node
+from ..module_utils._components import kubelet
 from ..module_utils._components.static_pods import Containers
 from ..module_utils._core import long_command, paths
 from ..module_utils._core.disk import Disk
@@ -247,6 +248,10 @@ def run(
         journal.end(part)  # a later rollback must not restore a file of the old version
     argv = kubeadm_upgrade.command(versions, version, command.config_path, params.get("keeps_kubelet", False))
 
+    # The joint restart restarts the kubelet three times. One that was interrupted has to be finished.
+    spares_kubelet = versions.control_plane and kubelet.restart_disturbs_applications(runner, disk)
+    may_restart_jointly = not spares_kubelet or disk.exists(upgrade_pods.PREVIOUS)
+
     def kubeadm(*phase: str) -> None:
         """Run one phase or all, and retry once after a transient error."""
         config = kubeadm_upgrade.configuration(version, params["ignore_preflight_errors"], params["timeouts"], skipped)
@@ -254,7 +259,7 @@ def run(
         for attempt in range(1, ATTEMPTS + 1):
             remove_copies(disk, connect)
             with writeback.batched_sync(runner, disk, paths.KUBEADM_SCRATCH):  # kubeadm copies etcd's data there
-                watcher = upgrade_watcher(runner, disk)
+                watcher = upgrade_watcher(runner, disk, spares_kubelet)
                 outcome = command.run(
                     TITLE, [*argv[:3], *phase, *argv[3:]], params["timeout"], config=text, meanwhile=watcher
                 )
@@ -264,7 +269,7 @@ def run(
                 raise long_command.failure(" ".join(argv[:3]), outcome, command.log_path, "E2561")
 
     has_new_pods = False
-    if upgrade_pods.is_applicable(disk, versions, version):
+    if may_restart_jointly and upgrade_pods.is_applicable(disk, versions, version):
         kubeadm("phase", "preflight")
         skipped["preflight"] = "it has passed"
         timeout = documents.seconds(params["timeouts"].get("upgradeManifests")) or POD_SECONDS
@@ -277,7 +282,7 @@ def run(
     remove_copies(disk, connect)
 
 
-def upgrade_watcher(runner: Runner, disk: Disk) -> UpgradeWatcher:
+def upgrade_watcher(runner: Runner, disk: Disk, spares_kubelet: bool) -> UpgradeWatcher:
     """The UpgradeWatcher for this host. On a worker it finds no manifests and does nothing."""
     api = disk_facts.read(disk).api or ("", "")
     ca_path = disk.path(paths.CA_CERTIFICATE)
@@ -285,7 +290,7 @@ def upgrade_watcher(runner: Runner, disk: Disk) -> UpgradeWatcher:
     def serves_nodes() -> bool:
         return not cluster_facts.readyz(*api, ca_path, timeout=1, path=READYZ_WITHOUT_RBAC)
 
-    return UpgradeWatcher(runner, disk, Containers(runner), serves_nodes)
+    return UpgradeWatcher(runner, disk, Containers(runner), serves_nodes, spares_kubelet)
 
 
 def main() -> None:

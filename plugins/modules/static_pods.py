@@ -55,10 +55,12 @@ from typing import TypedDict
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils._components import static_pods
+from ..module_utils._core.disk import Disk
 from ..module_utils._core.errors import QuorumError
 from ..module_utils._core.module import Result, finish
 from ..module_utils._core.runner import Runner, SubprocessRunner, run_checked
 from ..module_utils._host.services import is_kubelet_active
+from ..module_utils._lifecycle import member_replacement
 
 
 class Params(TypedDict):
@@ -82,6 +84,7 @@ def stop(params: Params, runner: Runner, check_mode: bool) -> list[str]:
     if not check_mode:
         if steps:
             control_kubelet(runner, "stop")
+        member_replacement.abandon(Disk())
         containers.stop(names, params["grace"])
         remaining = static_pods.start_times(containers.running(), params["components"])
         if remaining:

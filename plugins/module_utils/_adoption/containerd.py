@@ -9,7 +9,6 @@ metadata. The old binaries are kept as files, so a rollback works even if their 
 from __future__ import annotations
 
 import contextlib
-import json
 import posixpath
 from collections.abc import Mapping, Sequence
 from functools import partial
@@ -28,7 +27,7 @@ from .._host.runtime import CONTAINERD
 from .._host_setup import checkpoint, probes, rollout, runtime_handlers
 from .._host_setup.setup import Steps
 from .._kubeadm import drift, pod_manifest
-from .._runtime import images, sandboxes
+from .._runtime import images, pod_shutdown, sandboxes
 from . import layout
 from .machine import Machine
 from .transaction import Transaction, write
@@ -37,7 +36,6 @@ _BINARIES = ("containerd", "containerd-shim", "containerd-shim-runc-v1", "contai
 #: These would take precedence over the package's files.
 _SHADOWING = (*layout.CONTAINERD_UNITS[:-1], "/usr/local/sbin/runc", *(f"/usr/local/bin/{one}" for one in _BINARIES))
 _PACKAGED = (layout.CONTAINERD_UNITS[-1], "/usr/sbin/runc", *(f"/usr/bin/{one}" for one in _BINARIES))
-_GRACE_PERIOD = "io.kubernetes.pod.terminationGracePeriod"
 _CONFLICTING = ("containerd", "runc")
 _LIMITS = layout.drop_in_path(layout.CONTAINERD_UNIT)
 _PACKAGES, _HOLDS = f"{paths.CONTAINERD_SWAP}/packages.json", f"{paths.CONTAINERD_SWAP}/holds"
@@ -195,15 +193,15 @@ class Swap:
             prepare_pod_stop(flags, self._machine.timeout)
 
     def _stop(self) -> None:
-        """The API server finishes its requests while etcd still runs. containerd may be down already."""
+        """The API server outlasts the other pods, and etcd the API server. containerd may be down already."""
         containers = self._machine.containers
         self._machine.run("systemctl", "stop", "kubelet")
+        pod_shutdown.PodShutdown(self._runner, self._disk, CONTAINERD.crictl).stop_all_but_control_plane()
+        with contextlib.suppress(QuorumError):
+            containers.stop([name for name in paths.COMPONENTS if name != paths.API_SERVER], 30)
         containers.drain_api_server()
         with contextlib.suppress(QuorumError):
             containers.stop([drift.ETCD], 30)
-        listed = self._runner.run([*CONTAINERD.crictl, "ps", "--output=json"], timeout=60)
-        for one in json.loads(listed.stdout)["containers"] if listed.ok else ():
-            containers.stop_by_id([one["id"]], int(one["annotations"].get(_GRACE_PERIOD, 30)))
         if pods := self._runner.run([*CONTAINERD.crictl, "pods", "--quiet"], timeout=60).stdout.split():
             sandboxes.remove(self._runner, self._disk, CONTAINERD.crictl, pods)
         self._runner.run(["systemctl", "stop", CONTAINERD.service], timeout=120)  # its unit may be gone

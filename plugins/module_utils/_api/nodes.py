@@ -88,16 +88,20 @@ def is_schedulable(node: Node, tolerated: Container[str] = ()) -> bool:
 
 
 def selects(pod_spec: PodSpec, node: Node) -> bool:
-    """Whether a pod's nodeSelector and required node affinity match a node. Gt, Lt and matchFields always match."""
-    labels = node["metadata"].get("labels") or {}
+    """Whether a pod's nodeSelector and required node affinity match a node. Gt and Lt always match."""
+    labels, fields = node["metadata"].get("labels") or {}, {"metadata.name": node["metadata"].get("name", "")}
 
-    def matches(expression: Requirement) -> bool:
-        exists, listed = expression["key"] in labels, labels.get(expression["key"]) in expression.get("values", ())
+    def matches(expression: Requirement, values: Labels) -> bool:
+        exists, listed = expression["key"] in values, values.get(expression["key"]) in expression.get("values", ())
         outcomes = {"In": listed, "NotIn": not listed, "Exists": exists, "DoesNotExist": not exists}
         return outcomes.get(expression["operator"], True)
 
     terms = required_terms(pod_spec) or [{}]
-    has_affinity = any(all(map(matches, term.get("matchExpressions") or ())) for term in terms)
+    has_affinity = any(
+        all(matches(one, labels) for one in term.get("matchExpressions") or ())
+        and all(matches(one, fields) for one in term.get("matchFields") or ())
+        for term in terms
+    )
     return has_affinity and (pod_spec.get("nodeSelector") or {}).items() <= labels.items()
 
 

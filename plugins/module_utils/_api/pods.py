@@ -65,9 +65,18 @@ def is_terminating(pod: Pod) -> bool:
     return bool(pod["metadata"].get("deletionTimestamp"))
 
 
+def has_probe(pod: Pod) -> bool:
+    """Whether the pod is not ready for a while after the restart of a kubelet before 1.35."""
+    return any("readinessProbe" in one or "startupProbe" in one for one in pod["spec"].get("containers") or ())
+
+
 def node_name(pod: Pod) -> str:
     """The pod's node, or "" if it is not scheduled."""
     return (pod.get("spec") or {}).get("nodeName") or ""
+
+
+def on_node(kubectl: Kubectl, node: str) -> list[Pod]:
+    return cast("list[Pod]", list(kubectl.each("/api/v1/pods", fields=f"spec.nodeName={node}")))
 
 
 def sample(kubectl: Kubectl, namespace: str = "", selector: str = "", fields: str = "") -> Iterator[Pod]:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Whether the API server would admit the replacement of a pod, established with a server-side dry run.
+"""Whether the replacement of a pod would start: a server-side dry run is admitted, and the objects that it needs exist.
 
 The request imitates the controller's: a running pod has already been mutated, and policies may depend on the user.
 """
@@ -19,7 +19,7 @@ from .._core import progress, quantities
 from .._core.errors import QuorumError, one_line
 from .._core.module import Json
 from .._core.runner import Result
-from . import admission, workloads
+from . import admission, references, workloads
 from .kubectl import Kubectl, is_connection_error, kubectl_error
 from .schema import Pod
 from .workloads import Owner
@@ -34,6 +34,7 @@ _CONTROLLERS = {
     "DaemonSet": "daemon-set-controller",
     "Job": "job-controller",
 }
+_REQUIRES = "it requires the deleted "
 _UNAUTHORIZED = re.compile(r'User "[^"]*" cannot (impersonate|create) resource')
 _QUOTA = re.compile(r"exceeded quota: \S+, requested: (\S+), used: (\S+), limited: (\S+)")
 
@@ -67,28 +68,50 @@ def _is_transient(why: str) -> bool:
 
 def error(rejected: Mapping[Owner, str]) -> QuorumError:
     reasons = progress.summarize([f"{owner}: {why}" for owner, why in rejected.items()], "rejected-pods", 5)
+    problem, action = "be rejected", "repair the webhook or satisfy the policy or quota"
+    if all(why.startswith(_REQUIRES) for why in rejected.values()):
+        problem, action = "not start", "create these objects again, or remove them from the workload"
     return QuorumError(
         "E2507",
-        f"replacement pods would be rejected: {'; '.join(reasons)}",
-        "repair the webhook or satisfy the policy or quota, then run again; or set kube_allow_workload_downtime=true",
+        f"replacement pods would {problem}: {'; '.join(reasons)}",
+        f"{action}, then run again; or set kube_allow_workload_downtime=true",
     )
 
 
 def rejection(kubectl: Kubectl, pod: Pod) -> str:
-    """The API server's reason to reject the pod's replacement, or "" if none is known."""
+    """Why the pod's replacement would be rejected or not start, or "" if no reason is known."""
     owner, old = workloads.controller(pod), cast("Json", pod)
     if owner is None:
         return ""
-    if owner.kind not in _CONTROLLERS or owner.group not in workloads.BUILT_IN_GROUPS:
-        why = _dry_run(kubectl, owner.namespace, _copy(old), "")
+    if not _is_built_in(owner):
+        why = _dry_run(kubectl, owner.namespace, new := _copy(old), "")
         # Other verdicts may depend on the operator's identity, or on the mutations that the copy already has.
         cause = admission.rejection_in(why)
         why = why if cause and (cause.unavailable or cause.kind in (admission.QUOTA, admission.POD_SECURITY)) else ""
     elif found := workloads.read(kubectl, owner):
-        why = _dry_run(kubectl, owner.namespace, _successor(owner, found["spec"], old), owner.kind)
+        why = _dry_run(kubectl, owner.namespace, new := _successor(owner, found["spec"], old), owner.kind)
     else:
         return ""
-    return "" if fits_quota(why, old["spec"]) else why
+    return why if why and not fits_quota(why, old["spec"]) else _deleted_objects(kubectl, owner.namespace, new)
+
+
+def deleted_objects(kubectl: Kubectl, pod: Pod) -> str:
+    """Like `rejection`, without the dry run."""
+    owner, old = workloads.controller(pod), cast("Json", pod)
+    found = workloads.read(kubectl, owner) if owner and _is_built_in(owner) else None
+    new = _successor(owner, found["spec"], old) if owner and found else old
+    return _deleted_objects(kubectl, old["metadata"]["namespace"], new)
+
+
+def _deleted_objects(kubectl: Kubectl, namespace: str, pod: Json) -> str:
+    """What a one-off pod needed at its start is often deleted on purpose."""
+    is_service = not workloads.runs_to_completion(cast(Pod, pod))
+    gone = references.missing(kubectl, references.required(namespace, pod["spec"])) if is_service else []
+    return _REQUIRES + ", ".join(map(str, gone)) if gone else ""
+
+
+def _is_built_in(owner: Owner) -> bool:
+    return owner.kind in _CONTROLLERS and owner.group in workloads.BUILT_IN_GROUPS
 
 
 def template_rejection(kubectl: Kubectl, workload: Mapping[str, object], replaces: bool = True) -> str:

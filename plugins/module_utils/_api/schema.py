@@ -66,6 +66,7 @@ DaemonEndpoint = TypedDict("DaemonEndpoint", {"Port": int}, total=False)
 
 class NodeStatus(Status, total=False):
     addresses: list[NodeAddress]
+    allocatable: dict[str, str]
     nodeInfo: NodeInfo
     daemonEndpoints: dict[str, DaemonEndpoint]
 
@@ -91,8 +92,8 @@ Toleration = TypedDict("Toleration", {"key": str, "operator": str}, total=False)
 Term = TypedDict("Term", {"matchExpressions": list[Requirement], "matchFields": list[Requirement]}, total=False)
 NodeSelector = TypedDict("NodeSelector", {"nodeSelectorTerms": list[Term]}, total=False)
 NodeAffinity = TypedDict("NodeAffinity", {"requiredDuringSchedulingIgnoredDuringExecution": NodeSelector}, total=False)
-Affinity = TypedDict("Affinity", {"nodeAffinity": NodeAffinity}, total=False)
-StateDetail = TypedDict("StateDetail", {"reason": str, "message": str, "exitCode": int}, total=False)
+Affinity = TypedDict("Affinity", {"nodeAffinity": NodeAffinity, "podAntiAffinity": dict[str, object]}, total=False)
+StateDetail = TypedDict("StateDetail", {"reason": str, "message": str, "exitCode": int, "startedAt": str}, total=False)
 State = TypedDict("State", {"waiting": StateDetail, "running": StateDetail, "terminated": StateDetail}, total=False)
 
 
@@ -125,6 +126,7 @@ class Container(TypedDict, total=False):
 
 class PodSpec(TypedDict, total=False):
     nodeName: str
+    priority: int
     nodeSelector: Labels
     affinity: Affinity
     tolerations: list[Toleration]
@@ -189,6 +191,8 @@ BudgetSpec = TypedDict("BudgetSpec", {"selector": Selector, "unhealthyPodEvictio
 
 
 class BudgetStatus(TypedDict, total=False):
+    observedGeneration: int
+    expectedPods: int
     disruptionsAllowed: int
     currentHealthy: int
     desiredHealthy: int

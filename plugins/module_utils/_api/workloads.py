@@ -12,7 +12,7 @@ from .._core.errors import QuorumError
 from .._core.module import Json
 from .kubectl import Kubectl
 from .pods import is_ready, is_terminating
-from .schema import Pod
+from .schema import Object, Pod
 
 _REPLICATED = ("deployments.apps", "replicasets.apps", "statefulsets.apps", "replicationcontrollers")
 BUILT_IN_GROUPS = ("", "apps", "batch")
@@ -27,7 +27,7 @@ class Owner(NamedTuple):
     name: str
 
     def __str__(self) -> str:
-        return f"{self.kind} {self.namespace}/{self.name}"
+        return f"{self.kind} {self.namespace}{'/' * bool(self.namespace)}{self.name}"
 
     @property
     def resource(self) -> str:
@@ -42,7 +42,7 @@ class Counts(NamedTuple):
     desired: int | None
 
 
-def controller(pod: Pod) -> Owner | None:
+def controller(pod: Object) -> Owner | None:
     """The object that would replace the pod, or None for a bare or static pod."""
     for one in pod["metadata"].get("ownerReferences") or ():
         if one.get("controller") and one.get("kind") != "Node":
@@ -74,21 +74,36 @@ def read(kubectl: Kubectl, owner: Owner) -> Json | None:
 
 
 def counts(kubectl: Kubectl, owner: Owner, trust_status: bool = True) -> Counts:
-    """A deleted workload desires no pods. Those of an operator are counted, because its status has no common form."""
+    """A deleted or finished workload desires no pods. An operator's are counted: its status has no common form."""
+    found = _read_if_active(kubectl, owner)
+    if found is None:
+        return Counts(0, 0)
+    if trust_status and owner.resource in _REPLICATED:
+        return Counts((found.get("status") or {}).get("readyReplicas", 0), _desired(found))
+    return Counts(sum(map(is_serving, pods(kubectl, owner))), _desired(found))
+
+
+def replicas(kubectl: Kubectl, owner: Owner) -> int | None:
+    """The `desired` of `counts`."""
+    found = _read_if_active(kubectl, owner)
+    return 0 if found is None else _desired(found)
+
+
+def _read_if_active(kubectl: Kubectl, owner: Owner) -> Json | None:
     try:
         found = read(kubectl, owner)
     except QuorumError as error:
         if owner.group in BUILT_IN_GROUPS:
             raise
         is_crd_deleted = "the server doesn't have a resource type" in error.problem
-        found = None if is_crd_deleted else {}  # its conversion webhook may be down
-    if found is None:
-        return Counts(0, 0)
+        return None if is_crd_deleted else {}  # its conversion webhook may be down
+    return None if found and (found.get("status") or {}).get("phase") in ("Succeeded", "Completed") else found
+
+
+def _desired(found: Json) -> int | None:
     spec, status = found.get("spec") or {}, found.get("status") or {}
     desired = spec.get("replicas", spec.get("instances", status.get("desiredNumberScheduled")))
-    if trust_status and owner.resource in _REPLICATED:
-        return Counts(status.get("readyReplicas", 0), desired)
-    return Counts(sum(map(is_serving, pods(kubectl, owner))), desired if isinstance(desired, int) else None)
+    return desired if isinstance(desired, int) else None
 
 
 def pods(kubectl: Kubectl, owner: Owner) -> Iterator[Pod]:

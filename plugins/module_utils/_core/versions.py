@@ -18,6 +18,8 @@ LAST_REVIEWED = date(2026, 11, 22)
 
 DEFAULT = "1.37.3"
 """The Kubernetes version for new clusters, used by the tests, the sample inventory and suggestions in messages."""
+#: An older kubelet reports pods with a readiness or startup probe as not ready after each restart.
+KUBELET_KEEPS_READINESS = "1.35"
 
 
 class Version(NamedTuple):

@@ -5,28 +5,43 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 
 from .._api.schema import Node
 
 ZONE = "topology.kubernetes.io/zone"
 
 
-def split(hosts: Sequence[str], zones: Mapping[str, str], size: str, one_by_one: int = 0) -> list[list[str]]:
+def split(
+    hosts: Sequence[str],
+    zones: Mapping[str, str],
+    size: str,
+    one_by_one: int = 0,
+    apart: Iterable[Collection[str]] = (),
+) -> list[list[str]]:
     """`size` is a number or a percentage of `hosts`, as for Ansible's serial. The first `one_by_one` hosts go alone.
 
-    Zones are sorted, so that a resumed run finishes the zone in which it stopped.
+    No batch has two hosts of a group in `apart`. Zones are sorted, so that a resumed run finishes the zone in which it
+    stopped.
     """
-    number = int(size.strip(" %"))
-    limit = max(1, number * len(hosts) // 100) if "%" in size else number if number > 0 else len(hosts)
-    by_zone: dict[str, list[str]] = {}
+    most, conflicts = limit(size, len(hosts)), {host: set[str]() for host in hosts}
+    for group in apart:
+        for host in conflicts.keys() & group:
+            conflicts[host].update(group)
+    by_zone: dict[str, list[list[str]]] = {}
     for host in hosts[one_by_one:]:
-        by_zone.setdefault(zones.get(host, "") if limit > 1 else "", []).append(host)
-    return [[host] for host in hosts[:one_by_one]] + [
-        members[start : start + limit]
-        for _zone, members in sorted(by_zone.items())
-        for start in range(0, len(members), limit)
-    ]
+        found = by_zone.setdefault(zones.get(host, "") if most > 1 else "", [])
+        fitting = (batch for batch in found if len(batch) < most and conflicts[host].isdisjoint(batch))
+        if batch := next(fitting, None) if most > 1 else None:
+            batch.append(host)
+        else:
+            found.append([host])
+    return [[host] for host in hosts[:one_by_one]] + [one for _zone, found in sorted(by_zone.items()) for one in found]
+
+
+def limit(size: str, hosts: int) -> int:
+    number = int(size.strip(" %"))
+    return max(1, number * hosts // 100) if "%" in size else number if number > 0 else hosts
 
 
 def zones_of(nodes: Sequence[Node]) -> dict[str, str]:

@@ -4,7 +4,8 @@
 """Cordons, drains and uncordons one node through the API.
 
 Pods are evicted through the Eviction API, which respects PodDisruptionBudgets. A refused eviction is retried until the
-timeout. If the drain fails, the node is uncordoned.
+timeout. If the drain fails, the node is uncordoned. Like kubectl, a drain handles only the pods that it finds after the
+cordon: replacements that return to the node would otherwise be evicted again and again.
 
 The drain of a killed run may still be running on this host. Each drain therefore writes its ID into the node's cordon
 annotation. When a later drain overwrites it, the earlier drain stops and leaves the node unchanged.
@@ -26,19 +27,22 @@ from typing import cast
 
 from .._api import nodes, replacements, workloads
 from .._api.kubectl import Kubectl, is_not_found
-from .._api.pods import is_finished, is_terminating
+from .._api.pods import is_finished, is_terminating, on_node, parse_time
 from .._api.schema import Node, Pod, PodDisruptionBudget, condition
 from .._core import progress
 from .._core.advice import Run, advise
 from .._core.errors import QuorumError
-from . import controller_manager, dns_budget, eviction, volumes, webhooks
+from . import budgets, controller_manager, dns_budget, eviction, node_record, volumes, webhooks
 from .eviction import Blocker, Cordon, Policy, full_name
+from .placement import Placement
 from .workload_gate import WorkloadGate
 
 #: Each is a kubectl process next to etcd, and the drains of a batch run at the same time.
 PARALLEL_EVICTIONS = 2
 FIRST_PAUSE = 1.0
 LONGEST_PAUSE = 5.0
+#: The time after its grace period in which a kubelet has to remove a pod.
+CLEANUP_SECONDS = 30
 #: The holder of a new maintenance cordon until its drain starts.
 PENDING = "pending"
 
@@ -62,20 +66,31 @@ class Drainer:
     _eviction_errors: dict[str, str] = field(default_factory=dict)
     _expected_cordon: Cordon | None = None
     _rejected: set[workloads.Owner] = field(default_factory=set)
+    _evicted: set[str] = field(default_factory=set)  # UIDs
 
     @property
-    def _gate(self) -> WorkloadGate:
+    def gate(self) -> WorkloadGate:
         return WorkloadGate(
             self.kubectl, self.timeout, self.policy.allow_downtime, self.warnings, self.clock, self.sleep
         )
 
-    def cordon(self, ahead_of_drain: bool = False) -> None:
+    def cordon(self, ahead_of_drain: bool = False, record: bool = False) -> None:
         """Cordon the node and record this drain as the owner of the cordon.
 
         An existing cordon is taken over only if it has the same purpose, or if an interrupted run left it.
+
+        With `record`, the workload gate gets what the node provides. That is read first, because operators react to a
+        cordon, and stored last, because the other drains of a batch would wait for the record of a schedulable node.
         """
         if self.purpose == eviction.MAINTENANCE:
             self._refuse_second_control_plane()
+        node = self._read_node()
+        provided = node_record.take(self.kubectl, node) if record and nodes.is_ready(node) else None
+        self._take_cordon(ahead_of_drain)
+        if provided and not self.check_mode:
+            self.gate.store(node, provided, without=self._rejected)
+
+    def _take_cordon(self, ahead_of_drain: bool) -> None:
         self._expected_cordon = self._read_cordon()
         if self._expected_cordon.unschedulable and self._expected_cordon.purpose not in (self.purpose, eviction.RUN):
             return
@@ -95,17 +110,18 @@ class Drainer:
             self._patch(False, None)
 
     def delete_node(self) -> None:
-        if self.kubectl.node(self.node) is None:
+        if (node := self.kubectl.node(self.node)) is None:
             return
         self.steps.append(f"delete node {self.node}")
         if not self.check_mode:
+            self.gate.hand_over(node)
             self.kubectl.delete("node", [self.node])
 
     def drain(self, wait_for_workloads: bool = False) -> list[str]:
         """Cordon the node, evict its pods and wait until they are gone. Return their names.
 
-        The policy and admission are checked before any change. If the drain fails, QuorumError names the blockers, and
-        the node is uncordoned unless it was cordoned for another purpose.
+        The policy, budgets and admission are checked before any change. If the drain fails, QuorumError names the
+        blockers, and the node is uncordoned unless it was cordoned for another purpose.
         """
         pods = eviction.to_evict(self._pods())
         node = self._read_node()
@@ -113,7 +129,7 @@ class Drainer:
         try:
             self._enforce_policy(pods)
             backends = self._protect_workloads(pods) if is_up else []
-            self.cordon()
+            self.cordon(record=True)
             names = [full_name(pod) for pod in pods]
             if not self.check_mode:
                 if pods:
@@ -123,35 +139,40 @@ class Drainer:
             if is_up and not self.check_mode:
                 self._wait_for_volumes()
                 if wait_for_workloads:
-                    self._gate.wait(leaving=self.node)
+                    self.gate.wait(leaving=self.node)
         except QuorumError as error:
             # The workload gate must not end an earlier maintenance: the host may be powered off at any moment.
             before = Cordon.of(node)
             was_in_maintenance = before.purpose == eviction.MAINTENANCE and before.holder != PENDING
-            if error.code not in ("E2507", "E2508") or not was_in_maintenance:
+            is_refusal = error.code in ("E2507", "E2508") or (error.code == "E2502" and not self._evicted)
+            if not (is_refusal and was_in_maintenance):
                 self.uncordon(own_cordon_only=True)
+            if before.holder == PENDING and not self._evicted and not self.check_mode:
+                node_record.Record().store(self.kubectl, self.node)
             raise
         self.steps += [f"evict {name}" for name in names]
         return names
 
-    def wait_for_workloads(self) -> None:
-        """Wait for the workloads of all earlier drains."""
+    def wait_for_workloads(self, batch: Sequence[str] = ()) -> None:
+        """Wait for what this node, the others of its batch and those of earlier steps provided."""
         if not self.check_mode:
-            self._gate.wait()
+            self.gate.wait(finished=[self.node, *batch])
 
     def preview(self) -> tuple[list[str], list[Blocker], list[Blocker]]:
         """Preview a drain: the pods to evict, the policy violations, and the pods that budgets block right now."""
         pods = eviction.to_evict(self._pods())
         violations = eviction.policy_violations(pods, self.policy)
-        blocked = eviction.blocked_by_budgets(pods, dns_budget.others(self._budgets()))
-        return [full_name(pod) for pod in pods], violations, blocked
+        verdict = self._verdict(pods)
+        return [full_name(pod) for pod in pods], violations, verdict.never + verdict.blocked + verdict.wait
 
     def _protect_workloads(self, pods: Sequence[Pod]) -> list[webhooks.Backend]:
         """Raise if evicting these pods would do lasting harm. Return the webhooks that depend on them."""
         if not any(map(workloads.is_serving, pods)):
             return []
-        if not self.policy.allow_downtime:
-            self.wait_for_workloads()
+        if not self.check_mode:
+            if not self.policy.allow_downtime:
+                self.gate.wait(skipped=[self.node])
+            self.require_budgets_can_open()
         self._require_admission(pods)
         backends = list(webhooks.backends(self.kubectl, pods))
         self._reject(
@@ -163,6 +184,26 @@ class Drainer:
             }
         )
         return backends
+
+    def require_budgets_can_open(self) -> None:
+        pods = eviction.to_evict(self._pods()) if nodes.is_ready(self._read_node()) else []
+        if (verdict := self._verdict(pods)).never:
+            problem = f"cannot drain {self.node}: {'; '.join(map(str, verdict.never))}"
+            override = budgets.override([*self.policy.ignored_budgets, *verdict.budgets])
+            raise QuorumError(
+                "E2502", problem, f"add replicas on other nodes; or accept their downtime with {override}"
+            )
+
+    def _verdict(self, pods: Sequence[Pod]) -> budgets.Verdict:
+        index, outlook = self._budgets_of(pods), budgets.Outlook(self.kubectl, Placement(self.kubectl).is_pinned)
+        for pod in pods:
+            outlook.add(self.node, pod, budgets.enforced(index.of(pod), self.policy.ignored_budgets))
+        return outlook.of(self.node)
+
+    def _budgets_of(self, pods: Sequence[Pod]) -> eviction.BudgetIndex:
+        return eviction.BudgetIndex(
+            node_record.budgets_in(self.kubectl, {pod["metadata"]["namespace"] for pod in pods})
+        )
 
     @contextlib.contextmanager
     def _exclusive(self) -> Iterator[None]:
@@ -222,11 +263,11 @@ class Drainer:
     def _evict_all(self, backends: Sequence[webhooks.Backend], is_up: bool) -> list[str]:
         deadline, pause, fewest = 0.0, FIRST_PAUSE, math.inf
         dns_deadline = self.clock() + min(dns_budget.WAIT_SECONDS, self.timeout / 4)
-        evicted: dict[str, str] = {}
-        initial_uids: frozenset[str] | None = None
+        initial: dict[str, str] = {}
+        terminating: set[str] = set()
         while True:
             self._require_cordon()
-            pods = eviction.to_evict(self._pods(), initial_uids)
+            pods = [pod for pod in eviction.to_evict(self._pods()) if not initial or eviction.uid(pod) in initial]
             if pods and all(map(is_terminating, pods)) and self._is_down_for_maintenance():
                 self.warnings.append(
                     f"W2982 the kubelet of {self.node} does not respond, so its evicted pods stay in Terminating, and "
@@ -234,28 +275,31 @@ class Drainer:
                 )
                 pods = []
             if not pods:
-                return list(evicted.values())
-            initial_uids = initial_uids or frozenset(map(eviction.uid, pods))
+                return list(initial.values())
             self._enforce_policy(pods)
             due = webhooks.due(pods, backends)
-            if is_up and not evicted:
-                self._gate.record(self._read_node(), self._not_rejected(pods))
-            elif is_up:  # admission may have changed while a budget held these pods
+            if is_up and initial:  # admission may have changed while a budget held these pods
                 self._require_admission(due)
             if due:  # the checks take time
                 self._require_cordon()
-            evicted.update({eviction.uid(pod): full_name(pod) for pod in pods})
+            initial = initial or {eviction.uid(pod): full_name(pod) for pod in pods}
             if len(pods) < fewest:
-                fewest, deadline = len(pods), self.clock() + self.timeout
+                fewest, deadline = len(pods), max(deadline, self.clock() + self.timeout)
+            for pod in (one for one in pods if is_up and is_terminating(one) and eviction.uid(one) not in terminating):
+                terminating.add(eviction.uid(pod))
+                grace = parse_time(pod["metadata"]["deletionTimestamp"]) - time.time()
+                deadline = max(deadline, self.clock() + grace + CLEANUP_SECONDS)
             progress.report(
-                f"Draining {self.node}: {len(pods)} of {len(evicted)} pods left, such as {full_name(pods[0])}"
+                f"Draining {self.node}: {len(pods)} of {len(initial)} pods left, such as {full_name(pods[0])}"
             )
-            refused = self._evict(due)
+            evicted_before, refused = len(self._evicted), self._evict(due)
+            if len(self._evicted) == evicted_before and not any(map(is_terminating, pods)):
+                self._delete_despite_budgets(due)
             for pod in filter(dns_budget.selects, pods):
                 if "budget" in self._eviction_errors.get(eviction.uid(pod), "").lower() and not is_terminating(pod):
-                    budgets = self._budgets(f"/apis/policy/v1/namespaces/{dns_budget.NAMESPACE}/poddisruptionbudgets")
-                    dns_budget.unblock(self.kubectl, pod, budgets, self.clock() >= dns_deadline)
-            if self.clock() + pause > deadline:
+                    found = self._budgets(f"/apis/policy/v1/namespaces/{dns_budget.NAMESPACE}/poddisruptionbudgets")
+                    dns_budget.unblock(self.kubectl, pod, found, self.clock() >= dns_deadline)
+            if self.clock() + pause > deadline and len(self._evicted) == evicted_before:
                 raise self._timeout_error(pods)
             self.sleep(pause)
             pause = min(pause * 2, LONGEST_PAUSE) if refused else FIRST_PAUSE
@@ -277,7 +321,20 @@ class Drainer:
         with ThreadPoolExecutor(min(PARALLEL_EVICTIONS, len(pods))) as threads:
             errors = list(threads.map(lambda pod: evict(self.kubectl, pod), pods))
         self._eviction_errors = {eviction.uid(pod): error for pod, error in zip(pods, errors) if error}
+        self._evicted.update(eviction.uid(pod) for pod, error in zip(pods, errors) if not error)
         return bool(self._eviction_errors)
+
+    def _delete_despite_budgets(self, refused: Sequence[Pod]) -> None:
+        """Called when all other pods have left. Storage must outlast its users, so the lowest priority goes first."""
+        held = [pod for pod in refused if "budget" in self._eviction_errors.get(eviction.uid(pod), "").lower()]
+        ignored, index = self.policy.ignored_budgets, self._budgets_of(held if self.policy.ignored_budgets else [])
+        exempt = [pod for pod in held if index.of(pod) and not budgets.enforced(index.of(pod), ignored)]
+        lowest = min((pod["spec"].get("priority", 0) for pod in exempt), default=0)
+        for pod in (one for one in exempt if one["spec"].get("priority", 0) == lowest):
+            if error := delete(self.kubectl, pod):
+                self._eviction_errors[eviction.uid(pod)] = error
+            else:
+                self._evicted.add(eviction.uid(pod))
 
     def _refuse_second_control_plane(self) -> None:
         """Raise if another control plane is in maintenance, because it may be powered off at any moment."""
@@ -304,13 +361,16 @@ class Drainer:
 
     def _timeout_error(self, pods: Sequence[Pod]) -> QuorumError:
         blockers = "; ".join(map(str, eviction.blockers(pods, self._eviction_errors, self._budgets())))
-        fix = "add replicas, lower the PodDisruptionBudget's minAvailable, or raise kube_drain_timeout, then run again"
+        fix = (
+            "repair these applications or raise kube_drain_timeout, then run again; "
+            f"or, only if a budget protects no data, list it in {budgets.IGNORE}"
+        )
         if all(map(is_terminating, pods)):
             fix = "find out why they do not terminate (kubectl describe pod), or raise kube_drain_timeout"
         return QuorumError("E2502", f"the drain of {self.node} timed out after {self.timeout:g} s: {blockers}", fix)
 
     def _pods(self) -> list[Pod]:
-        return cast("list[Pod]", list(self.kubectl.each("/api/v1/pods", fields=f"spec.nodeName={self.node}")))
+        return on_node(self.kubectl, self.node)
 
     def _budgets(self, path: str = eviction.BUDGETS) -> list[PodDisruptionBudget]:
         return cast("list[PodDisruptionBudget]", list(self.kubectl.each(path)))
@@ -343,8 +403,20 @@ def _try_lock(descriptor: int) -> bool:
 
 def evict(kubectl: Kubectl, pod: Pod) -> str:
     """Evict one pod, and return the error or ""."""
-    path = f"/api/v1/namespaces/{pod['metadata']['namespace']}/pods/{pod['metadata']['name']}/eviction"
-    result = kubectl.run_once(["create", "--raw", path, "-f", "-"], stdin=json.dumps(eviction.eviction(pod)))
+    return _remove(kubectl, "create", f"{_path(pod)}/eviction", eviction.eviction(pod))
+
+
+def delete(kubectl: Kubectl, pod: Pod) -> str:
+    """Like `evict`, regardless of budgets. The pod still gets its grace period."""
+    return _remove(kubectl, "delete", _path(pod), {"preconditions": {"uid": eviction.uid(pod)}})
+
+
+def _path(pod: Pod) -> str:
+    return f"/api/v1/namespaces/{pod['metadata']['namespace']}/pods/{pod['metadata']['name']}"
+
+
+def _remove(kubectl: Kubectl, verb: str, path: str, body: object) -> str:
+    result = kubectl.run_once([verb, "--raw", path, "-f", "-"], stdin=json.dumps(body))
     # A conflict is a UID mismatch: the pod is gone, and a new pod has its name.
     gone = is_not_found(result) or "(conflict)" in result.stderr.lower()
     return "" if result.ok or gone else result.reason()

@@ -13,6 +13,7 @@ from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 
+from .._api import ownership, workloads
 from .._api.pods import is_finished, is_ready, is_terminating
 from .._api.schema import Labels, Node, Object, Pod, PodDisruptionBudget, Requirement, Selector
 
@@ -28,11 +29,15 @@ BUDGETS = "/apis/policy/v1/poddisruptionbudgets"
 
 @dataclass(frozen=True)
 class Policy:
-    """What a drain may discard: data in emptyDir volumes, pods without a controller, and a workload's uptime."""
+    """What a drain may discard: data in emptyDir volumes, pods without a controller, and a workload's uptime.
+
+    `ignored_budgets` has the NAMESPACE/NAME of the budgets whose pods are deleted if they cannot be evicted.
+    """
 
     empty_dir: bool = True
     unmanaged: bool = False
     allow_downtime: bool = False
+    ignored_budgets: Sequence[str] = ()
 
 
 @dataclass(frozen=True)
@@ -104,26 +109,15 @@ def is_stuck(pod: Pod) -> bool:
     return is_finished(pod) and is_terminating(pod) and bool(pod["metadata"].get("finalizers"))
 
 
-def _tolerates_cordon(pod: Pod) -> bool:
+def tolerates_cordon(pod: Pod) -> bool:
     return any(
         one.get("key") == UNSCHEDULABLE or (not one.get("key") and one.get("operator") == "Exists")
         for one in (pod.get("spec") or {}).get("tolerations") or []
     )
 
 
-def to_evict(pods: Iterable[Pod], initial_uids: frozenset[str] | None = None) -> list[Pod]:
-    """The pods to evict.
-
-    `initial_uids` are the pods at the start of the drain. Newer pods that tolerate the cordon are skipped, because the
-    scheduler would keep placing their replacements on this node.
-    """
-    return [
-        pod
-        for pod in pods
-        if not _stays_on_node(pod)
-        and not is_stuck(pod)
-        and (initial_uids is None or uid(pod) in initial_uids or not _tolerates_cordon(pod))
-    ]
+def to_evict(pods: Iterable[Pod]) -> list[Pod]:
+    return [pod for pod in pods if not _stays_on_node(pod) and not is_stuck(pod)]
 
 
 def policy_violations(pods: Iterable[Pod], policy: Policy) -> list[Blocker]:
@@ -170,10 +164,10 @@ def budgets_of(pod: Pod, budgets: Iterable[PodDisruptionBudget]) -> list[PodDisr
 
 def blocked_by_budgets(pods: Sequence[Pod], budgets: Sequence[PodDisruptionBudget]) -> list[Blocker]:
     """The pods whose eviction a PodDisruptionBudget would block right now."""
-    return blockers([pod for pod in pods if _is_blocked(pod, budgets_of(pod, budgets))], {}, budgets)
+    return blockers([pod for pod in pods if is_blocked(pod, budgets_of(pod, budgets))], {}, budgets)
 
 
-def _is_blocked(pod: Pod, budgets: Sequence[PodDisruptionBudget]) -> bool:
+def is_blocked(pod: Pod, budgets: Sequence[PodDisruptionBudget]) -> bool:
     """Whether the API server would refuse to evict a pod with these budgets (registry/core/pod/storage/eviction.go)."""
     if is_finished(pod) or is_terminating(pod) or (pod.get("status") or {}).get("phase") == "Pending":
         return False
@@ -191,14 +185,26 @@ def _blocking_reason(pod: Pod, error: str, budgets: Sequence[PodDisruptionBudget
     # All PodDisruptionBudget errors contain "budget" (registry/core/pod/storage/eviction.go).
     if not budgets or (error and "budget" not in error.lower()):
         return error or "not evicted before the timeout"
+    return refusal(budgets)
+
+
+def refusal(budgets: Sequence[PodDisruptionBudget]) -> str:
+    """Why a pod with these budgets is not evicted."""
     if len(budgets) > 1:
         return f"cannot be evicted while several PodDisruptionBudgets select it ({', '.join(map(full_name, budgets))})"
     status = budgets[0].get("status") or {}
     allowed = status.get("disruptionsAllowed") or 0
     return (
-        f"blocked by PodDisruptionBudget {full_name(budgets[0])} ({allowed} disruption{'' if allowed == 1 else 's'} "
+        f"blocked by {describe(budgets[0])} ({allowed} disruption{'' if allowed == 1 else 's'} "
         f"allowed, {status.get('currentHealthy', 0)} healthy, {status.get('desiredHealthy', 0)} desired)"
     )
+
+
+def describe(budget: PodDisruptionBudget) -> str:
+    """A budget's name, and the operator or tool that would revert an edit."""
+    label = (budget["metadata"].get("labels") or {}).get("app.kubernetes.io/managed-by")
+    owner = workloads.controller(budget) or ownership.owner(budget) or label
+    return f"PodDisruptionBudget {full_name(budget)}" + (f" of {owner}" if owner else "")
 
 
 def _has_empty_dir(pod: Pod) -> bool:

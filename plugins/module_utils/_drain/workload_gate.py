@@ -1,39 +1,44 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Stops a rollout until the workloads of a drained node have as many ready pods as before.
+"""Holds a rollout until the nodes that it has disturbed provide again what they did before.
 
-The counts are stored on the Node before the first eviction, and removed when they are met. Otherwise a repeated run
-would take the workloads that it broke for workloads that were broken already, and drain the next node.
+A step that can stop a node's pods, or make them unready, is admitted, records the node, and waits afterwards.
 """
 
 from __future__ import annotations
 
-import json
-import time
-from collections import Counter
-from collections.abc import Callable, Iterable, Mapping
-from dataclasses import dataclass
+import math
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
+from dataclasses import dataclass, replace
+from functools import reduce
 from typing import cast
 
 from .._api import nodes, pods, workloads
 from .._api.kubectl import Kubectl
-from .._api.schema import Node, Pod, condition
+from .._api.schema import Node, condition
 from .._api.workloads import Owner
 from .._core import progress
+from .._core.advice import Run, advise
 from .._core.errors import QuorumError
-from . import controller_manager, volumes
-from .eviction import RUN, Cordon
+from . import controller_manager, node_record, replicated_volumes, shortfalls, volumes
+from .eviction import MAINTENANCE, RUN, Cordon
+from .node_record import RECORD, Record
+from .shortfalls import Shortfall
 
-#: The annotation with the counts, and the label by which such Nodes are listed.
-RECORD = "quorum.kubernetes/evicted-workloads"
+#: Storage may take this long to rebuild a replica without a visible sign of progress.
+RECOVERY_SECONDS = 3600
 LONGEST_PAUSE = 8.0
-CRASH_LOOP_SECONDS = 60
+#: The time that a restarted kubelet gets to report that its pods are no longer ready.
+REPORT_SECONDS = 5.0
+#: After an uncordon, the time that the scheduler and operators get to bring a node's pods back.
+SCHEDULING_SECONDS = 30.0
+_OVERRIDE = "set kube_allow_workload_downtime=true"
 
 
 @dataclass
 class WorkloadGate:
-    """`timeout` is the time allowed without another ready pod. Appends to `warnings`."""
+    """`timeout` is the time allowed without progress. Appends to `warnings`."""
 
     kubectl: Kubectl
     timeout: float
@@ -42,86 +47,138 @@ class WorkloadGate:
     clock: Callable[[], float]
     sleep: Callable[[float], None]
 
-    def record(self, node: Node, evicted: Iterable[Pod]) -> None:
-        """Store the ready counts of these pods' workloads. Higher counts from an interrupted drain are kept."""
-        counts = _stored(node)
-        for owner, here in Counter(map(workloads.of, filter(_must_return, evicted))).items():
-            if owner:
-                counts[owner] = max(here, counts.get(owner, 0), workloads.counts(self.kubectl, owner).ready)
-        if counts:
-            self._store(node, counts)
+    def admit(self, batch: Sequence[str], wait: bool = True) -> None:
+        """Return when these nodes may be disturbed. Nodes that are down, or drained already, are never held up."""
+        recorded = self._recorded()
+        drained = {_name(node) for node in recorded if Cordon.of(node).purpose}
+        others = [node for node in recorded if _name(node) not in batch]
+        in_service = self._ready(name for name in batch if name not in drained) if others else []
+        if in_service:
+            self._protect_maintenance(in_service, [node for node in others if Cordon.of(node).purpose == MAINTENANCE])
+            if wait and not self.allow_downtime:
+                self.wait(skipped=batch)
 
-    def wait(self, leaving: str = "") -> None:
-        """Wait for the workloads of all nodes whose turn has ended. `leaving` was drained and does not return yet."""
-        recorded = list(cast("Iterable[Node]", self.kubectl.each("/api/v1/nodes", RECORD)))
-        cordons = {node["metadata"]["name"]: Cordon.of(node) for node in recorded}
-        is_node_out = any(cordon.unschedulable for cordon in cordons.values())
+    def record(self, batch: Sequence[str]) -> None:
+        """Record nodes that keep their pods."""
+        for node in self._ready(batch):
+            self.store(node, replace(node_record.take(self.kubectl, node), is_drained=False))
+
+    def store(self, node: Node, record: Record, without: Collection[Owner] = ()) -> None:
+        """Add to the node's record. Higher counts from an interrupted run are kept."""
+        merged = Record.of(node).merged(record)
+        merged = merged.only(item for item in merged.needs if item not in without)
+        if any(merged.needs.values()) or Record.of(node).needs:
+            merged.store(self.kubectl, _name(node))
+
+    def hand_over(self, node: Node) -> None:
+        """Before a Node is deleted, leave its volumes to two others, because no node waits for its own record."""
+        record = Record.of(node)
+        record = record.only(filter(replicated_volumes.is_volume, record.needs))
+        others = (one for one in self.kubectl.nodes() if _name(one) != _name(node)) if record.needs else ()
+        for heir in [one for one in others if nodes.is_ready(one) and not Cordon.of(one).unschedulable][:2]:
+            self.store(heir, record)
+
+    def wait(self, finished: Collection[str] = (), skipped: Collection[str] = (), leaving: str = "") -> None:
+        """Wait for the records of all nodes that are back in service, and remove them.
+
+        Those `finished` count even if they are in maintenance. `leaving` was drained and does not return yet.
+        """
+        recorded = self._recorded()
+        purposes = {_name(node): Cordon.of(node).purpose for node in recorded}
         due = [
             node
-            for node, (name, cordon) in zip(recorded, cordons.items())
-            if nodes.is_ready(node) and (name == leaving or cordon.purpose != RUN)
+            for node, (name, purpose) in zip(recorded, purposes.items())
+            if nodes.is_ready(node) and name not in skipped
+            if name == leaving or not purpose or (purpose != RUN and name in finished)
         ]
         if not due:
             return
-        needed: dict[Owner, int] = {}
+        missing, excused = self._poll(due, [node for node in recorded if Cordon.of(node).unschedulable], leaving)
+        if missing:
+            self._stop(", ".join(map(_name, due)), missing)
         for node in due:
-            needed.update({owner: max(count, needed.get(owner, 0)) for owner, count in _stored(node).items()})
-        if missing := self._poll(needed, is_node_out, bool(leaving)):
-            self._stop(", ".join(node["metadata"]["name"] for node in due), missing)
-        for node in due:
-            try:
-                self._store(node, {})
-            except QuorumError:
-                if self.kubectl.node(node["metadata"]["name"]):  # else it was deleted during the wait
-                    raise
+            record = Record.of(node)
+            pending = (item for item in record.needs if item in excused or not node_record.is_workload(item))
+            self._replace(node, record.only(pending) if purposes[_name(node)] else Record())
 
-    def _poll(self, needed: dict[Owner, int], is_node_out: bool, needs_capacity: bool) -> dict[Owner, str]:
-        """The workloads that did not recover in time, with their counts."""
+    def _poll(self, due: Sequence[Node], out: Sequence[Node], leaving: str) -> tuple[list[Shortfall], set[Owner]]:
+        """What did not recover in time, and the workloads that have to wait for a node that is `out`."""
+        records = {_name(node): Record.of(node) for node in due}
+        total, started = reduce(Record.merged, records.values()), self.clock()
+        # Redundancy returns only with the last node that has a share in it.
+        shared = {item for node in out for item, count in Record.of(node).needs.items() if count}
+        redundancy = total.only(item for item in total.needs if item not in shared or not total.needs[item])
+        patience = 0 if all(node in out for node in due) else SCHEDULING_SECONDS
+        if not total.is_drained:
+            self.sleep(REPORT_SECONDS)
         # Without a controller manager, a workload's status still counts the evicted pods.
         trust_status = controller_manager.wait_for_leader(self.kubectl, self.timeout, self.clock, self.sleep)
-        deadline, pause, fewest = 0.0, 1.0, sum(needed.values()) + 1
+        needs, deadline, pause, fewest, excused = total.needs, 0.0, 1.0, math.inf, set()
         while True:
-            missing, shortfall = {}, 0
-            for owner, before in needed.items():
-                ready, desired = workloads.counts(self.kubectl, owner, trust_status)
-                target = before if desired is None else min(before, desired)
-                if ready >= target:
-                    continue
-                if is_node_out and self._needs_its_node(owner, desired, needs_capacity):
-                    self.warnings.append(f"W2509 {owner} has {ready} of {target} pods ready while a node is cordoned.")
-                    continue
-                missing[owner] = f"{owner} has {ready} of {target} pods ready"
-                shortfall += target - ready
-            if shortfall < fewest:
+            missing = []
+            for one in shortfalls.of_workloads(self.kubectl, needs, trust_status):
+                if out and self.clock() - started >= patience and self._needs_its_node(one, bool(leaving)):
+                    self.warnings.append(f"W2509 {one.text} while a node is cordoned.")
+                    excused.add(one.item)
+                else:
+                    missing.append(one)
+            needs = {one.item: needs[one.item] for one in missing}
+            for name in records.keys() - {leaving}:
+                missing += shortfalls.of_node(self.kubectl, name, records[name])
+            missing += shortfalls.of_redundancy(self.kubectl, redundancy)
+            if (amount := sum(one.amount for one in missing)) < fewest:
                 # A short drain timeout says nothing about the time that pods need to start.
-                fewest, deadline = shortfall, self.clock() + max(self.timeout, pods.STARTUP_SECONDS)
+                fewest, deadline = amount, self.clock() + max(self.timeout, pods.STARTUP_SECONDS)
             if not missing or self.clock() >= deadline:
-                return missing
-            progress.report(f"Waiting for workloads: {'; '.join(missing.values())}")
+                return missing, excused
+            progress.report(f"Waiting: {'; '.join([self._explain(missing[0]), *(one.text for one in missing[1:])])}")
             self.sleep(pause)
-            needed, pause = {owner: needed[owner] for owner in missing}, min(pause * 1.5, LONGEST_PAUSE)
+            pause = min(pause * 1.5, LONGEST_PAUSE)
 
-    def _needs_its_node(self, owner: Owner, desired: int | None, needs_capacity: bool) -> bool:
+    def _needs_its_node(self, shortfall: Shortfall, needs_capacity: bool) -> bool:
         """Whether the scheduler finds no other node, or an operator without a replica count creates no other pod."""
-        is_starting = False
-        for pod in workloads.pods(self.kubectl, owner):
+        unschedulable = starting = 0
+        for pod in workloads.pods(self.kubectl, shortfall.item):
             scheduled = condition(pod.get("status"), "PodScheduled")
             is_full = any(text in scheduled.get("message", "") for text in ("Insufficient", "Too many pods"))
             # The scheduler checks resources first, so a full node hides a conflict with a local volume.
             lacks_capacity = needs_capacity and is_full and not any(volumes.claims(pod))
             if scheduled.get("reason") == "Unschedulable" and not lacks_capacity:
-                return True
-            is_starting |= not pods.is_ready(pod) and not pods.is_finished(pod)
-        return desired is None and not is_starting
+                unschedulable += 1
+            elif not pods.is_ready(pod) and not pods.is_finished(pod):
+                starting += 1
+        if starting:
+            return unschedulable >= shortfall.amount
+        return bool(unschedulable) or workloads.replicas(self.kubectl, shortfall.item) is None
 
-    def _stop(self, drained: str, missing: Mapping[Owner, str]) -> None:
-        lines = [f"{text} ({self._cause(owner)})" for owner, text in missing.items()]
-        listed = "; ".join(progress.summarize(lines, "unready-workloads"))
-        problem = f"workloads did not recover from the drain of {drained}: {listed}"
+    def _protect_maintenance(self, batch: Sequence[Node], in_maintenance: Sequence[Node]) -> None:
+        """Waiting would not help: this run holds the cluster lock, which the end of the maintenance needs."""
+        own = [node_record.take(self.kubectl, node) for node in batch] if in_maintenance else []
+        applications = {one for record in own for item in record.needs for one in record.applications(item)}
+        for node in in_maintenance:
+            record = Record.of(node)
+            record = record.only(item for item in record.needs if record.applications(item) & applications)
+            missing = [*shortfalls.of_workloads(self.kubectl, record.needs)]
+            if missing := missing + list(shortfalls.of_redundancy(self.kubectl, record)):
+                listed = "; ".join(progress.summarize([one.text for one in missing], "unready-workloads"))
+                problem = (
+                    f"{', '.join(map(_name, batch))} shares an application with {_name(node)}, which is in maintenance"
+                )
+                end = advise(Run("maintenance", {"kube_maintenance_hosts": "HOST"}, tags="end"))
+                self._refuse(f"{problem}: {listed}", f"{end}; or {_OVERRIDE}")
+
+    def _stop(self, disturbed: str, missing: Sequence[Shortfall]) -> None:
+        listed = "; ".join(progress.summarize(list(map(self._explain, missing)), "unready-workloads"))
+        fix = f"repair or scale down these workloads, then run again; or {_OVERRIDE}"
+        self._refuse(f"workloads did not recover from the work on {disturbed}: {listed}", fix)
+
+    def _refuse(self, problem: str, fix: str) -> None:
         if not self.allow_downtime:
-            fix = "repair or scale down these workloads, then run again; or set kube_allow_workload_downtime=true"
             raise QuorumError("E2508", problem, fix)
         self.warnings.append(f"W2509 {problem}.")
+
+    def _explain(self, shortfall: Shortfall) -> str:
+        return shortfall.text + (f" ({self._cause(shortfall.item)})" if node_record.is_workload(shortfall.item) else "")
 
     def _cause(self, owner: Owner) -> str:
         for pod in workloads.pods(self.kubectl, owner):
@@ -131,24 +188,22 @@ class WorkloadGate:
                 return f"{pod['metadata']['name']}: {pods.reason(pod.get('status') or {}) or 'not ready'}"
         return f"no pod was created; see kubectl -n {owner.namespace} events"
 
-    def _store(self, node: Node, counts: Mapping[Owner, int]) -> None:
-        text = json.dumps({"/".join(owner): count for owner, count in counts.items()}) if counts else None
-        metadata = {"labels": {RECORD: "true" if counts else None}, "annotations": {RECORD: text}}
-        self.kubectl.patch("node", node["metadata"]["name"], {"metadata": metadata}, kind="merge")
+    def _replace(self, node: Node, record: Record) -> None:
+        """The wait of a killed run goes on, and must not remove what a later run has recorded."""
+        current = self.kubectl.node(_name(node))
+        if current and (Record.of(current), Cordon.of(current)) == (Record.of(node), Cordon.of(node)):
+            try:
+                record.store(self.kubectl, _name(node))
+            except QuorumError:
+                if self.kubectl.node(_name(node)):  # else it has just been deleted
+                    raise
+
+    def _recorded(self) -> list[Node]:
+        return list(cast(Iterator[Node], self.kubectl.each("/api/v1/nodes", RECORD)))
+
+    def _ready(self, names: Iterable[str]) -> list[Node]:
+        return [node for node in map(self.kubectl.node, names) if node and nodes.is_ready(node)]
 
 
-def _stored(node: Node) -> dict[Owner, int]:
-    try:
-        stored = json.loads(node["metadata"]["annotations"][RECORD])
-        return {Owner(*key.split("/")): int(count) for key, count in stored.items()}
-    except (AttributeError, KeyError, TypeError, ValueError):  # absent, or edited manually
-        return {}
-
-
-def _must_return(pod: Pod) -> bool:
-    """A pod in a crash loop is ready for a moment after each restart."""
-    if not workloads.is_serving(pod) or workloads.runs_to_completion(pod):
-        return False
-    has_restarted = any(one.get("restartCount") for one in pod["status"].get("containerStatuses") or ())
-    since = condition(pod["status"], "Ready").get("lastTransitionTime")
-    return not (has_restarted and since and time.time() - pods.parse_time(since) < CRASH_LOOP_SECONDS)
+def _name(node: Node) -> str:
+    return node["metadata"]["name"]

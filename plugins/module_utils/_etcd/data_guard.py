@@ -33,6 +33,8 @@ from . import corruption
 #: kubeadm applies all patches in this directory, including those of an administrator.
 PATCHES = f"{KUBERNETES}/patches"
 MANIFEST = f"{MANIFESTS}/{ETCD_MANIFEST}"
+#: The manifest of a member that is being replaced. The kubelet ignores hidden files.
+RETIRED_MANIFEST = f"{MANIFESTS}/.{ETCD_MANIFEST}.retired"
 PATCH = f"{PATCHES}/etcd-data+strategic.json"
 LINK = f"{KUBERNETES}/etcd-data"
 KUBELET_DROP_IN_DIRECTORY = "/etc/systemd/system/kubelet.service.d"
@@ -110,6 +112,8 @@ def has_data(disk: Disk, manifest: str = "") -> bool:
 
 def data_problem(disk: Disk, manifest: str) -> str:
     """What is wrong with the data of the member with this manifest. "" if no problem was found."""
+    if disk.exists(RETIRED_MANIFEST):
+        return "was being replaced when a run was interrupted"
     if not has_data(disk, manifest):
         return f"has no data in {wal_directory(manifest)}"
     return _crash_loop_cause(disk)

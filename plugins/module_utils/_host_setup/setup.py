@@ -72,6 +72,7 @@ class Setup:
         self._backend = runtime_backends.of(runner, kernel.disk, steps.get("backend"), proxy, registries)
         self._other_changes: list[str] = []
         self._warnings: list[str] = []
+        self.restarts: list[str] = []  # the services that a staged change restarts
 
     @property
     def changes(self) -> list[str]:
@@ -109,6 +110,7 @@ class Setup:
         self._changing_registries()  # refuses manual settings before any host is changed
         self._prepare_backend()
         planned = self._plan()
+        self.restarts = [name for name, verbs in planned.services.items() if "restart" in verbs]
         if planned.changes or self._to_install:
             return BROKEN if rollout.is_broken(self._rollout().probes) else HEALTHY
         install(self._packages, self._steps["packages"], self._proxy)

@@ -44,7 +44,8 @@ def read(disk: Disk) -> OnDisk:
     """Read this host's files; never raises."""
     kubelet_conf = disk.read(paths.KUBELET_CONF)
     api_manifest = disk.read(paths.API_SERVER_MANIFEST)
-    etcd_manifest = disk.read(f"{paths.MANIFESTS}/{paths.ETCD_MANIFEST}")
+    retired = disk.read(data_guard.RETIRED_MANIFEST)
+    etcd_manifest = disk.read(data_guard.MANIFEST) or retired
     # The path of the rotated client certificate depends on the kubelet's --cert-dir.
     certificate = kubeconfigs.certificate_path(kubelet_conf) or paths.KUBELET_CERTIFICATE
     files = {path for path in paths.ALL_FILES if disk.has_content(path)}
@@ -53,7 +54,7 @@ def read(disk: Disk) -> OnDisk:
         files.add(paths.KUBELET_CERTIFICATE)
     observed = Observed(
         files=frozenset(files),
-        manifests=tuple(disk.names(paths.MANIFESTS)),
+        manifests=tuple(dict.fromkeys([*disk.names(paths.MANIFESTS), *[paths.ETCD_MANIFEST] * bool(retired)])),
         kubelet_conf_embedded=bool(kubeconfigs.certificate_data(kubelet_conf)),
         rotates_certificates=kubelet_config.read(disk).rotate_certificates,
         local_etcd=bool(_LOCAL_ETCD.search(api_manifest)) if "--etcd-servers=" in api_manifest else True,

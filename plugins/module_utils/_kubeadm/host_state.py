@@ -97,6 +97,12 @@ def classify(observed: Observed) -> State:
     return State(PARTIAL if reasons else COMPLETE, role, tuple(reasons), leftovers, "" if unfinished else data_loss)
 
 
+def is_intact_but_for_etcd(observed: Observed) -> bool:
+    """Whether the files are those of a control plane node with stacked etcd that has finished its join."""
+    unfinished = _missing_file_reasons(observed, CONTROL_PLANE) or _unfinished_init_reasons(observed)
+    return observed.local_etcd and not unfinished and paths.BOOTSTRAP_CONF not in observed.files
+
+
 def refuse_interrupted(current: State, clean: bool) -> None:
     """Raise QuorumError unless `clean` permits removing the remains of an interrupted kubeadm run."""
     if not clean:

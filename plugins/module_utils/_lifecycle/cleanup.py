@@ -34,7 +34,7 @@ from .._host.runtime import Runtime
 from .._kubeadm import cluster_facts, disk_facts, host_state, trial
 from .._network import cni_leftovers
 from .._network import firewall_leftovers as host_firewall_leftovers
-from .._runtime import sandboxes
+from .._runtime import pod_shutdown, sandboxes
 
 TITLE = "kubeadm reset"
 
@@ -197,7 +197,7 @@ def reset_for_rejoin(runner: Runner, disk: Disk, long_command: LongCommand, time
     """
     saved_data = ""
     if f"{core_paths.ETCD_DATA}/{data_directory.MEMBER}" in _etcd_data_paths(disk):
-        runner.run(["systemctl", "start", disk_facts.runtime(disk).unit], timeout=120)
+        _stop_applications(runner, disk)
         _stop_etcd(runner, disk, timeout)
         saved_data = data_directory.set_aside(disk, core_paths.ETCD_DATA)
     _move_unmanaged(disk, core_paths.PKI, SAVED_PKI)
@@ -238,8 +238,7 @@ def reset(
     interruption could not tell which cluster the data belongs to.
     """
     runtime = disk_facts.runtime(disk)
-    # Containers keep running when their runtime is down, and only the runtime can stop them.
-    runner.run(["systemctl", "start", runtime.unit], timeout=120)
+    _stop_applications(runner, disk)
     if leftovers.etcd:
         _stop_etcd(runner, disk, timeout)
         for path in leftovers.etcd:
@@ -249,14 +248,13 @@ def reset(
         outcome = long_command.run(TITLE, command(runtime), timeout)
         if not outcome.ok:
             raise failure(TITLE, outcome, long_command.log_path, "E2115")
-    else:
-        runner.run(["systemctl", "stop", "kubelet.service"], timeout=60)
     _remove_remaining_pods(runner, disk, runtime, timeout)
     leftovers = find_again(runner, disk)  # the CNI and kube-proxy may have changed their rules until they stopped
     # Unmount the deepest paths first.
     for path in sorted(_mounts(disk), key=len, reverse=True):
         fix = f"find the processes that use the mount: fuser -vm {shlex.quote(path)}"
-        run_checked(runner, ["umount", path], "E2116", fix)
+        if error := pod_shutdown.unmount(runner, path):
+            raise QuorumError("E2116", f"umount failed: {error}", fix)
     for path in leftovers.directories:
         disk.empty(path)
     for path in leftovers.files:
@@ -267,9 +265,17 @@ def reset(
     _remove_network(runner, leftovers)
 
 
-def _stop_etcd(runner: Runner, disk: Disk, timeout: float) -> None:
-    """Stop the kubelet, which would restart etcd, and then etcd's static pod. QuorumError if etcd still runs."""
+def _stop_applications(runner: Runner, disk: Disk) -> None:
+    """Their data may outlive the node. The kubelet stops first, because it would restart every pod."""
+    runtime = disk_facts.runtime(disk)
+    # Containers keep running when their runtime is down, and only the runtime can stop them.
+    runner.run(["systemctl", "start", runtime.unit], timeout=120)
     runner.run(["systemctl", "stop", "kubelet.service"], timeout=60)
+    pod_shutdown.PodShutdown(runner, disk, runtime.crictl).stop_applications()
+
+
+def _stop_etcd(runner: Runner, disk: Disk, timeout: float) -> None:
+    """Stop etcd's static pod. QuorumError if etcd still runs."""
     runtime = disk_facts.runtime(disk)
     pods = runner.run(
         [*runtime.crictl, "pods", "--quiet", "--namespace", "kube-system", "--label", "component=etcd"], timeout=30
@@ -286,7 +292,6 @@ def _remove_networked_pods(runner: Runner, disk: Disk, runtime: Runtime) -> None
 
     The CNI plugin may hang on an API server that is gone. Anything it leaves behind is removed at the end of the reset.
     """
-    runner.run(["systemctl", "stop", "kubelet.service"], timeout=60)
     pods = runner.run([*runtime.crictl, "pods", "--quiet"], timeout=30).stdout.split()
     details = {pod: runner.run([*runtime.crictl, "inspectp", "--output=json", pod], timeout=30).stdout for pod in pods}
     networked = [pod for pod, text in details.items() if _POD_NETWORK_MODE.search(text)]

@@ -17,6 +17,7 @@ from .._api import nodes
 from .._api.schema import Node, Pod, Workload
 from .._core import progress, versions
 from .._core.paths import COMPONENTS
+from .._core.versions import KUBELET_KEEPS_READINESS
 from .._drain.eviction import RUN, UNSCHEDULABLE, Blocker, Cordon
 from .._kubeadm.host_state import CONTROL_PLANE, WORKER
 
@@ -192,6 +193,18 @@ def addon_changes(workloads: Sequence[Workload], target: Target) -> list[str]:
 def api_downtime(planned: Sequence[HostStep], node_objects: Sequence[Node]) -> list[str]:
     control_planes = sum(nodes.CONTROL_PLANE_ROLE in nodes.summary(node)["roles"] for node in node_objects)
     return [API_DOWNTIME] if control_planes == 1 and any(step.kind == CONTROL_PLANE for step in planned) else []
+
+
+def readiness_downtime(planned: Sequence[HostStep], node_objects: Sequence[Node]) -> list[str]:
+    """Names the nodes that run applications, and whose old kubelet restarts without a drain."""
+    affected = {
+        node["metadata"]["name"]
+        for node in node_objects
+        if nodes.is_schedulable(node) and versions.is_before(nodes.summary(node)["version"], KUBELET_KEEPS_READINESS)
+    }
+    hosts = [step.host for step in planned if step.keeps_kubelet and step.kind != DONE and step.node in affected]
+    why = "pods with probes are briefly not ready in each step that restarts the kubelet without a drain"
+    return [f"downtime: on {host_list(hosts)}, {why}"] if hosts else []
 
 
 def estimated_minutes(pending: Sequence[HostStep], batch: str) -> int:

@@ -19,9 +19,20 @@ from .._core.runner import Runner
 
 
 class UpgradeWatcher:
-    """Called repeatedly. Stops the old API server, and restarts the kubelet once the new one is serving."""
+    """Called repeatedly. Stops the old API server, and restarts the kubelet once the new one is serving.
 
-    def __init__(self, runner: Runner, disk: Disk, containers: Containers, serves_nodes: Callable[[], bool]) -> None:
+    With `spares_kubelet`, kubeadm waits for the kubelet's back-off instead.
+    """
+
+    def __init__(
+        self,
+        runner: Runner,
+        disk: Disk,
+        containers: Containers,
+        serves_nodes: Callable[[], bool],
+        spares_kubelet: bool = False,
+    ) -> None:
+        self._spares_kubelet = spares_kubelet
         self._runner = runner
         self._disk = disk
         self._containers = containers
@@ -35,7 +46,7 @@ class UpgradeWatcher:
             if text and text != previous_manifests[name]:
                 self._containers.stop_api_server_for(name)
                 self._api_is_down = True
-        if self._api_is_down and self._serves_nodes():
+        if self._api_is_down and not self._spares_kubelet and self._serves_nodes():
             self._api_is_down = False
             kubelet.restart(self._runner)
 

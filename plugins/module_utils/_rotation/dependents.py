@@ -11,6 +11,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass
+from functools import cached_property
 from typing import cast
 
 from .._api import pods, workloads
@@ -60,6 +61,8 @@ class Dependents:
             return "not managed by a controller"
         if workloads.runs_to_completion(pod):
             return "its restartPolicy is not Always"
+        if not is_system(pod) and workloads.controller(pod) in self._restarted_on_delete:
+            return "its update strategy is OnDelete"
         return "" if is_system(pod) else "".join(one.why for one in eviction.policy_violations([pod], self.policy))
 
     def is_due(self, pod: Pod) -> bool:
@@ -90,6 +93,16 @@ class Dependents:
             elif token.is_retired:
                 lines.append((0, f"Secret {name}: reissued after the confirmation, which invalidates its copies"))
         return [line for _rank, line in sorted(lines)]
+
+    @cached_property
+    def _restarted_on_delete(self) -> set[Owner]:
+        """Their restart needs a manual step, such as a drain for a GPU driver, or unsealing Vault."""
+        return {
+            Owner("apps", kind, one["metadata"]["namespace"], one["metadata"]["name"])
+            for kind in ("DaemonSet", "StatefulSet")
+            for one in self.kubectl.each(f"/apis/apps/v1/{kind.lower()}s")
+            if one["spec"].get("updateStrategy", {}).get("type") == "OnDelete"
+        }
 
     def _note(self, pod: Pod, obstacle: str) -> str:
         retired = [token for token in self._tokens_of(pod) if token.is_retired]

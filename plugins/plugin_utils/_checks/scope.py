@@ -90,7 +90,9 @@ _ADDRESS_ERRORS = "E0207 E0208 E0209 E0210 E0211 E0215"
 _FACT_VARIABLES = "node_name api_endpoint api_port load_balancer_port local_load_balancer_port"
 _ARCHIVE_VARIABLES = "etcd_archive_url etcd_archive_checksum"
 _BACKUP_VARIABLES = "cluster_name backup_directory backup_fetch_directory backup_keep backup_passphrase"
-_DRAIN_VARIABLES = "drain_timeout drain_empty_dir drain_unmanaged allow_workload_downtime node_name hooks"
+_DRAIN_VARIABLES = (
+    "drain_timeout drain_empty_dir drain_unmanaged drain_ignore_budgets allow_workload_downtime node_name hooks"
+)
 _RUNTIME_VARIABLES = _variables(
     "containerd_config containerd_repository registry_mirrors registries sandbox_image", "kubelet_config"
 )
@@ -185,7 +187,7 @@ SCOPES: dict[str, Scope] = {
     "remove_node": Scope(
         MAINTAIN,
         _codes(_GROUP_ERRORS, _HOST_ERRORS, _MEMBERSHIP_ERRORS, _ADDRESS_ERRORS, "E1013 E1340 E1342"),
-        _variables(_DRAIN_VARIABLES, "remove_hosts cluster_name api_endpoint"),
+        _variables(_DRAIN_VARIABLES, "remove_hosts confirm_stranded_data cluster_name api_endpoint"),
         _variables(_FACT_VARIABLES),
     ),
     # It finishes like cluster.yml: it sets labels and taints, waits for the endpoint and fetches the kubeconfig.

@@ -37,6 +37,7 @@ _ADVICE_IF_DIFFERENT = {
         "if these are several clusters, use one inventory for each cluster; otherwise ",
     ),
 }
+_BUDGET = re.compile(r"[a-z0-9-]+/[^/\s]+")
 _BATCH = re.compile(r"[1-9]\d{0,3}|([1-9]\d?|100)%")
 _UNDEFINED = re.compile(r"'(\w+)' is undefined")
 _YAML_TEXT = re.compile(r':\s|":')
@@ -310,6 +311,13 @@ def check_minimums(inventory: Inventory) -> Iterator[Finding]:
         yield about(inventory, "E0912", "kube_upgrade_batch", problem, fix)
 
 
+def check_ignored_budgets(inventory: Inventory) -> Iterator[Finding]:
+    name = "kube_drain_ignore_budgets"
+    for budget in (one for one in inventory.strings(name) if not _BUDGET.fullmatch(one)):
+        fix = "write NAMESPACE/NAME, as in kubectl get pdb --all-namespaces"
+        yield about(inventory, "E0902", name, "does not name a PodDisruptionBudget", fix, observed=show(budget))
+
+
 def check_unused_variables(inventory: Inventory) -> Iterator[Finding]:
     """Check that no variable configures a component that this cluster does not have."""
     components = {
@@ -403,6 +411,7 @@ INVENTORY_RULES = (
     Rule("E0905", check_required_variables),
     Rule("E0909", check_cluster_wide_values),
     Rule("E0912", check_minimums),
+    Rule("E0902", check_ignored_budgets),
     Rule("W0940", check_unused_variables),
     Rule("E0910", check_paths),
     Rule("W0947", check_role_copies),

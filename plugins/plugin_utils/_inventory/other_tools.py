@@ -126,7 +126,7 @@ FEATURES: dict[str, str] = {
     "drain_grace_period": "set terminationGracePeriodSeconds in the pods, which every drain respects",
     "drain_nodes drain_pod_selector": "run pods that must stay in a DaemonSet, because drains evict all others",
     "drain_retries drain_retry_delay_seconds drain_fallback_enabled": (
-        "raise kube_drain_timeout: evictions are retried until then, and never bypass your PodDisruptionBudgets"
+        "raise kube_drain_timeout: evictions are retried until then, and bypass only kube_drain_ignore_budgets"
     ),
     "upgrade_node_fail_if_drain_fails upgrade_node_uncordon_after_drain_failure": (
         "choose a kube_drain_policy; a node that cannot be drained is uncordoned and not upgraded"

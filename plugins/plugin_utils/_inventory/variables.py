@@ -757,10 +757,23 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
         Variable("kube_drain_empty_dir", "bool", True, "Also evict pods with emptyDir volumes, whose data is lost."),
         Variable("kube_drain_unmanaged", "bool", False, "Also evict pods that no controller would recreate."),
         Variable(
+            "kube_drain_ignore_budgets",
+            "list",
+            [],
+            "PodDisruptionBudgets, as `NAMESPACE/NAME`, whose pods a drain [may stop](databases.md#a-single-instance).",
+        ),
+        Variable(
+            "kube_confirm_stranded_data",
+            "str",
+            "",
+            "Comma-separated hosts that may be removed with the last copy of a workload's data. Pass it with `-e`.",
+            needed_by=None,
+        ),
+        Variable(
             "kube_allow_workload_downtime",
             "bool",
             False,
-            "Only warn if a replacement pod would be rejected, or if a workload does not recover from a drain.",
+            "Only warn if a replacement pod would be rejected, or if a node does not provide again what it did.",
         ),
         Variable(
             "kube_drain_policy",
@@ -1070,7 +1083,14 @@ CIDR_VARIABLES: tuple[str, ...] = ("kube_pod_subnet", "kube_service_subnet")
 CONFIRMATIONS: tuple[str, ...] = (
     *("kube_confirm_endpoint", "kube_confirm_rejoin", "kube_confirm_reset", "kube_confirm_restore"),
     *("kube_rotate", "kube_confirm_rotate", "kube_rotate_abandon", "rotate_confirm"),
-    *("kube_confirm_lost", "kube_confirm_upgrade", "reset_confirm", "restore_confirm", OVERWRITE),
+    *(
+        "kube_confirm_lost",
+        "kube_confirm_stranded_data",
+        "kube_confirm_upgrade",
+        "reset_confirm",
+        "restore_confirm",
+        OVERWRITE,
+    ),
 )
 """Collection and role variables that confirm a destructive operation."""
 

@@ -77,6 +77,7 @@ _ACTION_GROUPS = {
     CHANGE_CONTROL_PLANE: "quorum_change_control_plane",
     CHANGE_WORKER: "quorum_change_worker",
 }
+_KUBELET_PARTS = {drift.KUBELET, drift.KUBELET_FLAGS, "kubelet.conf"}
 #: Host groups whose plays a repair skips: on all hosts, and on those that are intact.
 _CLUSTER_CHANGES = ("quorum_manifests", "quorum_dns", "quorum_addons", "quorum_pod_security", "quorum_encryption")
 _HOST_CHANGES = ("quorum_baseline", "quorum_trust", "quorum_tools", "quorum_etcd_snapshot", "quorum_renewal_timer")
@@ -458,6 +459,7 @@ class _Planner:
             "network_managers": node_settings.network_managers(inventory, host_facts),
             "unmanaged_runtime": keeps_runtime,
             "adopts_runtime": runtime_ownership.is_handed_over(inventory, host, host_facts),
+            "keeps_node": clean and self._keeps_node(host),
             "containerd_snapshotter": data_directories.snapshotter(inventory, host, host_facts),
             "containerd_directories": data_directories.containerd_settings(host_facts),
             "mount_guards": data_directories.mount_guards(inventory, host, host_facts),
@@ -474,6 +476,32 @@ class _Planner:
             "file_permissions": hardening.is_enabled(inventory, cis.FILE_PERMISSIONS),
             "no_proxy": proxy.no_proxy(inventory, host, interfaces, self.node_subnets, self.endpoint.host),
         }
+
+    def _restart_disturbs_pods(self, host: str) -> bool:
+        """Whether a kubelet restart needs the workload gate. Not if it is a repair, or if there is no API server."""
+        facts, first = self.facts.get(host), self.facts.get(self.first_host)
+        if not (facts and facts.state == COMPLETE and first and first.api_ready):
+            return False
+        is_broken = facts.running_config.unverified or (facts.role == CONTROL_PLANE and not facts.api_ready)
+        kubelet = (facts.versions or {}).get("kubelet", "")
+        return not is_broken and versions.is_before(kubelet, versions.KUBELET_KEEPS_READINESS)
+
+    def _changes_kubelet(self, host: str) -> bool:
+        return self.is_build and host in self.changing and not _KUBELET_PARTS.isdisjoint(self.changes[host])
+
+    def _rejoin_disturbs_pods(self, host: str) -> bool:
+        """Whether a node that is still Ready joins again. After a restore, its status may be that of the backup."""
+        facts, first = self.facts.get(host), self.facts.get(self.first_host)
+        if not (facts and facts.state == PARTIAL and not facts.leftovers and first) or self.inventory.is_for_restore:
+            return False
+        return any(node["ready"] and node["name"] == self.inventory.node_name(host) for node in first.cluster_nodes)
+
+    def _keeps_node(self, host: str) -> bool:
+        """A restore or an unfinished operation may have left the node's other files behind the cluster's."""
+        facts, first = self.facts[host], self.facts.get(self.first_host)
+        is_registered = first is not None and facts.node_name in _node_names(first)
+        is_behind = self.repair_only or self.inventory.is_for_restore or facts.restoring
+        return bool(facts.data_loss) and is_registered and not is_behind
 
     def _may_rejoin_older(self, host: str) -> bool:
         """Whether a host that is reset may get older packages. upgrade.yml cannot downgrade it until it has joined."""
@@ -511,6 +539,9 @@ class _Planner:
             and dns.is_pending(self.inventory, self.dns, host_facts, applies_manifests or not self.is_build),
             "quorum_baseline": bool(node_settings.baseline_steps(self.inventory, host, host_facts)),
             "quorum_trust": node_settings.changes_trust(self.inventory, host, host_facts),
+            "quorum_restart_disturbs_pods": self._restart_disturbs_pods(host),
+            "quorum_change_disturbs_pods": self._changes_kubelet(host) and self._restart_disturbs_pods(host),
+            "quorum_rejoin_disturbs_pods": self.is_build and self._rejoin_disturbs_pods(host),
             "quorum_pull": self._tries_repository(host),
             **self.firewalls.groups(host, self.may_close_ports),
             **self.rotation.groups(host),

@@ -264,6 +264,7 @@ class HostPlan(TypedDict):
     runtimes: dict[str, dict[str, object]]  # containerd's tables of additional runtimes, by name.
     unmanaged_runtime: bool  # Whether the package and configuration of the container runtime are left as they are.
     adopts_runtime: bool  # Whether that runtime is replaced when the node is drained.
+    keeps_node: bool  # Whether only the node's etcd member has to be replaced.
     containerd_snapshotter: str  # containerd's current snapshotter, unless it is the default or in the inventory.
     containerd_directories: dict[str, str]  # containerd's current C(root) and C(state), unless they are the defaults.
     mount_guards: list[dict[str, str]]  # Drop-ins that require the data disks, as files for host_config.

@@ -62,6 +62,7 @@
         endpoint: "{{ control_plane_endpoint }}"
         ignore_preflight_errors: "{{ __control_plane_join_options.ignore_preflight_errors }}"
         clean: "{{ control_plane_clean }}"
+        keep_node: "{{ quorum_host.keeps_node | default(false) }}"
         # If etcd no longer lists this host, rejoin even though its kubeadm files are complete.
         removed_from_etcd: "{{ __control_plane_removed_from_etcd }}"
         # The control planes to wait for, because etcd adds one member at a time.

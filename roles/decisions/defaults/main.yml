@@ -140,6 +140,8 @@ kube_check_metrics: ''
 kube_drain_timeout: 300
 kube_drain_empty_dir: true
 kube_drain_unmanaged: false
+kube_drain_ignore_budgets: []
+kube_confirm_stranded_data: ''
 kube_allow_workload_downtime: false
 kube_drain_policy: stop
 kube_upgrade_batch: '1'
@@ -289,6 +291,8 @@ quorum_settings:
   kube_stacked_etcd_version: "{{ '' if 'kube_stacked_etcd_version' in __quorum_own_variables else kube_stacked_etcd_version }}"
   kube_metrics: "{{ False if 'kube_metrics' in __quorum_own_variables else kube_metrics }}"
   kube_check_metrics: "{{ '' if 'kube_check_metrics' in __quorum_own_variables else kube_check_metrics }}"
+  kube_drain_ignore_budgets: "{{ [] if 'kube_drain_ignore_budgets' in __quorum_own_variables else kube_drain_ignore_budgets }}"
+  kube_confirm_stranded_data: "{{ '' if 'kube_confirm_stranded_data' in __quorum_own_variables else kube_confirm_stranded_data }}"
   kube_allow_workload_downtime: "{{ False if 'kube_allow_workload_downtime' in __quorum_own_variables else kube_allow_workload_downtime }}"
   kube_upgrade_trial: "{{ False if 'kube_upgrade_trial' in __quorum_own_variables else kube_upgrade_trial }}"
   kube_upgrade_via: "{{ [] if 'kube_upgrade_via' in __quorum_own_variables else kube_upgrade_via }}"

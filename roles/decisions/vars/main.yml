@@ -54,3 +54,12 @@ __quorum_backup_repository:
   ssh_key: "{{ quorum_settings.kube_backup_repository_ssh_key | default('', true) }}"
   known_hosts: "{{ quorum_settings.kube_backup_repository_known_hosts | default('', true) }}"
   keep: "{{ quorum_settings.kube_backup_repository_keep | default({}, true) }}"
+
+# Settings of drains that roles pass to their modules. With -e, a list is a string.
+__quorum_ignored_budgets: >-
+  {{ ([quorum_settings.kube_drain_ignore_budgets] | flatten | join(',')).split(',') | map('trim') | select }}
+__quorum_confirmed_stranded_data: "{{ quorum_settings.kube_confirm_stranded_data | default('', true) }}"
+# The nodes that the play is changing together.
+__quorum_batch_nodes: >-
+  {{ ansible_play_batch | map('extract', quorum_plan.hosts) | selectattr('is_node') | map(attribute='node_name')
+     if quorum_plan.hosts is defined else [] }}

@@ -26,3 +26,13 @@
     node: "{{ maintenance_node_name }}"
     state: schedulable
   delegate_to: "{{ maintenance_speaker }}"
+
+- name: End maintenance | Wait until the nodes provide what they did before
+  quorum.kubernetes.kube_drain:
+    node: "{{ maintenance_node_name }}"
+    state: recovered
+    allow_downtime: "{{ maintenance_allow_downtime }}"
+    timeout: "{{ maintenance_timeout }}"
+    recovery_timeout: "{{ __quorum_recovery_timeout | default(omit) }}"
+  delegate_to: "{{ maintenance_speaker }}"
+  run_once: true

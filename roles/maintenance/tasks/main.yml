@@ -22,7 +22,8 @@
 
 - name: Preview the drains
   quorum.kubernetes.kube_drain_plan:
-    nodes: "{{ ansible_play_batch | map('extract', hostvars, '__maintenance_node') }}"
+    nodes: &nodes "{{ ansible_play_batch | map('extract', hostvars, '__maintenance_node') }}"
+    ignore_budgets: "{{ __quorum_ignored_budgets }}"
   delegate_to: "{{ maintenance_speaker }}"
   run_once: true
   register: __maintenance_plan
@@ -42,6 +43,19 @@
     hooks_operation: maintenance
     hooks_control_plane: "{{ maintenance_speaker }}"
 
+- name: Wait until earlier nodes provide what they did before
+  quorum.kubernetes.kube_drain:
+    node: "{{ maintenance_node_name }}"
+    batch: *nodes
+    state: admitted
+    purpose: maintenance
+    ignore_budgets: "{{ __quorum_ignored_budgets }}"
+    allow_downtime: "{{ maintenance_allow_downtime }}"
+    timeout: "{{ maintenance_timeout }}"
+    recovery_timeout: "{{ __quorum_recovery_timeout | default(omit) }}"
+  delegate_to: "{{ maintenance_speaker }}"
+  run_once: true
+
 # Cordon all hosts before draining any, so that no pod moves from one of them to another.
 - name: Cordon the node
   quorum.kubernetes.kube_drain:
@@ -57,6 +71,7 @@
     purpose: maintenance
     empty_dir: "{{ maintenance_empty_dir }}"
     unmanaged: "{{ maintenance_unmanaged }}"
+    ignore_budgets: "{{ __quorum_ignored_budgets }}"
     allow_downtime: "{{ maintenance_allow_downtime }}"
     wait_for_workloads: true
     timeout: "{{ maintenance_timeout }}"

@@ -5,3 +5,4 @@ __maintenance_chosen_control_planes: "{{ __maintenance_hosts | select('in', main
 __maintenance_is_control_plane: "{{ inventory_hostname in maintenance_control_planes }}"
 __maintenance_example: "{{ maintenance_nodes | last | default('w1') }}"
 __maintenance_has_peers: "{{ quorum_host.rollout.probes.load_balancer_peers | default([]) | length > 0 }}"
+__maintenance_restarted_nodes: "{{ __maintenance_restarted | map('extract', quorum_plan.hosts, 'node_name') }}"

@@ -9,12 +9,26 @@
     hooks_operation: patch
   when: quorum_host.is_node
 
+- name: Host | Wait until earlier nodes provide what they did before
+  quorum.kubernetes.kube_drain:
+    node: "{{ quorum_host.node_name }}"
+    batch: "{{ __quorum_batch_nodes }}"
+    state: "{{ 'admitted' if __patch_step.drain else 'recorded' }}"
+    wait_for_workloads: true
+    allow_downtime: "{{ patch_allow_downtime }}"
+    timeout: "{{ patch_drain_timeout }}"
+    recovery_timeout: "{{ __quorum_recovery_timeout | default(omit) }}"
+  delegate_to: "{{ quorum_plan.first_control_plane }}"
+  run_once: true
+  when: quorum_host.is_node and not __patch_step.resumed
+
 - name: Host | Drain the node
   quorum.kubernetes.kube_drain:
     node: "{{ quorum_host.node_name }}"
     state: drained
     empty_dir: "{{ patch_empty_dir }}"
     unmanaged: "{{ patch_unmanaged }}"
+    ignore_budgets: "{{ __quorum_ignored_budgets }}"
     allow_downtime: "{{ patch_allow_downtime }}"
     timeout: "{{ patch_drain_timeout }}"
   delegate_to: "{{ quorum_plan.first_control_plane }}"

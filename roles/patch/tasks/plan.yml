@@ -41,6 +41,7 @@
     batch: "{{ quorum_plan.upgrade_batch }}"
     empty_dir: "{{ patch_empty_dir }}"
     unmanaged: "{{ patch_unmanaged }}"
+    ignore_budgets: "{{ __quorum_ignored_budgets }}"
     allow_downtime: "{{ patch_allow_downtime }}"
   delegate_to: "{{ quorum_plan.first_control_plane }}"
   run_once: true

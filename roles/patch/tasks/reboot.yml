@@ -14,6 +14,11 @@
   changed_when: false  # a new etcd leader is not a configuration change
   when: __patch_has_external_etcd
 
+- name: Reboot | Stop the applications of a node that was not drained
+  quorum.kubernetes.host_patch:
+    step: stop
+  when: quorum_host.is_node and not __patch_step.drain
+
 - name: Reboot | Reboot and wait for a new boot ID
   quorum.kubernetes.builtin_reboot:
     reboot_command: /bin/systemctl reboot  # respects the kubelet's inhibitor lock for a graceful node shutdown

@@ -15,12 +15,23 @@
     hooks_control_plane: "{{ __remove_node_delegate }}"
   when: __remove_node_steps.drain
 
+- name: Wait until earlier nodes provide what they did before
+  quorum.kubernetes.kube_drain:
+    node: "{{ __remove_node_steps.name }}"
+    state: admitted
+    allow_downtime: "{{ remove_node_allow_downtime }}"
+    timeout: "{{ remove_node_drain_timeout }}"
+    recovery_timeout: "{{ __quorum_recovery_timeout | default(omit) }}"
+  delegate_to: "{{ __remove_node_delegate }}"
+  when: __remove_node_steps.drain
+
 - name: Drain the node
   quorum.kubernetes.kube_drain:
     node: "{{ __remove_node_steps.name }}"
     state: drained
     empty_dir: "{{ remove_node_empty_dir }}"
     unmanaged: "{{ remove_node_unmanaged }}"
+    ignore_budgets: "{{ __quorum_ignored_budgets }}"
     allow_downtime: "{{ remove_node_allow_downtime }}"
     wait_for_workloads: true
     timeout: "{{ remove_node_drain_timeout }}"

@@ -14,12 +14,14 @@
     hosts: "{{ __remove_node_hosts }}"
     host_plans: "{{ __remove_node_host_plans }}"
     local_etcd: "{{ remove_node_local_etcd }}"
+    confirm_stranded_data: "{{ __quorum_confirmed_stranded_data }}"
   register: __remove_node_plan
   when: inventory_hostname == __remove_node_delegate
 
 - name: Plan | Preview the drains
   quorum.kubernetes.kube_drain_plan:
     nodes: "{{ __remove_node_drained }}"
+    ignore_budgets: "{{ __quorum_ignored_budgets }}"
   vars:
     __remove_node_drained: "{{ (__remove_node_plan.removals | default({})).values() | selectattr('drain') | map(attribute='name') }}"
   register: __remove_node_preview
@@ -27,5 +29,7 @@
 
 - name: Plan | Show the effect on workloads
   ansible.builtin.debug:
-    msg: "{{ __remove_node_preview.lines }}"
-  when: __remove_node_preview.lines | default([]) | length > 0
+    msg: "{{ __remove_node_lines }}"
+  vars:
+    __remove_node_lines: "{{ __remove_node_plan.lines | default([]) + __remove_node_preview.lines | default([]) }}"
+  when: __remove_node_lines | length > 0

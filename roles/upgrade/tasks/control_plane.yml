@@ -7,43 +7,26 @@
     hooks_point: before_drain
     hooks_operation: upgrade
 
-- name: Control plane | Take the control plane out of service
-  ansible.builtin.include_role:
-    name: quorum.kubernetes.control_plane
-    tasks_from: leave
-  vars:
-    control_plane_node_name: "{{ upgrade_node_name }}"
-    control_plane_load_balancers: "{{ upgrade_load_balancers }}"
-    control_plane_local_etcd: "{{ upgrade_local_etcd }}"
-    control_plane_gate_timeout: "{{ upgrade_gate_timeout }}"
+- name: Control plane | Wait until earlier nodes provide what they did before
+  quorum.kubernetes.kube_drain:
+    node: "{{ upgrade_node_name }}"
+    state: "{{ 'admitted' if __upgrade_step.drain else 'recorded' }}"
+    wait_for_workloads: true
+    allow_downtime: "{{ upgrade_allow_downtime }}"
+    timeout: "{{ upgrade_drain_timeout }}"
+    recovery_timeout: "{{ __quorum_recovery_timeout | default(omit) }}"
+  when: __upgrade_disturbs_pods
 
 - name: Control plane | Upgrade the control plane
   block:
-    - name: Control plane | Run kubeadm upgrade
-      quorum.kubernetes.kubeadm_upgrade:
-        version: "{{ upgrade_version }}"
-        ignore_preflight_errors: "{{ __upgrade_ignored }}"
-        disabled_addons: "{{ hostvars[upgrade_speaker].__upgrade_plan.disabled_addons }}"
-        timeouts: "{{ upgrade_timeouts }}"
-        drained: "{{ upgrade_load_balancers | length > 0 }}"
-        keeps_kubelet: "{{ __upgrade_keeps_kubelet }}"
-        timeout: "{{ upgrade_timeout }}"
-      register: __upgrade_kubeadm
-
-    # kubeadm starts this rollout on the last control plane. A node without kube-proxy keeps routing to evicted pods.
-    - name: Control plane | Wait for the rollout of kube-proxy
-      quorum.kubernetes.kube_health:
-        kube_proxy: true
-        timeout: 60
-      failed_when: false  # a node that is down stalls it; the final health check requires it
-      when: __upgrade_step.drain
-
+    # The drain comes first, because replacing the static pods restarts the kubelet.
     - name: Control plane | Drain the node
       quorum.kubernetes.kube_drain:
         node: "{{ upgrade_node_name }}"
         state: drained
         empty_dir: "{{ upgrade_empty_dir }}"
         unmanaged: "{{ upgrade_unmanaged }}"
+        ignore_budgets: "{{ __quorum_ignored_budgets }}"
         allow_downtime: "{{ upgrade_allow_downtime }}"
         timeout: "{{ upgrade_drain_timeout }}"
       when: __upgrade_step.drain
@@ -56,6 +39,36 @@
         hooks_point: after_drain
         hooks_operation: upgrade
       when: not __upgrade_keeps_kubelet
+
+    - name: Control plane | Take the control plane out of service
+      ansible.builtin.include_role:
+        name: quorum.kubernetes.control_plane
+        tasks_from: leave
+      vars:
+        control_plane_node_name: "{{ upgrade_node_name }}"
+        control_plane_load_balancers: "{{ upgrade_load_balancers }}"
+        control_plane_local_etcd: "{{ upgrade_local_etcd }}"
+        control_plane_gate_timeout: "{{ upgrade_gate_timeout }}"
+
+    - name: Control plane | Run kubeadm upgrade
+      quorum.kubernetes.kubeadm_upgrade:
+        version: "{{ upgrade_version }}"
+        ignore_preflight_errors: "{{ __upgrade_ignored }}"
+        disabled_addons: "{{ hostvars[upgrade_speaker].__upgrade_plan.disabled_addons }}"
+        timeouts: "{{ upgrade_timeouts }}"
+        drained: "{{ upgrade_load_balancers | length > 0 }}"
+        keeps_kubelet: "{{ __upgrade_keeps_kubelet }}"
+        timeout: "{{ upgrade_timeout }}"
+      register: __upgrade_kubeadm
+
+    # kubeadm starts this rollout on the last control plane. Without kube-proxy, a node would keep routing to the
+    # pods that the next drain evicts.
+    - name: Control plane | Wait for the rollout of kube-proxy
+      quorum.kubernetes.kube_health:
+        kube_proxy: true
+        timeout: 60
+      failed_when: false  # a node that is down stalls it; the final health check requires it
+      when: __upgrade_step.drain
 
     - name: Control plane | Upgrade the kubelet
       ansible.builtin.include_tasks: kubelet.yml
@@ -102,10 +115,11 @@
     - name: Control plane | Report a kubelet that was rolled back
       ansible.builtin.import_tasks: kubelet_report.yml
 
-- name: Control plane | Wait until the evicted workloads are ready
+- name: Control plane | Wait until the node provides what it did before
   quorum.kubernetes.kube_drain:
     node: "{{ upgrade_node_name }}"
     state: recovered
     allow_downtime: "{{ upgrade_allow_downtime }}"
     timeout: "{{ upgrade_drain_timeout }}"
-  when: __upgrade_step.drain
+    recovery_timeout: "{{ __quorum_recovery_timeout | default(omit) }}"
+  when: __upgrade_disturbs_pods

@@ -14,6 +14,18 @@
     hooks_point: before_drain
     hooks_operation: upgrade
 
+- name: Wait until earlier nodes provide what they did before
+  quorum.kubernetes.kube_drain:
+    node: "{{ upgrade_node_name }}"
+    batch: "{{ __quorum_batch_nodes }}"
+    state: "{{ 'admitted' if __upgrade_step.drain else 'recorded' }}"
+    wait_for_workloads: true
+    allow_downtime: "{{ upgrade_allow_downtime }}"
+    timeout: "{{ upgrade_drain_timeout }}"
+    recovery_timeout: "{{ __quorum_recovery_timeout | default(omit) }}"
+  delegate_to: "{{ upgrade_speaker }}"
+  run_once: true
+
 - name: Upgrade a worker
   block:
     - name: Drain the node
@@ -22,6 +34,7 @@
         state: drained
         empty_dir: "{{ upgrade_empty_dir }}"
         unmanaged: "{{ upgrade_unmanaged }}"
+        ignore_budgets: "{{ __quorum_ignored_budgets }}"
         allow_downtime: "{{ upgrade_allow_downtime }}"
         timeout: "{{ upgrade_drain_timeout }}"
       delegate_to: "{{ upgrade_speaker }}"

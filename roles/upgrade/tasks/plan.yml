@@ -13,6 +13,7 @@
     route: "{{ __upgrade_route.step | default({}) }}"
     empty_dir: "{{ upgrade_empty_dir }}"
     unmanaged: "{{ upgrade_unmanaged }}"
+    ignore_budgets: "{{ __quorum_ignored_budgets }}"
     allow_downtime: "{{ upgrade_allow_downtime }}"
   register: __upgrade_plan
 

@@ -45,3 +45,6 @@ __upgrade_keeps_kubelet: "{{ __upgrade_step.keeps_kubelet | default(false) }}"
 __upgrade_may_downgrade: >-
   {{ __upgrade_action == 'downgrade'
      or (quorum_host.kubeadm_version | default('', true) | split('.'))[:2] > upgrade_version.split('.')[:2] }}
+__upgrade_disturbs_pods: >-
+  {{ __upgrade_step.drain or 'quorum_restart_disturbs_pods' in quorum_host.groups | default([])
+     or (quorum_host.adopts_runtime | default(false) and not __upgrade_keeps_kubelet) }}

@@ -15,9 +15,9 @@ The playbooks' logs are in build/in_use. To run one test:
 
 While the cluster is reconfigured, hardened, patched, upgraded and rotated, a client sends ten requests a second to the
 application's NodePort on the uncordoned nodes, without retries. At most 1 in 1,000 may fail. After a restore and a
-power loss of all nodes, the applications must return by themselves. Four faults must stop a run, which must name them:
-a Ready worker with an edited kubelet.conf, a webhook that is down, a pod whose replacement cannot start, and a policy
-that rejects kubeadm's Job.
+power loss of all nodes, the applications must return by themselves. Five faults must stop a run, which must name them:
+a Ready worker with an edited kubelet.conf, a webhook that is down, a pod whose replacement cannot start, a driver that
+does not survive a reboot, and a policy that rejects kubeadm's Job.
 """
 
 from __future__ import annotations
@@ -42,6 +42,7 @@ from tests.support.tenants.tenants import SHOP, WEBHOOK, WORKLOADS
 from tests.support.waiting import wait_until
 
 REBOOT = "-ekube_reboot=always"
+INSTALL_DRIVER = "mkdir -p /run/driver"
 SYSTEM = "/api/v1/namespaces/kube-system"
 COREDNS = "/apis/apps/v1/namespaces/kube-system/deployments/coredns"
 KUBELET_CONF, ORIGINAL = "/etc/kubernetes/kubelet.conf", "/root/kubelet.conf"
@@ -125,24 +126,47 @@ def test_nothing_is_drained_while_the_webhook_is_down(site: UsedSite) -> None:
 
 
 @pytest.mark.usefixtures("can_reboot")
-def test_patch_stops_at_a_workload_that_does_not_return_and_resumes(
+def test_nothing_is_drained_while_a_pod_could_not_start_again(site: UsedSite) -> None:
+    with site.tenants.temporary(*WORKLOADS["fragile"]):
+        site.tenants.wait_ready("fragile", 1)
+        site.api.delete(f"{SHOP}/configmaps/fragile")
+        with site.unharmed():
+            site.fail("E2507", "patch.yml", REBOOT)
+    assert site.printed("E2507", "Deployment shop/fragile", "ConfigMap shop/fragile")
+
+
+@pytest.mark.usefixtures("can_reboot")
+def test_patch_stops_at_a_driver_that_does_not_return_and_resumes(
     site: UsedSite, figure: Figure, subtests: pytest.Subtests
 ) -> None:
-    boots = site.on_all(BOOT_ID)
-    with site.tenants.temporary(*WORKLOADS["fragile"]), site.serving("patch with reboots", figure):
-        site.tenants.wait_ready("fragile", 1)
-        assert set(site.tenants.ready("fragile").values()) == {"w1"}
-        site.api.delete(f"{SHOP}/configmaps/fragile")
-        site.fail("E2508", "patch.yml", REBOOT)
-        assert site.printed("E2508", "shop/fragile")
+    """The two members keep the workers in separate batches."""
+    boots, arguments = site.on_all(BOOT_ID), ("patch.yml", REBOOT, "-ekube_upgrade_batch=2")
+    site.on_all(f"{INSTALL_DRIVER}; rm -f /etc/tmpfiles.d/driver.conf")
+    with site.tenants.temporary(*WORKLOADS["driver"], *WORKLOADS["pinned"]), site.serving("patch with reboots", figure):
+        site.tenants.wait_ready("driver,member", 4)
+        site.fail("E2508", *arguments)
+        assert site.printed("E2508", "DaemonSet nodes/driver", "w1")
         assert site.rebooted_since(boots) == {"cp1", "w1"}
         with subtests.test("the plan names the workloads with downtime"):
             assert_downtime_in_plan(site)
 
-        site.tenants.apply(*WORKLOADS["fragile"])
+        site.on_all(f"{INSTALL_DRIVER}; echo 'd /run/driver' >/etc/tmpfiles.d/driver.conf")
+        site.kubectl("-n nodes delete pod -l app=driver --field-selector spec.nodeName=w1")  # ends its back-off
         boots = site.on_all(BOOT_ID)
-        site.succeed("patch.yml", REBOOT)
+        site.succeed(*arguments)
         assert site.rebooted_since(boots) == {"w2"}
+        assert len(site.tenants.ready("driver", "member")) == 4
+
+
+def test_maintenance_evicts_once_and_keeps_a_member_ready(site: UsedSite) -> None:
+    with site.tenants.temporary(*WORKLOADS["bound"], *WORKLOADS["pinned"]):
+        site.tenants.wait_ready("usb,member", 3)
+        usb = site.tenants.ready("usb")
+        site.succeed("maintenance.yml", "-ekube_maintenance_hosts=w1", "-ekube_drain_timeout=20")
+        assert len(site.tenants.ready("usb").keys() - usb.keys()) == 1
+        site.refused("E2508", "maintenance.yml", "-ekube_maintenance_hosts=w2")
+        site.succeed("maintenance.yml", "-ekube_maintenance_hosts=w1", "--tags=end")
+        assert len(site.tenants.ready("member")) == 2
 
 
 def assert_downtime_in_plan(site: UsedSite) -> None:

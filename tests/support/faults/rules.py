@@ -19,7 +19,7 @@ _ON_NAMED_HOSTS = ("maintenance", "remove_node")  # other hosts are no part of w
 # A call that matches neither pattern counts as a change, so a new module is covered without an entry.
 _READS = re.compile(
     r"\w+_(info|plan)|kube_(health|removal|upgrade_sources|lock.*)|sealed_files|setup|slurp|stat|find|restore_keys"
-    r"|kube_rotation\.(inspect|export)|kubeadm_certs\.reported|kube_drain\.recovered"
+    r"|kube_rotation\.(inspect|export)|kubeadm_certs\.reported|kube_drain\.(admitted|recovered)"
 )
 _UNDOES = re.compile(
     r"kube_drain\.schedulable|load_balancer_server\.ready|kubeadm_token\.cleanup|adoption_step\.recover"

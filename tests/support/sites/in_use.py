@@ -20,6 +20,7 @@ from tests.support.waiting import wait_until
 #: Shorter than the defaults, so that a stuck run fails early.
 TIMEOUTS = {
     "kube_drain_timeout": 90,
+    "__quorum_recovery_timeout": 120,
     "kube_reboot_timeout": 120,
     "cluster_dns_timeout": 120,
     "control_plane_gate_timeout": 120,

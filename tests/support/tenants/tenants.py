@@ -91,7 +91,7 @@ class Tenants:
             self.apply(*items)
             yield
         finally:
-            for item in items:
+            for item in (one for one in items if one["kind"] != "Namespace"):
                 self._api.delete(path_of(item))
 
     @contextlib.contextmanager

@@ -164,6 +164,63 @@ fragile:
             nodeAffinity:
               preferredDuringSchedulingIgnoredDuringExecution: [{weight: 100, preference: *worker}]
 
+# Two members of one application, each on its own worker. They need 20 s to be ready, also after a kubelet's restart.
+pinned:
+  - &nodes
+    apiVersion: v1
+    kind: Namespace
+    metadata: {name: nodes, labels: {pod-security.kubernetes.io/enforce: privileged}}
+  - apiVersion: policy/v1
+    kind: PodDisruptionBudget
+    metadata: {name: member, namespace: nodes}
+    spec: {selector: &member {matchLabels: {app: member}}, minAvailable: 1}
+  - apiVersion: apps/v1
+    kind: StatefulSet
+    metadata: {name: member, namespace: nodes}
+    spec:
+      replicas: 2
+      podManagementPolicy: Parallel
+      selector: *member
+      template:
+        metadata: {labels: {app: member}}
+        spec:
+          <<: *pod
+          containers: [{<<: *container, readinessProbe: {tcpSocket: {port: 9376}, periodSeconds: 2, successThreshold: 10}}]
+          affinity:
+            podAntiAffinity:
+              requiredDuringSchedulingIgnoredDuringExecution: [{labelSelector: *member, topologyKey: kubernetes.io/hostname}]
+
+# Its replacement returns to the cordoned node, and it takes 25 s to stop.
+bound:
+  - *nodes
+  - apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: usb, namespace: nodes}
+    spec:
+      selector: {matchLabels: {app: usb}}
+      template:
+        metadata: {labels: {app: usb}}
+        spec:
+          <<: *pod
+          nodeName: $WORKER
+          terminationGracePeriodSeconds: 600
+          containers: [{name: main, image: $IMAGE, lifecycle: {preStop: {sleep: {seconds: 25}}}}]
+
+# A fault. A reboot removes its directory.
+driver:
+  - *nodes
+  - apiVersion: apps/v1
+    kind: DaemonSet
+    metadata: {name: driver, namespace: nodes}
+    spec:
+      selector: {matchLabels: {app: driver}}
+      template:
+        metadata: {labels: {app: driver}}
+        spec:
+          <<: *pod
+          containers: [{<<: *container, volumeMounts: [{name: device, mountPath: /device}]}]
+          volumes: [{name: device, hostPath: {path: /run/driver, type: Directory}}]
+
 # A fault. kubeadm's preflight Job has no limits.
 strict:
   - apiVersion: admissionregistration.k8s.io/v1

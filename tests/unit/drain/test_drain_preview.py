@@ -26,7 +26,7 @@ def test_a_pod_without_a_controller_needs_permission() -> None:
 def test_downtime_needs_all_ready_pods_in_one_batch_and_no_budget() -> None:
     cluster = Cluster().deploy("one", "w1").deploy("packed", "w2", "w2").deploy("spread", "w1", "w2")
     cluster.deploy("broken", "w1", ready=False).deploy("agent", "w1", kind="DaemonSet").deploy("paced", "w1", "w1")
-    cluster.lists["poddisruptionbudgets"] = [budget("paced", {"matchLabels": {"app": "paced"}}, allowed=1)]
+    cluster.lists["poddisruptionbudgets"] = [budget("paced", {"matchLabels": {"app": "paced"}}, allowed=1, healthy=2)]
     assert [line.split()[2] for line in preview(cluster).lines] == ["default/one:", "default/packed:"]
     assert "Deployment default/spread" in preview(cluster, [["w1", "w2"]]).lines[-1]
 
@@ -50,7 +50,7 @@ def test_the_plan_says_why_a_pod_cannot_move() -> None:
     cluster.deploy("d", "w1", tolerations=tolerations)
     required = {"nodeSelectorTerms": [{"matchExpressions": [{"key": "name", "operator": "In", "values": ["w1"]}]}]}
     spec = {"claimRef": {"namespace": "default", "name": "data"}, "nodeAffinity": {"required": required}}
-    cluster.lists["persistentvolumes"] = [{"spec": spec, "status": {"phase": "Bound"}}]
+    cluster.lists["persistentvolumes"] = [{"metadata": {"name": "pv"}, "spec": spec, "status": {"phase": "Bound"}}]
     assert [line.split()[-1] for line in preview(cluster).lines] == ["data", "tolerations", "tolerations", "w1"]
 
 

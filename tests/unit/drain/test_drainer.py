@@ -51,6 +51,7 @@ class FakeNode:
             .on("kubectl get nodes", lambda _argv, _stdin: Result(0, json.dumps({"items": [self.node, *self.others]})))
             .on("kubectl get lease", NOT_FOUND)
             .on("kubectl get replicasets", NOT_FOUND)
+            .on("kubectl get daemonsets", NOT_FOUND)
             .on("kubectl get statefulsets", NOT_FOUND)
             .on("kubectl delete node w1", self._delete)
             .on("kubectl get --raw", self._raw)
@@ -96,7 +97,7 @@ class FakeNode:
     def _raw(self, argv: list[str], _stdin: str | None) -> Result:
         if "poddisruptionbudgets" in argv[-1]:
             return Result(0, json.dumps({"items": self.budgets}))
-        if "webhookconfigurations" in argv[-1] or argv[-1].startswith("/api/v1/nodes?"):
+        if "webhookconfigurations" in argv[-1] or "csinodes" in argv[-1] or argv[-1].startswith("/api/v1/nodes?"):
             return Result(0, '{"items": []}')
         assert argv[-1].startswith("/api/v1/pods?fieldSelector=spec.nodeName%3Dw1&")
         self.pods = [one for one in self.pods if self._ends.get(one["metadata"]["name"], 1e9) > self.clock()]

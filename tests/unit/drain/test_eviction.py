@@ -27,13 +27,6 @@ def test_pods_that_belong_to_the_node_stay(one: Json, leaves: bool) -> None:
     assert (eviction.to_evict([one]) == [one]) is leaves
 
 
-def test_a_pod_that_ignores_the_cordon_is_only_evicted_once() -> None:
-    forever = pod("forever", tolerations=[{"operator": "Exists"}])
-    late = pod("late")
-    assert eviction.to_evict([forever, late], frozenset()) == [late]
-    assert eviction.to_evict([forever, late], frozenset({"uid-forever"})) == [forever, late]
-
-
 @pytest.mark.parametrize(
     ("one", "policy", "objects"),
     [

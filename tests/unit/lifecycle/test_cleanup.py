@@ -101,8 +101,17 @@ def test_mounts_are_removed_before_their_directories_and_deepest_first(tmp_path:
     mounted(host, points)
     runner = FakeRunner().on("umount", unmount)
     clean(runner, host.disk)
-    mounts = [call.argv[1] for call in runner.calls if call.argv[0] == "umount"]
+    mounts = [call.argv[-1] for call in runner.calls if call.argv[0] == "umount"]
     assert mounts == ["/var/lib/kubelet/a/b c", "/var/lib/kubelet/a"]
+
+
+def test_a_volume_is_unmounted_while_the_pods_that_serve_it_still_run(tmp_path: Path) -> None:
+    host = used_host(tmp_path)
+    mounted(host, ["/var/lib/kubelet/pods/uid/volumes/kubernetes.io~csi/pv/mount"])
+    runner = programs().on("umount", lambda *_call: mounted(host, []) or Result(0)).on("pods --quiet", Result(0, "osd"))
+    clean(runner.on("inspectp", Result(0, '{"network": "POD"}')), host.disk)
+    steps = [word for call in runner.calls for word in call.argv if word in ("umount", "rmp")]
+    assert steps[:2] == ["umount", "rmp"]
 
 
 def test_volumes_are_unmounted_too_where_the_directory_is_a_link(tmp_path: Path) -> None:

@@ -31,6 +31,7 @@ def test_returns_the_removal_order_without_changes(monkeypatch: pytest.MonkeyPat
     monkeypatch.setattr(cluster_facts, "readyz", lambda host, port: "")
     nodes = [node("cp1", labels=ROLE), node("cp2", labels=ROLE), node("cp3", labels=ROLE), node("w1")]
     runner = FakeRunner().on("kubectl get nodes", Result(0, json.dumps({"items": nodes})))
+    runner.on("get persistentvolumes", Result(0, "{}"))
     members = [MemberView(f"id-{name}", name) for name in ("cp1", "cp2", "cp3")]
     found = {
         name: {"node_name": name, "node_ip": "", "state": "complete", "roles": roles}
@@ -53,6 +54,7 @@ def test_unreachable_host_with_expired_lease_is_dead_even_if_ready(
     monkeypatch.setattr(heartbeats, "expired", expired)
     nodes = [node("cp1", labels=ROLE), node("w1"), node("w2"), node("w3", ready=False), node("w4")]
     runner = FakeRunner().on("kubectl get nodes", Result(0, json.dumps({"items": nodes})))
+    runner.on("get persistentvolumes", Result(0, "{}"))
     states = {"w1": "unknown", "w2": "unknown", "w3": "unknown", "w4": "complete"}
     found = {
         name: {"node_name": name, "node_ip": "", "state": state, "roles": ["worker"]} for name, state in states.items()

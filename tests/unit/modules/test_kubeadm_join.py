@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import json
+import shutil
 from pathlib import Path
 from typing import Any
 
@@ -16,7 +17,12 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils._core.long_comma
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
 from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd import client as etcd_client
 from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd import data_guard
-from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm import cluster_facts, documents, host_state
+from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm import (
+    cluster_facts,
+    disk_facts,
+    documents,
+    host_state,
+)
 from ansible_collections.quorum.kubernetes.plugins.module_utils._rotation import joining
 from ansible_collections.quorum.kubernetes.plugins.modules import kubeadm_join
 from ansible_collections.quorum.kubernetes.plugins.modules.kubeadm_join import join
@@ -303,3 +309,41 @@ def test_during_a_rotation_the_files_are_aligned_before_the_kubelet_starts(
     preflight, prepare, align, remaining = command.started
     assert (preflight[3], prepare[3], align) == ("preflight", "control-plane-prepare", ["align"])
     assert remaining[-1] == "--skip-phases=preflight,control-plane-prepare"
+
+
+def without_etcd_data(root):
+    host = Host(root).control_plane()
+    shutil.rmtree(host.disk.path(paths.ETCD_DATA))
+    return host
+
+
+def replace_member(host, command, is_kubelet_active=True):
+    runner = FakeRunner().on("kubeadm version").on("ps", Result(0, '{"containers": []}'))
+    runner.on("systemctl is-active", Result(int(not is_kubelet_active)))
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(cluster_facts, "readyz", lambda *_arguments: "")
+        join({**JOIN, "keep_node": True}, False, runner, host.disk, command)
+    return runner.lines()
+
+
+def test_a_member_without_data_is_replaced_while_the_kubelet_runs(tmp_path):
+    host, command = without_etcd_data(tmp_path).write(f"{paths.MANIFESTS}/kube-vip.yaml"), FakeLongCommand()
+    before = host.files()
+    assert not [line for line in replace_member(host, command) if "systemctl" in line and "is-active" not in line]
+    assert before - host.files() == {data_guard.MANIFEST}
+    assert "--skip-phases=preflight,control-plane-prepare,kubelet-start" in command.started[0][-1]
+
+
+def test_an_interrupted_replacement_is_repeated(tmp_path):
+    host = without_etcd_data(tmp_path)
+    with pytest.raises(QuorumError, match="E2111"):
+        replace_member(host, FakeLongCommand("failure"))
+    assert "interrupted" in host_state.classify(disk_facts.read(host.disk).observed).data_loss
+    assert "systemctl stop kubelet.service" not in replace_member(host, FakeLongCommand())
+
+
+@pytest.mark.parametrize(("missing", "is_kubelet_active"), [(paths.ADMIN_CONF, True), ("/nothing", False)])
+def test_a_node_with_further_damage_joins_again(tmp_path, missing, is_kubelet_active):
+    host = without_etcd_data(tmp_path)
+    host.disk.remove(missing)
+    assert "systemctl stop kubelet.service" in replace_member(host, FakeLongCommand(), is_kubelet_active)

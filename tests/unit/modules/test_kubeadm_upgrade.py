@@ -11,12 +11,13 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from ansible_collections.quorum.kubernetes.plugins.module_utils._components import kubelet
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core import paths
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.disk import Disk
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.long_command import LongCommand, Outcome
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
-from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm import trial
+from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm import cluster_facts, trial
 from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm.journal import Journal
 from ansible_collections.quorum.kubernetes.plugins.module_utils._lifecycle import upgrade as kubeadm_upgrade
 from ansible_collections.quorum.kubernetes.plugins.module_utils._lifecycle import upgrade_pods
@@ -24,7 +25,7 @@ from ansible_collections.quorum.kubernetes.plugins.modules.kubeadm_upgrade impor
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.etcd import FakeEtcd
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import FIRST_KUBELET_CONF, Host
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.long_command import FakeLongCommand
-from ansible_collections.quorum.kubernetes.tests.unit.fakes.objects import container, items, node
+from ansible_collections.quorum.kubernetes.tests.unit.fakes.objects import container, items, node, pod
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.owners import MARKS, owned
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner, read_yaml
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.workloads import daemon_set
@@ -425,3 +426,18 @@ def test_a_commit_ends_the_emulation_although_the_kubelet_was_upgraded_manually(
         path = paths.manifest(name)
         Journal(disk).write(path, trial.edited_manifest(disk.read(path), name, "1.37.1", "1.36"))
     assert [host.run(FakeCommand(host))["changed"] for _ in range(2)] == [True, False]
+
+
+@pytest.mark.parametrize(
+    ("version", "owner", "is_joint"),
+    [("1.34.3", "ReplicaSet", False), ("1.34.3", "DaemonSet", True), ("1.35.0", "ReplicaSet", True)],
+)
+def test_an_old_kubelet_is_not_restarted_under_applications(tmp_path, monkeypatch, version, owner, is_joint):
+    host, joint_restarts = FakeHost(tmp_path), []
+    host.kubelet = version
+    monkeypatch.setattr(kubelet, "pods", lambda _disk: [pod("web", owner, containers=[{"readinessProbe": {}}])])
+    monkeypatch.setattr(upgrade_pods, "is_applicable", lambda *_arguments: True)
+    monkeypatch.setattr(upgrade_pods.PodUpgrade, "run", lambda *_arguments: joint_restarts.append(1))
+    monkeypatch.setattr(cluster_facts, "readyz", lambda *_arguments, **_options: "")
+    host.run(FakeCommand(host))
+    assert bool(joint_restarts) == ("systemctl restart kubelet.service" in host.runner.lines()) == is_joint

@@ -73,3 +73,21 @@ def test_a_load_balancer_without_keepalived_cannot_take_the_virtual_ip():
     assert [rollouts(made)[host]["vip_peers"] for host in ("lb1", "lb2", "w1")] == [[], ["10.0.0.5:6443"], []]
     del made.facts["lb2"]
     assert rollouts(made)["lb1"]["vip_peers"] == ["10.0.0.6:6443"]
+
+
+def gated(made, group="quorum_change_disturbs_pods"):
+    return [host for host, one in made.plan()["hosts"].items() if group in one["groups"]]
+
+
+def test_only_the_restart_of_a_kubelet_before_1_35_needs_the_workload_gate():
+    old, new = deployed(version="1.34.3"), deployed(version="1.35.4")
+    assert gated(old) == gated(new.set("kube_kubelet_config", {"maxPods": 90})) == []
+    assert gated(old.set("kube_kubelet_config", {"maxPods": 90})) == ["cp1", "cp2", "cp3", "w1", "w2"]
+
+
+def test_a_repair_is_not_gated_and_keeps_the_node_of_a_member_without_data():
+    made = deployed(version="1.34.3")
+    made.facts["cp3"]["kubeadm"].update(state="partial", data_loss="has no data")
+    made.facts["cp2"]["cluster"]["api_ready"] = False
+    assert gated(made, "quorum_restart_disturbs_pods") == ["cp1", "w1", "w2"]
+    assert [host for host, one in made.plan()["hosts"].items() if one["keeps_node"]] == ["cp3"]

@@ -5,16 +5,16 @@
 import re
 
 import pytest
-from ansible_collections.quorum.kubernetes.tests.unit.project.project import load
+from ansible_collections.quorum.kubernetes.tests.unit.project.project import load, tasks_in
 from ansible_collections.quorum.kubernetes.tests.unit.roles.playing import run_plays
 from ansible_collections.quorum.kubernetes.tests.unit.roles.rendering import render
 
 from tools.collection_link import ROOT
 
 
-@pytest.mark.parametrize(("kind", "expected"), [("worker", ["w3", "w1,w2"]), ("done", ["cp1"])])
+@pytest.mark.parametrize(("kind", "expected"), [("worker", ["w3", "w1,w4", "w2"]), ("done", ["cp1"])])
 def test_cordoned_workers_go_first_and_workloads_are_always_checked(tmp_path, kind, expected):
-    steps = {name: {"kind": kind, "resumed": name == "w3" and kind != "done"} for name in ("w1", "w2", "w3")}
+    steps = {name: {"kind": kind, "resumed": name == "w3" and kind != "done"} for name in ("w1", "w2", "w3", "w4")}
     inventory = {
         "kube_node": {"hosts": {name: {"__upgrade_step": step} for name, step in steps.items()}},
         "quorum_first": {"hosts": {"cp1": {}}},
@@ -22,7 +22,7 @@ def test_cordoned_workers_go_first_and_workloads_are_always_checked(tmp_path, ki
             "hosts": {
                 "cp1": {
                     "quorum_plan": {"upgrade_batch": "3", "first_control_plane": "cp1"},
-                    "__upgrade_plan": {"hosts": steps},
+                    "__upgrade_plan": {"hosts": steps, "apart": [["w1", "w2"]]},
                 }
             }
         },
@@ -58,3 +58,10 @@ def test_the_plan_names_the_pending_containerd_swaps():
     (line,) = render("upgrade", "__upgrade_lines", quorum_plan=plan, **given)
     assert line.startswith("w1: the unmanaged containerd is replaced")
     assert render("upgrade", "__upgrade_lines", **given) == []  # the role also works without a plan
+
+
+def test_a_control_plane_is_drained_before_anything_restarts_its_kubelet():
+    tasks = list(tasks_in(load(ROOT / "roles/upgrade/tasks/control_plane.yml")))
+    drain = next(one for one in tasks if one.get("quorum.kubernetes.kube_drain", {}).get("state") == "drained")
+    kubeadm = next(one for one in tasks if "quorum.kubernetes.kubeadm_upgrade" in one)
+    assert tasks.index(drain) < tasks.index(kubeadm)

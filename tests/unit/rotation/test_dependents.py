@@ -270,3 +270,12 @@ def test_a_later_run_knows_which_pods_started_before_the_reissue():
 
 def test_a_token_secret_also_holds_the_ca():
     assert Api(pod("ci-0", **SECRET_USES[0]), secrets=[token_secret("old", "x")]).pause("ca") == ["shop/ci: 1 pod"]
+
+
+def test_a_workload_that_is_updated_on_delete_is_left_to_its_owner():
+    api = Api(pod("vault-0"), pod("web-0"))
+    vault = {"metadata": {"namespace": "shop", "name": "vault"}, "spec": {"updateStrategy": {"type": "OnDelete"}}}
+    each = api.each
+    api.each = lambda path, *more, **options: [vault] if path.endswith("statefulsets") else each(path, *more, **options)
+    assert "shop/vault: 1 pod, to restart manually: its update strategy is OnDelete" in api.confirm()["dependents"]
+    assert list(api.evicted) == ["web-0"]
