@@ -9,6 +9,7 @@ of its keys: its ID, its name or a peer URL.
 from __future__ import annotations
 
 import time
+from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import partial
@@ -168,17 +169,19 @@ class Membership:
     def _transfer_leadership(self, view: ClusterView, member: Member) -> list[str]:
         transferee = _require_transferee(view, member)
         if not self.dry_run:
-            self._retry(
-                view, partial(self._move_leader, member), lambda current: not _transfer_problems(current, member)
-            )
+            request = partial(self._move_leader, member, Counter())
+            self._retry(view, request, lambda current: not _transfer_problems(current, member))
             view = self._wait(partial(self._refresh, view), partial(_transfer_problems, member=member))
             transferee = view.leader or transferee
         return [f"move leadership from {member.label} to {transferee.label}"]
 
-    def _move_leader(self, member: Member, view: ClusterView) -> None:
-        # Only the leader accepts this request.
-        target = decimal_id(_require_transferee(view, member).member_id)
-        self.gateway.call(member.client_urls[0], MOVE_LEADER, {"targetID": target})
+    def _move_leader(self, member: Member, attempts: Counter[str], view: ClusterView) -> None:
+        """Try the members in turn: after replaying its promotion, etcd 3.6.5 can be a voter that never campaigns."""
+        best = _require_transferee(view, member)
+        voters = [one for one in view.members if one.healthy and not one.learner and one.member_id != member.member_id]
+        target = min([best, *voters], key=lambda one: attempts[one.member_id]).member_id
+        attempts[target] += 1
+        self.gateway.call(member.client_urls[0], MOVE_LEADER, {"targetID": decimal_id(target)})  # only the leader can
 
     def _check_quorum(self, view: ClusterView, step: Step) -> None:
         decision = decide(view.for_quorum(), step, self.control_planes)

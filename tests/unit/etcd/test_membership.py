@@ -148,8 +148,9 @@ def test_leadership_cannot_move_without_a_successor() -> None:
 @pytest.mark.parametrize("done", [True, False], ids=["done all the same", "given up"])
 def test_timed_out_change_is_retried_until_applied(etcd: FakeEtcd, done: bool) -> None:
     etcd.unanswered = [done]
-    assert membership(etcd).follow("cp1").steps == ("move leadership from cp1 to cp3",)
-    assert etcd.leader == 3
+    leader = 3 if done else 2  # a member that does not campaign is not asked twice in a row
+    assert membership(etcd).follow("cp1").steps == (f"move leadership from cp1 to cp{leader}",)
+    assert etcd.leader == leader
     etcd.unanswered = [done]
     assert membership(etcd).add_learner(*CP4).steps == ("add cp4 as a learner",)
     etcd.members[3].name = "cp4"
