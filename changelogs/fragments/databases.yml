@@ -24,3 +24,4 @@ bugfixes:
     A rejoin, a reset, a containerd hand-over and a reboot without a drain stop applications in parallel, with their ``preStop``
     hooks and grace periods, and unmount their volumes before the storage stops.
   - A drain evicts a pod with ``nodeName`` only once, and waits for each pod's whole grace period.
+  - If an etcd member does not take over the leadership, the next one is tried.

@@ -36,7 +36,7 @@ options:
   ignore_budgets:
     description:
       - PodDisruptionBudgets, as C(NAMESPACE/NAME), whose pods may have downtime.
-      - If their eviction is refused, they are deleted with their grace period, after the node's other pods have left.
+      - If their eviction is refused, they are deleted with their grace period, when no other pod can be evicted.
     type: list
     elements: str
     default: []

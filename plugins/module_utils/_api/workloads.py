@@ -97,7 +97,8 @@ def _read_if_active(kubectl: Kubectl, owner: Owner) -> Json | None:
             raise
         is_crd_deleted = "the server doesn't have a resource type" in error.problem
         return None if is_crd_deleted else {}  # its conversion webhook may be down
-    return None if found and (found.get("status") or {}).get("phase") in ("Succeeded", "Completed") else found
+    has_ended = found and (found.get("status") or {}).get("phase") in ("Succeeded", "Completed", "Failed", "Error")
+    return None if found and has_ended and _desired(found) is None else found
 
 
 def _desired(found: Json) -> int | None:

@@ -325,11 +325,11 @@ class Drainer:
         return bool(self._eviction_errors)
 
     def _delete_despite_budgets(self, refused: Sequence[Pod]) -> None:
-        """Called when all other pods have left. Storage must outlast its users, so the lowest priority goes first."""
+        """Called when no pod can be evicted. Storage must outlast its users, so the lowest priority goes first."""
         held = [pod for pod in refused if "budget" in self._eviction_errors.get(eviction.uid(pod), "").lower()]
         ignored, index = self.policy.ignored_budgets, self._budgets_of(held if self.policy.ignored_budgets else [])
         exempt = [pod for pod in held if index.of(pod) and not budgets.enforced(index.of(pod), ignored)]
-        lowest = min((pod["spec"].get("priority", 0) for pod in exempt), default=0)
+        lowest = min((pod["spec"].get("priority", 0) for pod in held), default=0)
         for pod in (one for one in exempt if one["spec"].get("priority", 0) == lowest):
             if error := delete(self.kubectl, pod):
                 self._eviction_errors[eviction.uid(pod)] = error

@@ -92,14 +92,17 @@ def is_workload(item: Owner) -> bool:
 def take(kubectl: Kubectl, node: Node) -> Record:
     """What the node provides now."""
     name = node["metadata"]["name"]
-    serving = [pod for pod in pods.on_node(kubectl, name) if workloads.is_serving(pod) and workloads.of(pod)]
+    present = pods.on_node(kubectl, name)
+    serving = [pod for pod in present if workloads.is_serving(pod) and workloads.of(pod)]
     found = budgets_in(kubectl, {pod["metadata"]["namespace"] for pod in serving})
-    index, needs = eviction.BudgetIndex(found), dict.fromkeys(registered(kubectl, node), 1)
-    required = Counter(workloads.of(pod) for pod in serving if _must_return(pod, bool(index.of(pod))))
-    for owner, here in required.items():
+    # A registration outlasts a broken plugin until the kubelet restarts, and does not name its DaemonSet.
+    is_broken = any(eviction.controller_kind(pod) == DAEMON_SET and not pods.is_ready(pod) for pod in present)
+    index, needs = eviction.BudgetIndex(found), dict.fromkeys(() if is_broken else registered(kubectl, node), 1)
+    required = [pod for pod in serving if _must_return(pod, bool(index.of(pod)))]
+    for owner, here in Counter(map(workloads.of, required)).items():
         if owner:
             needs[owner] = 1 if is_local(owner) else max(here, workloads.counts(kubectl, owner).ready)
-    own = {budgets.reference(budget) for pod in serving for budget in index.of(pod)}
+    own = {budgets.reference(budget) for pod in required for budget in index.of(pod)}
     operators = {budgets.reference(one): owner for one in found if (owner := workloads.controller(one))}
     involved = {operators[item] for item in own if item in operators}
     for budget in found:

@@ -65,7 +65,7 @@ def of_node(kubectl: Kubectl, name: str, record: Record) -> Iterator[Shortfall]:
     running = {workloads.of(pod): pod for pod in pods.on_node(kubectl, name) if not pods.is_terminating(pod)}
     daemon_sets = [item for item in local if item.kind == node_record.DAEMON_SET]
     failing = [item for item in daemon_sets if not _is_stable(running.get(item))]
-    wanted = [item for item in failing if _is_wanted(kubectl, item, node)]
+    wanted = [item for item in failing if item in running or _is_wanted(kubectl, item, node)]
     for item in wanted:
         why = pods.reason(running[item].get("status") or {}) if item in running else "no pod was created"
         yield Shortfall(item, f"{item} has no ready pod on {name}" + (f" ({why})" if why else ""))

@@ -22,7 +22,7 @@ from .._core import progress
 from .._core.advice import Run, advise
 from .._core.errors import QuorumError
 from . import controller_manager, node_record, replicated_volumes, shortfalls, volumes
-from .eviction import MAINTENANCE, RUN, Cordon
+from .eviction import RUN, Cordon
 from .node_record import RECORD, Record
 from .shortfalls import Shortfall
 
@@ -54,7 +54,8 @@ class WorkloadGate:
         others = [node for node in recorded if _name(node) not in batch]
         in_service = self._ready(name for name in batch if name not in drained) if others else []
         if in_service:
-            self._protect_maintenance(in_service, [node for node in others if Cordon.of(node).purpose == MAINTENANCE])
+            out = [node for node in others if Cordon.of(node).purpose or not nodes.is_ready(node)]
+            self._protect_last_members(in_service, out)
             if wait and not self.allow_downtime:
                 self.wait(skipped=batch)
 
@@ -81,14 +82,14 @@ class WorkloadGate:
     def wait(self, finished: Collection[str] = (), skipped: Collection[str] = (), leaving: str = "") -> None:
         """Wait for the records of all nodes that are back in service, and remove them.
 
-        Those `finished` count even if they are in maintenance. `leaving` was drained and does not return yet.
+        Those `finished` count even if they are in maintenance or down. `leaving` was drained and does not return yet.
         """
         recorded = self._recorded()
         purposes = {_name(node): Cordon.of(node).purpose for node in recorded}
         due = [
             node
             for node, (name, purpose) in zip(recorded, purposes.items())
-            if nodes.is_ready(node) and name not in skipped
+            if (nodes.is_ready(node) or name in finished) and name not in skipped
             if name == leaving or not purpose or (purpose != RUN and name in finished)
         ]
         if not due:
@@ -97,15 +98,20 @@ class WorkloadGate:
         if missing:
             self._stop(", ".join(map(_name, due)), missing)
         for node in due:
-            record = Record.of(node)
-            pending = (item for item in record.needs if item in excused or not node_record.is_workload(item))
-            self._replace(node, record.only(pending) if purposes[_name(node)] else Record())
+            self._replace(node, self._outstanding(Record.of(node), excused) if purposes[_name(node)] else Record())
+
+    def _outstanding(self, record: Record, excused: Collection[Owner]) -> Record:
+        """What a cordoned node has yet to give back, without the workloads and budgets that do not need it."""
+        unmet = {*excused, *(one.item for one in shortfalls.of_redundancy(self.kubectl, record))}
+        can_move = (item for item, count in record.needs.items() if count and item not in unmet)
+        moved = {item for item in can_move if node_record.is_workload(item) or node_record.is_budget(item)}
+        return record.only(item for item in record.needs if item not in moved)
 
     def _poll(self, due: Sequence[Node], out: Sequence[Node], leaving: str) -> tuple[list[Shortfall], set[Owner]]:
         """What did not recover in time, and the workloads that have to wait for a node that is `out`."""
         records = {_name(node): Record.of(node) for node in due}
         total, started = reduce(Record.merged, records.values()), self.clock()
-        # Redundancy returns only with the last node that has a share in it.
+        # An application is complete only when the last node that has a share in it returns.
         shared = {item for node in out for item, count in Record.of(node).needs.items() if count}
         redundancy = total.only(item for item in total.needs if item not in shared or not total.needs[item])
         patience = 0 if all(node in out for node in due) else SCHEDULING_SECONDS
@@ -117,7 +123,8 @@ class WorkloadGate:
         while True:
             missing = []
             for one in shortfalls.of_workloads(self.kubectl, needs, trust_status):
-                if out and self.clock() - started >= patience and self._needs_its_node(one, bool(leaving)):
+                may_wait_for_node = one.item in shared and self.clock() - started >= patience
+                if may_wait_for_node and self._needs_its_node(one, bool(leaving)):
                     self.warnings.append(f"W2509 {one.text} while a node is cordoned.")
                     excused.add(one.item)
                 else:
@@ -151,26 +158,30 @@ class WorkloadGate:
             return unschedulable >= shortfall.amount
         return bool(unschedulable) or workloads.replicas(self.kubectl, shortfall.item) is None
 
-    def _protect_maintenance(self, batch: Sequence[Node], in_maintenance: Sequence[Node]) -> None:
-        """Waiting would not help: this run holds the cluster lock, which the end of the maintenance needs."""
-        own = [node_record.take(self.kubectl, node) for node in batch] if in_maintenance else []
+    def _protect_last_members(self, batch: Sequence[Node], out: Sequence[Node]) -> None:
+        """Waiting would not help: this run holds the cluster lock, without which no node returns to service."""
+        own = [node_record.take(self.kubectl, node) for node in batch] if out else []
         applications = {one for record in own for item in record.needs for one in record.applications(item)}
-        for node in in_maintenance:
+        for node in out:
             record = Record.of(node)
             record = record.only(item for item in record.needs if record.applications(item) & applications)
             missing = [*shortfalls.of_workloads(self.kubectl, record.needs)]
             if missing := missing + list(shortfalls.of_redundancy(self.kubectl, record)):
                 listed = "; ".join(progress.summarize([one.text for one in missing], "unready-workloads"))
                 problem = (
-                    f"{', '.join(map(_name, batch))} shares an application with {_name(node)}, which is in maintenance"
+                    f"{', '.join(map(_name, batch))} shares an application with {_name(node)}, which is out of service"
                 )
                 end = advise(Run("maintenance", {"kube_maintenance_hosts": "HOST"}, tags="end"))
-                self._refuse(f"{problem}: {listed}", f"{end}; or {_OVERRIDE}")
+                self._refuse(f"{problem}: {listed}", f"finish the work on that node, and {end}; or {_OVERRIDE}")
 
     def _stop(self, disturbed: str, missing: Sequence[Shortfall]) -> None:
         listed = "; ".join(progress.summarize(list(map(self._explain, missing)), "unready-workloads"))
         fix = f"repair or scale down these workloads, then run again; or {_OVERRIDE}"
-        self._refuse(f"workloads did not recover from the work on {disturbed}: {listed}", fix)
+        problem = f"workloads did not recover from the work on {disturbed}"
+        if all(replicated_volumes.is_volume(one.item) for one in missing):  # their node may have been removed
+            problem = "volumes have not rebuilt their replicas"
+            fix = f"add a node or disk for them, or lower their number of replicas, then run again; or {_OVERRIDE}"
+        self._refuse(f"{problem}: {listed}", fix)
 
     def _refuse(self, problem: str, fix: str) -> None:
         if not self.allow_downtime:

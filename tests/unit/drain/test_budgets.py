@@ -195,3 +195,11 @@ def test_a_daemon_set_needs_its_objects_only_for_a_reboot():
     assert plan(cluster) == ([], [])
     with pytest.raises(QuorumError, match=r"E2507.*DaemonSet default/web"):
         preview_drains(cluster.kubectl, {}, Policy(), list(cluster.nodes.values()), [["w1"]], rebooted=["w1"])
+
+
+def test_ignored_storage_stays_while_a_budget_holds_its_user():
+    cluster = blocked_by_rook().pin("nfs", "w1", priority=1000)
+    cluster.protect("nfs", "nfs", pods=1, required=1)
+    with pytest.raises(QuorumError, match="E2502"):
+        cluster.drainer(ignored_budgets=["default/nfs"]).drain()
+    assert cluster.deleted == {}

@@ -134,7 +134,7 @@ def test_longhorn_gets_its_instance_manager_back_and_rebuilds_what_was_healthy()
     cluster.lists["volumes"][0]["status"]["robustness"] = "degraded"
     assert_stops(cluster, "InstanceManager default/im-w1 has 0 of 1")
     come_back(cluster, "im-w1-0", "w1")
-    assert_stops(cluster, r"w1: Volume default/v0 is degraded\.")
+    assert_stops(cluster, r"replicas: Volume default/v0 is degraded\.")
     cluster.lists["volumes"][0]["status"]["robustness"] = "healthy"
     assert_recovers(cluster)
 
@@ -151,9 +151,10 @@ def test_the_next_removal_waits_for_the_volumes_of_a_deleted_node():
             run(cluster, "admitted", name)
 
 
-def test_a_workflow_with_a_budget_need_not_return_once_it_has_finished():
+@pytest.mark.parametrize("phase", ["Succeeded", "Failed"])
+def test_a_workflow_with_a_budget_need_not_return_once_it_has_finished(phase):
     cluster = with_longhorn()
-    drain_and_uncordon(cluster).objects["instancemanager.longhorn.io/im-w1"]["status"] = {"phase": "Succeeded"}
+    drain_and_uncordon(cluster).objects["instancemanager.longhorn.io/im-w1"]["status"] = {"phase": phase}
     assert_recovers(cluster)
 
 
@@ -198,8 +199,9 @@ def test_a_node_in_maintenance_blocks_another_member_of_its_application_at_once(
     cluster.pin("osd-0", "w1").pin("osd-1", "w2").pin("other", "w3")
     cluster.nodes["w3"] = node("w3", labels={"name": "w3"}, annotations={})
     status = cluster.protect("osd", "osd-0", "osd-1", pods=2, required=1)["status"] if shared == "budget" else {}
+    sleep = cluster.clock.sleep
+    cluster.clock.sleep = lambda seconds: (sleep(seconds), status.update(disruptionsAllowed=0, currentHealthy=1))
     start_maintenance(cluster, "w1")
-    status.update(disruptionsAllowed=0, currentHealthy=1)
     for volume in cluster.lists.get("volumes", ()):
         volume["status"]["robustness"] = "degraded"
     before = cluster.clock()
@@ -253,3 +255,48 @@ def test_a_record_of_release_1_1_0_is_waited_for():
     cluster.nodes["w1"]["metadata"].update(labels={RECORD: "true"}, annotations={RECORD: stored})
     cluster.pods[0]["status"] = UNREADY
     assert_stops(cluster, "web has 1 of 2")
+
+
+def test_a_node_that_a_failed_run_left_cordoned_blocks_the_other_member():
+    cluster = Cluster().pin("db", "w1", "w2", kind="StatefulSet")
+    run(cluster, "drained")
+    with pytest.raises(QuorumError, match="E2508 w2 shares an application with w1"):
+        run(cluster, "admitted", "w2")
+    assert run(cluster, "admitted", "w1") == []
+
+
+def test_a_node_that_goes_down_after_its_uncordon_stops_this_run_and_the_next():
+    cluster = drain_and_uncordon(Cluster().pin("db", "w1", "w2", kind="StatefulSet"))
+    cluster.nodes["w1"]["status"]["conditions"][1]["status"] = "Unknown"
+    assert_stops(cluster, "db has 1 of 2")
+    with pytest.raises(QuorumError, match="E2508 w2 shares an application with w1"):
+        run(cluster, "admitted", "w2")
+
+
+@pytest.mark.parametrize(("broken", "message"), [("db", "db has 0 of 1"), ("budget", "allows no disruption")])
+def test_an_unrelated_maintenance_does_not_shorten_the_wait(broken, message):
+    cluster = Cluster().deploy("agent", "w3", kind="DaemonSet").deploy("web", "w1", "w2", "w3")
+    cluster.nodes["w3"] = node("w3", labels={"name": "w3"}, annotations={})
+    status = cluster.protect("web", "web", pods=3, required=2)["status"]
+    start_maintenance(cluster, "w3")
+    drain_and_uncordon(cluster.pin("db", "w1") if broken == "db" else cluster)
+    status["disruptionsAllowed"] = int(broken != "budget")
+    assert_stops(cluster, message)
+
+
+def test_a_taint_does_not_hide_a_broken_driver():
+    cluster = with_driver()
+    cluster.nodes["w1"]["spec"]["taints"] = [{"key": "gpu", "effect": "NoSchedule"}]
+    cluster.pod("driver-0")["status"] = UNREADY
+    assert_stops(cluster, "DaemonSet default/driver")
+
+
+def test_a_broken_driver_and_the_budget_of_a_job_do_not_block():
+    cluster = Cluster().deploy("driver", "w1", kind="DaemonSet", ready=False)
+    cluster.lists["csinodes"] = [{"metadata": {"name": "w1"}, "spec": {"drivers": [{"name": "csi.example.com"}]}}]
+    cluster.deploy("job", "w1", "w2", kind="Job", restartPolicy="Never")
+    status = cluster.protect("job", "job", pods=2, required=1)["status"]
+    run(cluster, "recorded")
+    status.update(disruptionsAllowed=0, currentHealthy=0)
+    del cluster.lists["csinodes"]
+    assert_recovers(cluster)

@@ -96,7 +96,7 @@ def test_an_http_hook_is_sent_to_the_named_port(tmp_path):
         threading.Thread(target=server.handle_request, daemon=True).start()
         hook = {"httpGet": {"path": "drain", "port": "admin", "httpHeaders": [{"name": "X-Why", "value": "stop"}]}}
         node = Node(tmp_path).add("web", hook=hook, ports=[{"name": "admin", "containerPort": server.server_port}])
-        node.shutdown.stop_applications()
+        node.add("without-port", hook=hook).shutdown.stop_applications()
     assert (requests, node.containers) == ([("/drain", "stop")], {})
 
 
