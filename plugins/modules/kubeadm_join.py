@@ -235,7 +235,7 @@ def replace_member(params: Params, runner: Runner, disk: Disk, long_command: Lon
     stop_api_server = member_replacement.api_server_stopper(runner, disk)
     with long_command.sequence(params["timeout"]):
         kept = member_replacement.retire(runner, disk)
-        data_guard.prepare(disk)
+        member_replacement.prepare(runner, disk)
         outcome = long_command.run(TITLE, argv, params["timeout"], text, stop_api_server)
     if not outcome.ok:
         raise with_endpoint_advice(failure(TITLE, outcome, long_command.log_path, "E2111"), outcome.log)

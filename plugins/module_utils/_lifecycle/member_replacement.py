@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Gives a control plane node a new etcd member, while the kubelet and all pods but the API server keep running.
+"""Gives a control plane node a new etcd member, while all pods but the API server keep running.
 
 The old member's manifest is hidden from the kubelet, and removed when the new member has joined. Until then the host
 counts as having lost its data, so that the next run repeats an interrupted replacement.
@@ -13,8 +13,9 @@ import contextlib
 import os
 import shlex
 from collections.abc import Callable, Sequence
+from urllib.parse import urlsplit
 
-from .._components import crashes, static_pods
+from .._components import crashes, kubelet, static_pods
 from .._core import paths
 from .._core.disk import Disk
 from .._core.errors import QuorumError
@@ -68,6 +69,12 @@ def command(disk: Disk, join: Sequence[str]) -> list[str]:
     return ["/bin/sh", "-c", " && ".join(map(shlex.join, steps))]
 
 
+def prepare(runner: Runner, disk: Disk) -> None:
+    """The guard rewrites a drop-in of the kubelet. Without a reload, the next run would report a change."""
+    data_guard.prepare(disk)
+    runner.run(["systemctl", "daemon-reload"], timeout=120)
+
+
 def api_server_stopper(runner: Runner, disk: Disk) -> Callable[[], None]:
     """To be called while kubeadm runs. Without etcd, the API server blocks the request that precedes etcd's start."""
     containers = static_pods.Containers(runner)
@@ -82,7 +89,8 @@ def api_server_stopper(runner: Runner, disk: Disk) -> Callable[[], None]:
 
 def restart_api_server(runner: Runner, disk: Disk, timeout: float) -> None:
     """It is in CrashLoopBackOff, which could last five minutes. A new sandbox starts without delay."""
-    crictl, api = disk_facts.runtime(disk).crictl, disk_facts.read(disk).api or ("", "")
+    on_disk = disk_facts.read(disk)
+    crictl, api = on_disk.runtime.crictl, on_disk.api or ("", "")
     label = f"--label=component={paths.API_SERVER}"
     if sandboxes := runner.run([*crictl, "pods", "--quiet", "--namespace=kube-system", label], timeout=60).stdout:
         runner.run([*crictl, "rmp", "--force", *sandboxes.split()], timeout=60)
@@ -92,3 +100,6 @@ def restart_api_server(runner: Runner, disk: Disk, timeout: float) -> None:
         return [f"the API server is not ready with its new etcd member: {reason}"] if reason else []
 
     wait_until(pending, list, timeout, "E2111", crashes.FIX)
+    # A kubelet that uses this API server has been cut off, and its back-off would keep its pods unready for a minute.
+    if urlsplit(on_disk.server or "").hostname == api[0]:
+        kubelet.restart(runner)

@@ -63,7 +63,7 @@ def test_a_single_instance_stops_the_drain_before_any_eviction(site, survived):
         site.fail("E2502", "maintenance.yml", "-ekube_maintenance_hosts=cp3", "-ekube_allow_workload_downtime=true")
     assert site.printed("E2502", SINGLE_BUDGET, f"Cluster databases/{SINGLE}", "kube_drain_ignore_budgets")
     assert not site.printed("minAvailable")
-    assert (site.cordoned(), seen.outages(SINGLE)) == (set(), [])
+    assert (site.cordoned(), seen.restarts, seen.switchovers) == (set(), [], 0)
 
 
 def test_the_last_copy_stops_a_removal(site):
@@ -113,7 +113,7 @@ def test_ca_rotation(site, survived):
 
 def test_the_repair_of_an_etcd_member_touches_no_other_pod(site, survived):
     host = site.host("cp3")
-    untouched = "systemctl show -p MainPID kubelet; crictl ps -q --name '^(postgres|kube-proxy|kube-flannel)$' | sort"
+    untouched = "crictl ps -q --name '^(postgres|kube-proxy|kube-flannel)$' | sort"
     before = remote.output(host, untouched)
     with survived("repair of an etcd member") as seen:
         remote.output(host, f"rm -rf {STACKED}/*\n{END_CONTAINER}")

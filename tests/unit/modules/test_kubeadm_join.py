@@ -329,7 +329,7 @@ def replace_member(host, command, is_kubelet_active=True):
 def test_a_member_without_data_is_replaced_while_the_kubelet_runs(tmp_path):
     host, command = without_etcd_data(tmp_path).write(f"{paths.MANIFESTS}/kube-vip.yaml"), FakeLongCommand()
     before = host.files()
-    assert not [line for line in replace_member(host, command) if "systemctl" in line and "is-active" not in line]
+    assert not [line for line in replace_member(host, command) if "systemctl stop" in line or "--all" in line]
     assert before - host.files() == {data_guard.MANIFEST}
     assert "--skip-phases=preflight,control-plane-prepare,kubelet-start" in command.started[0][-1]
 
