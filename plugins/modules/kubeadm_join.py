@@ -146,7 +146,7 @@ from ..module_utils._etcd import data_directory, data_guard
 from ..module_utils._facts import current_state
 from ..module_utils._kubeadm import disk_facts, documents, host_state, trial
 from ..module_utils._kubeadm.command import CommonParams, common_options, ignore_flag, run_module
-from ..module_utils._lifecycle import cleanup, join_order, member_replacement
+from ..module_utils._lifecycle import cleanup, join_order
 from ..module_utils._lifecycle.discovery import with_endpoint_advice
 from ..module_utils._rotation import stages
 
@@ -212,6 +212,8 @@ def join(params: Params, check_mode: bool, runner: Runner, disk: Disk, long_comm
 
         refuse_foreign_etcd_data(on_disk, [*params["ca_cert_hashes"], *joining.ca_hashes(disk)], check_mode)
         cleanup.refuse_voting_member(disk)
+        from ..module_utils._lifecycle import member_replacement  # a first join need not compile it
+
         if params.get("keep_node") and runs_etcd and member_replacement.is_sufficient(runner, on_disk):
             result["diff"] = {"prepared": "+ replace the etcd member\n"}
             return result if check_mode else {**result, "kept": replace_member(params, runner, disk, long_command)}
@@ -230,6 +232,8 @@ def join(params: Params, check_mode: bool, runner: Runner, disk: Disk, long_comm
 
 def replace_member(params: Params, runner: Runner, disk: Disk, long_command: LongCommand) -> str:
     """Return the path of the old member's data."""
+    from ..module_utils._lifecycle import member_replacement
+
     argv = member_replacement.command(disk, ["kubeadm", "join", f"--config={long_command.config_path}"])
     text = documents.to_text(data_guard.with_patches(with_discovery(params)))
     stop_api_server = member_replacement.api_server_stopper(runner, disk)

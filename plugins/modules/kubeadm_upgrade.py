@@ -93,7 +93,6 @@ from ansible.module_utils.basic import AnsibleModule
 from ..module_utils._api import nodes
 from ..module_utils._api.direct import DirectKubectl
 from ..module_utils._api.schema import Node
-from ..module_utils._components import kubelet
 from ..module_utils._components.static_pods import Containers
 from ..module_utils._core import long_command, paths
 from ..module_utils._core.disk import Disk
@@ -120,7 +119,7 @@ from ..module_utils._kubeadm.command import CommonParams, common_options, run_mo
 from ..module_utils._kubeadm.journal import Journal
 from ..module_utils._lifecycle import trial_commit, upgrade_kubelet, upgrade_plan, upgrade_pods
 from ..module_utils._lifecycle import upgrade as kubeadm_upgrade
-from ..module_utils._lifecycle.upgrade_watcher import UpgradeWatcher
+from ..module_utils._lifecycle.upgrade_watcher import UpgradeWatcher, restart_disturbs_applications
 
 Connect = Callable[[etcd_client.Credentials], etcd_client.Gateway]
 
@@ -249,7 +248,7 @@ def run(
     argv = kubeadm_upgrade.command(versions, version, command.config_path, params.get("keeps_kubelet", False))
 
     # The joint restart restarts the kubelet three times. One that was interrupted has to be finished.
-    spares_kubelet = versions.control_plane and kubelet.restart_disturbs_applications(runner, disk)
+    spares_kubelet = versions.control_plane and restart_disturbs_applications(runner, disk)
     may_restart_jointly = not spares_kubelet or disk.exists(upgrade_pods.PREVIOUS)
 
     def kubeadm(*phase: str) -> None:

@@ -19,7 +19,7 @@ from .._core import progress, quantities
 from .._core.errors import QuorumError, one_line
 from .._core.module import Json
 from .._core.runner import Result
-from . import admission, references, workloads
+from . import admission, workloads
 from .kubectl import Kubectl, is_connection_error, kubectl_error
 from .schema import Pod
 from .workloads import Owner
@@ -105,6 +105,8 @@ def deleted_objects(kubectl: Kubectl, pod: Pod) -> str:
 
 def _deleted_objects(kubectl: Kubectl, namespace: str, pod: Json) -> str:
     """What a one-off pod needed at its start is often deleted on purpose."""
+    from . import references  # kube_apply need not compile it
+
     is_service = not workloads.runs_to_completion(cast(Pod, pod))
     gone = references.missing(kubectl, references.required(namespace, pod["spec"])) if is_service else []
     return _REQUIRES + ", ".join(map(str, gone)) if gone else ""

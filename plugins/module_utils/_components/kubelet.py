@@ -18,13 +18,10 @@ import ipaddress
 import json
 from collections.abc import Sequence
 
-from .._api import pods as api_pods
-from .._api import workloads
 from .._api.schema import Container, ContainerStatus, Pod
-from .._core import paths, versions
+from .._core import paths
 from .._core.disk import Disk
 from .._core.runner import Runner
-from .._distro import system
 from .._host import tls, web
 from .._kubeadm import cluster_facts, drift, kubelet_config, pod_manifest
 from . import static_pods
@@ -83,18 +80,6 @@ def restart(runner: Runner) -> None:
     After failures it waits half a minute or more before it restarts a pod, or reconnects to an API server.
     """
     runner.run(["systemctl", "restart", "kubelet.service"], timeout=60)
-
-
-def restart_disturbs_applications(runner: Runner, disk: Disk) -> bool:
-    """Whether a restart would make pods unready that a drain would have moved. If unknown, it is assumed not to."""
-    if not versions.is_before(system.version(runner, "kubelet"), versions.KUBELET_KEEPS_READINESS):
-        return False
-    try:
-        found = [pod for pod in pods(disk) if not api_pods.is_finished(pod) and api_pods.has_probe(pod)]
-    except (ValueError, *web.ERRORS):
-        return False
-    owners = filter(None, map(workloads.controller, found))
-    return any(one.kind != "DaemonSet" and one.namespace != static_pods.NAMESPACE for one in owners)
 
 
 class FirstStart:

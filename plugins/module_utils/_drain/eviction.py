@@ -13,7 +13,6 @@ from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 
-from .._api import ownership, workloads
 from .._api.pods import is_finished, is_ready, is_terminating
 from .._api.schema import Labels, Node, Object, Pod, PodDisruptionBudget, Requirement, Selector
 
@@ -202,6 +201,8 @@ def refusal(budgets: Sequence[PodDisruptionBudget]) -> str:
 
 def describe(budget: PodDisruptionBudget) -> str:
     """A budget's name, and the operator or tool that would revert an edit."""
+    from .._api import ownership, workloads  # modules that do not drain need not compile these
+
     label = (budget["metadata"].get("labels") or {}).get("app.kubernetes.io/managed-by")
     owner = workloads.controller(budget) or ownership.owner(budget) or label
     return f"PodDisruptionBudget {full_name(budget)}" + (f" of {owner}" if owner else "")

@@ -34,7 +34,7 @@ from .._host.runtime import Runtime
 from .._kubeadm import cluster_facts, disk_facts, host_state, trial
 from .._network import cni_leftovers
 from .._network import firewall_leftovers as host_firewall_leftovers
-from .._runtime import pod_shutdown, sandboxes
+from .._runtime import sandboxes
 
 TITLE = "kubeadm reset"
 
@@ -250,6 +250,8 @@ def reset(
             raise failure(TITLE, outcome, long_command.log_path, "E2115")
     _remove_remaining_pods(runner, disk, runtime, timeout)
     leftovers = find_again(runner, disk)  # the CNI and kube-proxy may have changed their rules until they stopped
+    from .._runtime import pod_shutdown
+
     # Unmount the deepest paths first.
     for path in sorted(_mounts(disk), key=len, reverse=True):
         fix = f"find the processes that use the mount: fuser -vm {shlex.quote(path)}"
@@ -267,6 +269,8 @@ def reset(
 
 def _stop_applications(runner: Runner, disk: Disk) -> None:
     """Their data may outlive the node. The kubelet stops first, because it would restart every pod."""
+    from .._runtime import pod_shutdown  # a first join need not compile it
+
     runtime = disk_facts.runtime(disk)
     # Containers keep running when their runtime is down, and only the runtime can stop them.
     runner.run(["systemctl", "start", runtime.unit], timeout=120)

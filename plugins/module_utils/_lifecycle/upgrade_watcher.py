@@ -11,11 +11,26 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
+from .._api import pods, workloads
 from .._components import kubelet
-from .._components.static_pods import API_COMPONENTS, Containers
-from .._core import paths
+from .._components.static_pods import API_COMPONENTS, NAMESPACE, Containers
+from .._core import paths, versions
 from .._core.disk import Disk
 from .._core.runner import Runner
+from .._distro import system
+from .._host import web
+
+
+def restart_disturbs_applications(runner: Runner, disk: Disk) -> bool:
+    """Whether a kubelet restart would make pods unready that a drain would have moved. False if that is unknown."""
+    if not versions.is_before(system.version(runner, "kubelet"), versions.KUBELET_KEEPS_READINESS):
+        return False
+    try:
+        found = [pod for pod in kubelet.pods(disk) if not pods.is_finished(pod) and pods.has_probe(pod)]
+    except (ValueError, *web.ERRORS):
+        return False
+    owners = filter(None, map(workloads.controller, found))
+    return any(one.kind != "DaemonSet" and one.namespace != NAMESPACE for one in owners)
 
 
 class UpgradeWatcher:

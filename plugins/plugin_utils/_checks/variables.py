@@ -314,7 +314,7 @@ def check_minimums(inventory: Inventory) -> Iterator[Finding]:
 def check_ignored_budgets(inventory: Inventory) -> Iterator[Finding]:
     name = "kube_drain_ignore_budgets"
     for budget in (one for one in inventory.strings(name) if not _BUDGET.fullmatch(one)):
-        fix = "write NAMESPACE/NAME, as in kubectl get pdb --all-namespaces"
+        fix = "name it by namespace and name, such as shop/db; kubectl get pdb --all-namespaces lists them"
         yield about(inventory, "E0902", name, "does not name a PodDisruptionBudget", fix, observed=show(budget))
 
 

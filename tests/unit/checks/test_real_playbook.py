@@ -426,6 +426,7 @@ def test_a_stored_confirmation_stops_the_playbook_that_asks_for_it_and_no_other(
         "cluster": ["kube_confirm_endpoint", "kube_confirm_rejoin", "kube_overwrite_manual_changes"],
         "upgrade": ["kube_confirm_upgrade", "kube_overwrite_manual_changes"],
         "reset": ["kube_confirm_reset", "reset_confirm"],
+        "remove_node": ["kube_confirm_stranded_data"],
         "backup": ["kube_confirm_lost"],
         "restore": ["kube_confirm_lost", "kube_confirm_restore", "restore_confirm"],
         "rotate": ["kube_confirm_rotate", "kube_rotate", "kube_rotate_abandon", "rotate_confirm"],

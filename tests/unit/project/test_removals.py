@@ -156,7 +156,8 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
         "module_utils/_lifecycle/cleanup.py _remove_network: delete",
         "module_utils/_lifecycle/cleanup.py _stop_etcd: rmp",
         "module_utils/_lifecycle/cleanup.py command: reset",
-        "module_utils/_lifecycle/cleanup.py reset: clear, empty, umount",
+        "module_utils/_lifecycle/cleanup.py reset: clear, empty",
+        "module_utils/_runtime/pod_shutdown.py unmount: umount",
         "module_utils/_etcd/kubeadm_copies.py remove: empty",
         "modules/kubeadm_init.py run: remove",
         "modules/kubeadm_join.py join: remove",
@@ -302,6 +303,11 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
     ),
     "Ended containers of kubeadm's scheduler or controller manager. They hold no data, and their log files stay.": (
         "module_utils/_components/static_pods.py Containers.reset_backoff: rmp",
+    ),
+    "The sandbox of kubeadm's API server, which holds no data, and the manifest of a replaced etcd member.": (
+        "module_utils/_lifecycle/member_replacement.py restart_api_server: rmp",
+        "module_utils/_lifecycle/member_replacement.py abandon: os.replace",
+        "module_utils/_lifecycle/member_replacement.py retire: os.replace",
     ),
     "Objects recorded for an add-on, a chart or a change, without volumes, namespaces and definitions.": (
         "module_utils/_api/objects.py delete: delete",

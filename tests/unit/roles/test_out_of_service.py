@@ -70,10 +70,11 @@ WORK: dict[str, tuple[str, str, dict[str, Any], list[str]]] = {
             "upgrade_load_balancers": BALANCERS,
             "__upgrade_plan": {"hosts": {"cp1": {"drain": True}}, "disabled_addons": []},
         },
-        ["kubeadm_upgrade", "kube_health", "kube_drain drained", "new_kubelet", "kube_health"],
+        ["kubeadm_upgrade", "kube_health", "new_kubelet", "kube_health"],
     ),
 }
 LEAVE = ["etcd_info", *["load_balancer_server drained"] * 2, "etcd_member follower"]
+DRAIN = ["kube_drain admitted", "kube_drain drained"]
 BACK = ["load_balancer_server ready in 60"] * 2
 BACK_AT_ONCE = ["load_balancer_server ready in 0"] * 2
 
@@ -123,8 +124,10 @@ def run(tmp_path: Path, collections: str) -> Run:
 
 
 def expected(name: str, between: Sequence[str]) -> list[str]:
-    """All expected calls. An upgrade also uncordons the node."""
-    return [*LEAVE, *between, *(["kube_drain schedulable"] if name == "upgrade" else []), *BACK]
+    """All expected calls. An upgrade also drains and uncordons the node."""
+    if name == "upgrade":
+        return [*DRAIN, *LEAVE, *between, "kube_drain schedulable", *BACK]
+    return [*LEAVE, *between, *BACK]
 
 
 @work
@@ -156,7 +159,7 @@ def test_it_is_not_changed_if_it_cannot_be_taken_out_of_service(
     run: Run, name: str, fails: str, calls: list[str]
 ) -> None:
     seen, told = run(name, fails=fails)
-    assert [call for call in seen if call != "kube_drain schedulable"] == calls
+    assert seen == ([*DRAIN, *calls, "kube_drain schedulable", *BACK] if name == "upgrade" else calls)
     *_others, last = (line for line in told.splitlines() if line.startswith("fatal: "))
     assert f"E9999 {fails}" in last
 
@@ -199,7 +202,8 @@ def plan(**addresses: str) -> dict[str, Any]:
 @work
 def test_the_last_ready_api_server_is_not_touched(run: Run, name: str) -> None:
     calls, _ = run(name, fails="api_server_info", quorum_plan=plan(cp2="10.0.0.12", cp3=""))
-    assert calls == ["api_server_info", "to 10.0.0.12 cp3"]
+    gate = ["api_server_info", "to 10.0.0.12 cp3"]
+    assert calls == ([*DRAIN, *gate, "kube_drain schedulable", *BACK] if name == "upgrade" else gate)
 
 
 def test_the_only_control_plane_waits_for_no_other(run: Run) -> None:
@@ -241,12 +245,11 @@ def test_a_failed_hook_keeps_the_cordon_but_not_the_api_server_out_of_service(ru
     points = ("before_drain", "after_drain", "before_uncordon")
     before, after, last = (f"kubeadm_config {point}" for point in points)
     calls, told = run("upgrade", fails=last, kube_hooks=dict.fromkeys(points, str(hook)))
-    steps = WORK["upgrade"][3]
-    assert calls == [before, *LEAVE, *steps[:3], after, *steps[3:], last, *BACK]
+    assert calls == [before, *DRAIN, after, *LEAVE, *WORK["upgrade"][3], last, *BACK]
     assert "E2810" in told
 
 
-def test_an_unfinished_rollout_of_kube_proxy_does_not_prevent_the_drain(run):
+def test_an_unfinished_rollout_of_kube_proxy_does_not_prevent_the_kubelet_upgrade(run):
     """Both health checks fail, but only the second one stops the upgrade."""
     calls, _ = run("upgrade", fails="kube_health")
     assert calls == expected("upgrade", WORK["upgrade"][3])

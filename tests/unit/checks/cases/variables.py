@@ -288,7 +288,13 @@ WRONG = [
         "kube_node_kubelet_config",
         fix=both(unset(KUBELET), value("kube_node_kubelet_config", {"maxPods": 50}, "w2")),
     ),
-    Case("E0902", value("kube_drain_ignore_budgets", ["db"]), "kube_drain_ignore_budgets", "NAMESPACE/NAME"),
+    Case(
+        "E0902",
+        value("kube_drain_ignore_budgets", ["db"]),
+        "kube_drain_ignore_budgets",
+        "shop/db",
+        fix=value("kube_drain_ignore_budgets", ["shop/db"]),
+    ),
     Case("E0912", value("kube_drain_timeout", 0), "kube_drain_timeout", "0 is below the minimum of 1"),
     Case("E0912", value("kube_renew_days", -1), "kube_renew_days", "-1 is below the minimum of 0"),
     *(
