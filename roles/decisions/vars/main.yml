@@ -58,7 +58,7 @@ __quorum_backup_repository:
 # Settings of drains that roles pass to their modules. With -e, a list is a string.
 __quorum_ignored_budgets: >-
   {{ quorum_settings.kube_drain_ignore_budgets.split(',') | map('trim') | select
-     if quorum_settings.kube_drain_ignore_budgets is string else quorum_settings.kube_drain_ignore_budgets }}
+     if quorum_settings.kube_drain_ignore_budgets is string else quorum_settings.kube_drain_ignore_budgets or [] }}
 __quorum_confirmed_stranded_data: "{{ quorum_settings.kube_confirm_stranded_data | default('', true) }}"
 # The nodes that the play is changing together.
 __quorum_batch_nodes: >-
