@@ -5,7 +5,7 @@
 
 Pods are evicted through the Eviction API, which respects PodDisruptionBudgets. A refused eviction is retried until the
 timeout. If the drain fails, the node is uncordoned. Like kubectl, a drain handles only the pods that it finds after the
-cordon: replacements that return to the node would otherwise be evicted again and again.
+cordon: replacements that return to the node would otherwise cause an eviction loop.
 
 The drain of a killed run may still be running on this host. Each drain therefore writes its ID into the node's cordon
 annotation. When a later drain overwrites it, the earlier drain stops and leaves the node unchanged.
