@@ -78,9 +78,8 @@ def plan(
             "lines": [],
             "apart": separation.groups(kubectl, (), nodes, restart_batch, is_drained=False),
         }
-    policy = Policy(
-        unmanaged=True, allow_downtime=True, ignored_budgets=ignored_budgets
-    )  # the drain enforces the real one
+    # The drain enforces the real policy.
+    policy = Policy(unmanaged=True, allow_downtime=True, ignored_budgets=ignored_budgets)
     preview = preview_drains(kubectl, dict(zip(nodes, nodes)), policy, kubectl.nodes(), [nodes])
     lines = [f"{node}  drain is currently blocked by {one}" for node in nodes for one in preview.blocked[node]]
     return {"changed": False, "lines": lines + preview.lines, "warnings": preview.warnings}

@@ -79,9 +79,8 @@ class PodShutdown:
         grace = int(annotations.get(f"{_POD}terminationGracePeriod", DEFAULT_GRACE_SECONDS))
         deadline = self.clock() + grace
         if grace and (hook := annotations.get(f"{_CONTAINER}preStopHandler")):
-            with contextlib.suppress(
-                KeyError, TypeError, ValueError, *web.ERRORS
-            ):  # a failed hook does not prevent the stop
+            # A failed hook does not prevent the stop.
+            with contextlib.suppress(KeyError, TypeError, ValueError, *web.ERRORS):
                 self._run_hook(container, json.loads(hook), grace)
         left = max(MIN_GRACE_SECONDS, math.ceil(deadline - self.clock()))
         self.runner.run([*self.crictl, "stop", "--timeout", str(left), container["id"]], timeout=left + 60)
