@@ -22,7 +22,7 @@ from .._core import progress
 from .._core.advice import Run, advise
 from .._core.errors import QuorumError
 from . import controller_manager, node_record, replicated_volumes, shortfalls, volumes
-from .eviction import RUN, Cordon
+from .eviction import MAINTENANCE, RUN, Cordon
 from .node_record import RECORD, Record
 from .shortfalls import Shortfall
 
@@ -171,8 +171,11 @@ class WorkloadGate:
                 problem = (
                     f"{', '.join(map(_name, batch))} shares an application with {_name(node)}, which is out of service"
                 )
-                end = advise(Run("maintenance", {"kube_maintenance_hosts": "HOST"}, tags="end"))
-                self._refuse(f"{problem}: {listed}", f"finish the work on that node, and {end}; or {_OVERRIDE}")
+                fix = "bring that node back, or remove it with remove_node.yml"
+                if Cordon.of(node).purpose == MAINTENANCE:
+                    end = advise(Run("maintenance", {"kube_maintenance_hosts": "HOST"}, tags="end"))
+                    fix = f"finish the work on that node, and {end}"
+                self._refuse(f"{problem}: {listed}", f"{fix}; or {_OVERRIDE}")
 
     def _stop(self, disturbed: str, missing: Sequence[Shortfall]) -> None:
         listed = "; ".join(progress.summarize(list(map(self._explain, missing)), "unready-workloads"))

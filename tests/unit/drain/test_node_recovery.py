@@ -269,7 +269,7 @@ def test_a_node_that_goes_down_after_its_uncordon_stops_this_run_and_the_next():
     cluster = drain_and_uncordon(Cluster().pin("db", "w1", "w2", kind="StatefulSet"))
     cluster.nodes["w1"]["status"]["conditions"][1]["status"] = "Unknown"
     assert_stops(cluster, "db has 1 of 2")
-    with pytest.raises(QuorumError, match="E2508 w2 shares an application with w1"):
+    with pytest.raises(QuorumError, match=r"E2508 w2 shares an application with w1(?!.*maintenance)"):
         run(cluster, "admitted", "w2")
 
 
