@@ -546,7 +546,7 @@ Control plane files, OIDC, audit and hardening:
   E0750:
     title: Invalid entry in kube_control_plane_files
     explanation: >-
-      Each entry needs a `path` in a subdirectory of /etc/kubernetes, and either `content` or `src`, with at most 1 MiB of text.
+      Each entry needs a `path` in or below /etc/kubernetes, and either `content` or `src`, with at most 1 MiB of text.
       See [control plane files](control-plane-files.md).
   E0751:
     title: Invalid OIDC issuer
@@ -1813,6 +1813,16 @@ Snapshots, backups and restores:
   E2371:
     title: The settings of the backup repository are invalid
     explanation: Correct the variable that the message names. `cluster.yml --tags inventory` reports all invalid settings.
+  E2372:
+    title: Nothing would serve the API endpoint after the restore
+    explanation: >-
+      kubeadm needs the endpoint to initialize the first control plane. No machine has its address, and neither that host nor the
+      backup has a static pod that would assign it. See [your own static pods](static-pods.md).
+  W2373:
+    title: A static pod or one of its files was not copied
+    explanation: >-
+      A new control plane node gets them only if all of its peers agree, and if it has the interface and the other files that the
+      pod needs. See [your own static pods](static-pods.md).
 
 Files, kernel and services:
   E2401:
@@ -2363,6 +2373,11 @@ Patching and hooks:
     title: An update does not match a pinned version
     explanation: >-
       No host was patched. After the update, cluster.yml would fail, because it does not downgrade the package.
+  W2809:
+    title: The virtual IP of a static pod did not move
+    explanation: >-
+      The run stopped the pod, such as kube-vip, before a restart of the API server, but no other host took the address over. The
+      run continues, and the API may be unavailable during that restart.
   E2810:
     title: A hook failed
     explanation: >-

@@ -64,6 +64,7 @@ plugin_routing:
     restore_nodes: *needs_lock
     restore_pod_network: *needs_lock
     static_pods: *needs_lock
+    unmanaged_pods: *needs_lock
     # These change nothing. The same plugin shows their progress, and handles a lost host.
     adoption_info: *needs_lock
     api_server_info: *needs_lock

@@ -58,7 +58,7 @@
   become: true
   serial: 1
   vars:
-    __control_planes: "{{ groups['kube_control_plane'] | default([]) }}"
+    __control_planes: "{{ hostvars[(groups['quorum_planned'] | default(['localhost']))[0]].quorum_plan.restart_order | default([]) }}"
     __expired: "{{ groups['quorum_renew_expired'] | default([]) }}"
     __due: "{{ groups['quorum_renew_due'] | default([]) }}"
   roles:

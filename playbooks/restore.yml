@@ -119,6 +119,13 @@
         name: quorum.kubernetes.restore
         tasks_from: keys
       when: __needs_pki
+    - name: Restore the user's static pods and files
+      ansible.builtin.include_role:
+        name: quorum.kubernetes.restore
+        tasks_from: unmanaged
+      vars:
+        __restore_step: restore
+      when: __restore_unpacked_backup.manifest.unmanaged is defined
 
 - name: Restore the data of stacked etcd
   hosts: "{{ groups['quorum_restore_stacked'] | default([]) }}"

@@ -86,7 +86,7 @@ LONG = {
     "released": ("clusters, backups and bundles of the commits 70bc996, 73046c7b and 8a4800f6 still work", 80),
     "released_922012a": ("a cluster and a backup of commit 922012a work with today's playbooks", 40),
     "take_over": ("a cluster built by kubeadm's instructions is adopted, upgraded and scaled down", 40),
-    "take_over_ha": ("three control planes that an administrator's script built are adopted under load", 30),
+    "take_over_ha": ("manually built HA clusters are adopted under load; one with kube-vip is also restored", 100),
     "take_over_external": ("a control plane with external etcd from kubeadm's phases is adopted", 30),
     "take_over_kubespray": ("a kubespray cluster is adopted under load, upgraded, scaled, patched and restored", 75),
     "take_over_kubespray_external": ("a kubespray cluster with a dedicated etcd host is adopted", 30),

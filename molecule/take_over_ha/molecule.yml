@@ -1,4 +1,5 @@
 # Adoption of three control planes behind a manually configured haproxy and keepalived.
+# Then, on new machines, a cluster with its own static pods is adopted, upgraded, rotated and restored.
 ---
 ansible:
   env:
@@ -8,6 +9,9 @@ scenario:
     - destroy
     - create
     - verify
+    - destroy
+    - create
+    - verify ../../tests/clusters/static_pods
     - destroy
 verifier:
   directory: ../../tests/clusters/take_over

@@ -23,3 +23,15 @@
       ansible.builtin.include_role:
         name: quorum.kubernetes.control_plane
         tasks_from: files
+
+- name: Copy the user's static pods and files to new control planes
+  hosts: "{{ groups['quorum_copy_files'] | default([]) }}"
+  gather_facts: false
+  become: true
+  any_errors_fatal: true
+  tasks:
+    - name: Copy the files
+      ansible.builtin.include_role:
+        name: quorum.kubernetes.control_plane
+        tasks_from: copy
+      when: quorum_host.action == 'join_control_plane'

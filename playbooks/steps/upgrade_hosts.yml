@@ -13,7 +13,7 @@
     __plan: "{{ hostvars[(groups['quorum_planned'] | default(['localhost']))[0]].quorum_plan | default({}) }}"
     __steps: "{{ hostvars[__plan.first_control_plane].__upgrade_plan.hosts | default({}) if __plan and __is_due | default(true) else {} }}"
     __pending: "{{ __steps | dict2items | rejectattr('value.kind', 'eq', 'done') | items2dict }}"
-    __control_planes: "{{ groups['kube_control_plane'] | default([]) | select('in', __pending) }}"
+    __control_planes: "{{ __plan.restart_order | default([]) | select('in', __pending) }}"
     __workers: "{{ groups['kube_node'] | default([]) | select('in', __pending) | reject('in', __control_planes) }}"
   tasks:
     - name: Download the packages and images of the new version

@@ -14,7 +14,7 @@
       vars:
         upgrade_hosts: "{{ dict(__nodes | zip(__nodes | map('extract', quorum_plan.hosts, 'node_name'))) }}"
         __nodes: >-
-          {{ (groups['kube_control_plane'] + groups['kube_node'] | default([]) | select('in', groups['quorum_planned']) | list)
+          {{ (quorum_plan.restart_order + groups['kube_node'] | default([]) | select('in', groups['quorum_planned']) | list)
              | unique }}
       when: quorum_plan.upgrade.action != 'rollback'  # which must work without the API
 

@@ -17,7 +17,7 @@ from ..module_utils._rotation.host import Inspection, fingerprint
 from ..module_utils._rotation.stages import ETCD
 from ..plugin_utils._actions.controller_action import ControllerAction, planned_inventory, registered
 from ..plugin_utils._inventory.model import Inventory, split_list
-from ..plugin_utils._plan import predicates, rotation
+from ..plugin_utils._plan import predicates, rotation, unmanaged
 from ..plugin_utils._sources.ansible_types import TaskVars
 
 
@@ -75,8 +75,10 @@ def cluster_of(
     known = {by_name.get(node["name"]) for node in nodes}.union(down)
     is_managed = inventory.etcd_hosts or any(ETCD in report.components for report in hosts.values())
     blank, lost = _failed_balancers(inventory, facts)
+    endpoint = unmanaged.endpoint_addresses(inventory, facts)
+    holders = [host for host, report in hosts.items() if endpoint.intersection(report.addresses)]
     return planner.Cluster(
-        control_planes=inventory.control_planes,
+        control_planes=sorted(inventory.control_planes, key=lambda host: host in holders),
         etcd_hosts=inventory.etcd_hosts,
         workers=inventory.workers,
         hosts=hosts,

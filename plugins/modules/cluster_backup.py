@@ -13,6 +13,7 @@ version_added: 1.0.0
 description:
   - Takes an etcd snapshot from a healthy member and verifies it like M(quorum.kubernetes.etcd_snapshot).
   - Adds the PKI, the managed control plane files, the kubeadm configuration, and a manifest with versions and digests.
+  - Adds the user's static pods, and the configuration files that they or the control plane components read.
   - Everything except the manifest is encrypted with O(passphrase). The whole backup is protected against tampering.
   - The backup includes the API server's EncryptionConfiguration, which is located through the volume mounts of
     its pod. Fails if the API server uses one and the file is missing.
@@ -50,6 +51,11 @@ options:
     type: bool
     default: false
     version_added: 1.1.0
+  exports:
+    description: Internal. The user's static pods and files of each other control plane, empty if they are unknown.
+    type: dict
+    default: {}
+    version_added: 1.2.0
   etcdutl:
     description: Path of etcdutl, version 3.6 or later.
     type: path
@@ -110,6 +116,7 @@ from ..module_utils._etcd import options as etcd_options
 from ..module_utils._etcd import snapshots
 from ..module_utils._kubeadm import cluster_facts
 from ..module_utils._pki import authorities
+from ..module_utils._unmanaged import transfer
 
 REQUEST_SECONDS = 30
 LEGACY_SCRATCH_PREFIX = ".backup-"
@@ -138,7 +145,7 @@ def check_etcd_ca(module: AnsibleModule, client_certificate: str) -> list[str]:
 
 def run(module: AnsibleModule, runner: Runner) -> Result:
     """Create the backup and return the module's result."""
-    params = module.params
+    params, others = module.params, module.params["exports"]
     sealed.validate_passphrase(params["passphrase"])
     encryption_path = backup_secrets.encryption_config_path(runner, params["api_server_manifest"])
     endpoints, gateway = etcd_options.connection_of(params)
@@ -163,7 +170,9 @@ def run(module: AnsibleModule, runner: Runner) -> Result:
             encryption_config=encryption_path,
             versions={"kubernetes": data_version(kubectl), "etcd": snapshot["etcd_version"]},
         )
-        secrets, warnings = backup_secrets.pack(encryption_path, params["more_secrets"])
+        exports = [transfer.export(runner, Disk()), *map(transfer.Export.decode, filter(None, others.values()))]
+        secrets, warnings = backup_secrets.pack(encryption_path, params["more_secrets"], exports)
+        warnings += [f"the backup lacks the static pods and files of {host}" for host in others if not others[host]]
         backup = backup_file.Backup(manifest, database, secrets, cluster_facts.stored_configuration(kubectl))
         manifest = backup_file.write(runner, backup, path, params["passphrase"])
     own = backups.own_files(
@@ -184,6 +193,7 @@ def main() -> None:
             "passphrase": {"type": "str", "required": True, "no_log": True},
             "more_secrets": {"type": "dict", "default": {}, "no_log": False, "aliases": ["host_archives"]},
             "require_etcd_ca": {"type": "bool", "default": False},
+            "exports": {"type": "dict", "default": {}, "no_log": True},
             "etcdutl": {"type": "path", "default": "/usr/local/bin/etcdutl"},
             "api_server_manifest": {"type": "path", "default": API_SERVER_MANIFEST},
         },

@@ -309,6 +309,8 @@ plan:
         unmanaged_runtime: {type: bool, description: "Whether the package and configuration of the container runtime are
           left as they are."}
         adopts_runtime: {type: bool, description: "Whether that runtime is replaced when the node is drained."}
+        moves_endpoint: {type: bool, description: "Whether the user's static pods can move the endpoint's address away
+          from this host."}
         keeps_node: {type: bool, description: "Whether only the node's etcd member has to be replaced."}
         containerd_snapshotter: {type: str, description: "containerd's current snapshotter, unless it is the default or
           in the inventory."}
@@ -366,6 +368,10 @@ plan:
     changes: {type: dict, description: "Components whose configuration differs from the inventory, by host."}
     change_order: {type: list, elements: str, description: "Control planes, in the order in which they are
       reconfigured."}
+    restart_order: {type: list, elements: str, description: "All control planes. One that holds the address of the
+      user's endpoint is last."}
+    file_sources: {type: list, elements: str, description: "The control planes whose unmanaged static pods and files are
+      backed up and copied."}
     kubelet_canary: {type: list, elements: str, description: "Nodes that get new kubelet settings before any static pod
       changes, in order."}
     files: {type: list, elements: dict, description: "Generated control plane files. The user's are not listed, as they

@@ -110,7 +110,7 @@ proofs:
   elements: str
 """
 
-from dataclasses import asdict
+from dataclasses import asdict, replace
 from typing import TypedDict
 
 from ansible.module_utils.basic import AnsibleModule
@@ -120,6 +120,7 @@ from ..module_utils._core.disk import Disk
 from ..module_utils._core.module import Result, changed, finish
 from ..module_utils._core.runner import SubprocessRunner
 from ..module_utils._facts import records
+from ..module_utils._host import network
 from ..module_utils._rotation import joining, stages
 from ..module_utils._rotation.components import Components
 from ..module_utils._rotation.host import Host, inspect
@@ -140,7 +141,8 @@ class Params(TypedDict):
 
 def run(params: Params, check_mode: bool, host: Host) -> Result:
     if params["step"] == "inspect":
-        return {"changed": False, "host": asdict(inspect(host.disk))}
+        addresses = [one["address"] for one in network.addresses(host.components.runner)]
+        return {"changed": False, "host": asdict(replace(inspect(host.disk), addresses=addresses))}
     if params["step"] == "export":
         return {"changed": False, "shared": Store(host.disk).shared.to_json()}
     if check_mode:

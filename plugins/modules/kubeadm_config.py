@@ -134,6 +134,7 @@ from ..module_utils._kubeadm.drift import Configuration
 from ..module_utils._lifecycle import kube_proxy, token_expiration
 from ..module_utils._lifecycle.reconfiguration import Host
 from ..module_utils._pki import kubeconfigs
+from ..module_utils._unmanaged import pods as unmanaged_pods
 
 PREVIOUS_RUN_TIMEOUT = 900  # seconds to wait for commands that an interrupted run has left running
 HOST = "host"
@@ -305,6 +306,8 @@ def main() -> None:
                     module.warn(warning)
             result = run(module.params, module.check_mode, Kubectl(runner) if is_control_plane else None, host)
         if not module.check_mode:
+            if module.params["part"] in (HOST, KUBECONFIGS):
+                unmanaged_pods.restart_stale(runner, disk, module.params["timeout"])
             report_mirror_pods(Kubectl(runner, retry_seconds=0), disk, cast("Json", result["changes"]))
         return result
 

@@ -240,6 +240,11 @@ host:
       description: The static pod manifests that refer to an API object, each with such a field.
       type: dict
       version_added: 1.1.0
+    endpoint_pods:
+      description: The static pods that can assign the address of the API endpoint to this host, such as kube-vip.
+      type: list
+      elements: str
+      version_added: 1.2.0
     restoring:
       description: Whether a restore of this control plane is unfinished.
       type: bool

@@ -222,7 +222,7 @@ def join(params: Params, check_mode: bool, runner: Runner, disk: Disk, long_comm
     if not check_mode:
         if host_status.state == host_state.PARTIAL:
             result["kept"] = cleanup.reset_for_rejoin(runner, disk, long_command, params["timeout"])
-        cleanup.restore_saved_pki(disk)
+        cleanup.restore_saved_files(disk)
         first_start = kubelet.FirstStart(runner, disk)
         run(params, runner, disk, long_command, runs_etcd, meanwhile=first_start.poll)
         if "controlPlane" in document:

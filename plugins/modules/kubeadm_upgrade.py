@@ -120,6 +120,7 @@ from ..module_utils._kubeadm.journal import Journal
 from ..module_utils._lifecycle import trial_commit, upgrade_kubelet, upgrade_plan, upgrade_pods
 from ..module_utils._lifecycle import upgrade as kubeadm_upgrade
 from ..module_utils._lifecycle.upgrade_watcher import UpgradeWatcher, restart_disturbs_applications
+from ..module_utils._unmanaged import pods
 
 Connect = Callable[[etcd_client.Credentials], etcd_client.Gateway]
 
@@ -217,6 +218,8 @@ def upgrade(
             with command.sequence(params["timeout"]), trial_commit.without_patches(disk):
                 run(params, runner, disk, command, versions, connect)
             disk.remove(dns_patch.PATH)
+    if not check_mode:
+        pods.restart_stale(runner, disk, POD_SECONDS)
     if previous := upgrade_kubelet.previous_version(disk, version):
         result["previous_kubelet"] = previous
     return result

@@ -110,11 +110,13 @@ from ..module_utils._core.paths import API_SERVER_MANIFEST
 from ..module_utils._core.runner import Runner, SubprocessRunner
 from ..module_utils._etcd import release, snapshots, survivor
 from ..module_utils._kubeadm import derived_config
+from ..module_utils._unmanaged import transfer
 
 
 def keys(module: AnsibleModule, runner: Runner, disk: Disk) -> Result:
     encryption_path = backup_secrets.encryption_config_path(runner, API_SERVER_MANIFEST)
-    secrets, warnings = backup_secrets.pack(encryption_path, module.params["host_archives"])
+    exports = [transfer.export(runner, disk)]
+    secrets, warnings = backup_secrets.pack(encryption_path, module.params["host_archives"], exports)
     if backups.was_rotating(secrets):
         warnings.append("a key rotation is unfinished, and restore.yml will end it. Run rotate.yml again afterwards")
     control_plane = {

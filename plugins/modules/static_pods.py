@@ -61,6 +61,9 @@ from ..module_utils._core.module import Result, finish
 from ..module_utils._core.runner import Runner, SubprocessRunner, run_checked
 from ..module_utils._host.services import is_kubelet_active
 from ..module_utils._lifecycle import member_replacement
+from ..module_utils._unmanaged import pods
+
+RESTART_SECONDS = 300
 
 
 class Params(TypedDict):
@@ -99,6 +102,7 @@ def start(runner: Runner, check_mode: bool) -> list[str]:
         return []
     if not check_mode:
         control_kubelet(runner, "start")
+        pods.restart_stale(runner, Disk(), RESTART_SECONDS)  # a restore may have replaced their credentials
     return ["start the kubelet"]
 
 

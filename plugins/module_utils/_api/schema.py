@@ -130,6 +130,7 @@ class PodSpec(TypedDict, total=False):
     nodeSelector: Labels
     affinity: Affinity
     tolerations: list[Toleration]
+    initContainers: list[Container]
     containers: list[Container]
     volumes: list[Volume]
 

@@ -49,6 +49,8 @@ def write(runner: Runner, backup: Backup, path: str, passphrase: str, file_forma
         digests = {name: sha256_of(parts[name]) for name in (ENCRYPTED_SNAPSHOT, CONFIGURATION) if name in parts}
         manifest: backups.Manifest = {**backup.manifest, "format": file_format, "files": digests}
         manifest["cas"] = backups.related_hashes(backup.secrets)
+        if nodes := [name for name in sealed.names(backup.secrets) if name.startswith(backups.UNMANAGED)]:
+            manifest["unmanaged"] = [name.removeprefix(backups.UNMANAGED) for name in nodes]
         text = json.dumps(manifest, indent=2, sort_keys=True) + "\n"
         secrets = sealed.with_texts(backup.secrets, {MANIFEST: text, CONFIGURATION: backup.configuration})
         for name, content in ((MANIFEST, text), (SEALED, sealed.seal(runner, secrets, passphrase))):

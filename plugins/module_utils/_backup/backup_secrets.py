@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The files of a control plane that belong in a backup: PKI, EncryptionConfiguration and managed files."""
+"""The files of a control plane that belong in a backup: PKI, EncryptionConfiguration and other configuration."""
 
 from __future__ import annotations
 
@@ -15,6 +15,7 @@ from .._distro import kubespray
 from .._etcd.data_directory import is_inside
 from .._host import files as host_files
 from .._kubeadm.control_plane_files import parse_index
+from .._unmanaged import transfer
 from . import backups, encryption, sealed
 
 
@@ -27,8 +28,10 @@ def encryption_config_path(runner: Runner, manifest_path: str) -> str:
     return kubespray.in_pki(Disk(), path)
 
 
-def pack(encryption_config: str, other_hosts: Mapping[str, str]) -> tuple[bytes, list[str]]:
-    """Archive this host's files together with the encrypted archives of other hosts. Return the archive and warnings.
+def pack(
+    encryption_config: str, other_hosts: Mapping[str, str], exports: Sequence[transfer.Export] = ()
+) -> tuple[bytes, list[str]]:
+    """Archive this host's files, the encrypted archives of other hosts, and the user's files. Also return warnings.
 
     A missing managed file does not prevent a backup, because cluster.yml can write it again.
     """
@@ -43,6 +46,13 @@ def pack(encryption_config: str, other_hosts: Mapping[str, str]) -> tuple[bytes,
     warnings = [f"the backup lacks managed files: {one}. Run cluster.yml, then back up again" for one in problems]
     warnings += [
         f"the backup lacks {path}, which is a dangling symlink" for path in sealed.dangling_symlinks(directories)
+    ]
+    if any(one.files for one in exports):
+        archives.update({backups.UNMANAGED + one.identity.node: one.to_json() for one in exports})
+    warnings += [
+        f"the backup lacks {path} of {one.identity.node}, because {reason}"
+        for one in exports
+        for path, reason in one.omitted.items()
     ]
     # A rotation's directory has keys that are not in use. Its name alone tells a restore that the CAs are bundles.
     secrets = sealed.pack([*directories, *elsewhere], archives, emptied=[paths.ROTATION])
@@ -66,6 +76,12 @@ def managed_files(secrets: bytes) -> list[str]:
     listed = parse_index(sealed.read_text(secrets, paths.FILE_INDEX.lstrip("/"))) or {}
     found = (f"/{name}" for name in sealed.files(secrets))
     return sorted(path for path in found if path in listed or is_inside(path, paths.MANAGED_FILES))
+
+
+def unmanaged_files(secrets: bytes) -> list[transfer.Export]:
+    """The user's static pods and files in a backup."""
+    files = sealed.files(secrets)
+    return [transfer.Export.from_json(files[name]) for name in files if name.startswith(backups.UNMANAGED)]
 
 
 def restore_missing(secrets: bytes, files: Sequence[str]) -> list[str]:

@@ -51,6 +51,7 @@ ETCD_CA_CERTIFICATES = tuple(f"{pki}/ca.crt".lstrip("/") for pki in (paths.STACK
 
 # Prefix of the encrypted archives from other hosts.
 OTHER_HOSTS = "more/"
+UNMANAGED = "unmanaged/"  # followed by a node name; see `transfer.Export`
 
 # Cluster name and UTC time. A snapshot's name also has the member, because every etcd host takes snapshots.
 BACKUP_NAME = re.compile(r"^(?P<cluster>.+)-\d{8}T\d{6}Z\.tar$")
@@ -61,6 +62,7 @@ class Manifest(TypedDict, total=False):
     """The content of manifest.json. ``etcd_ca`` is set only in snapshot files.
 
     ``cas`` (see `related_hashes`), ``versions``, ``files`` and ``encryption_config`` are set only in backups.
+    ``unmanaged`` lists the nodes whose static pods and files a backup has, if there are any.
     """
 
     format: str
@@ -72,6 +74,7 @@ class Manifest(TypedDict, total=False):
     versions: dict[str, str]
     files: dict[str, str]
     encryption_config: str
+    unmanaged: list[str]
 
 
 def now() -> str:

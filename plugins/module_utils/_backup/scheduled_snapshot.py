@@ -17,6 +17,7 @@ from .._core.errors import QuorumError
 from .._core.runner import Runner, SubprocessRunner
 from .._etcd import client as etcd_client
 from .._etcd import snapshots
+from .._unmanaged import transfer
 from . import backup_file, backup_secrets, backups, remote_backups, snapshot_job
 from .restic import Repository, Restic
 from .snapshot_job import REQUEST_TIMEOUT, Job
@@ -69,7 +70,8 @@ def _upload(client: Restic, job: Job, path: str, etcd_ca: str) -> tuple[list[str
     """Upload a snapshot file as a complete backup. Return the hashes of its CAs, and warnings."""
     client.require_reachable()
     encryption_config = backup_secrets.encryption_config_path(client.runner, paths.API_SERVER_MANIFEST)
-    secrets, warnings = backup_secrets.pack(encryption_config, {"etcd": etcd_ca} if etcd_ca else {})
+    exports = [transfer.export(client.runner, Disk())]
+    secrets, warnings = backup_secrets.pack(encryption_config, {"etcd": etcd_ca} if etcd_ca else {}, exports)
     snapshots.require_free_space("the upload", job.directory, snapshots.space_needed(os.path.getsize(path)))
     with tempfile.TemporaryDirectory(prefix=snapshot_job.SCRATCH, dir=job.directory) as scratch:
         backups.unbundle(path, scratch, backups.SNAPSHOT_PARTS)

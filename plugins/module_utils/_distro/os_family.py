@@ -36,6 +36,8 @@ class Family(NamedTuple):
     hold_advice: str
     trust_anchors: str  # the directory for additional CA certificates
     trust_command: tuple[str, ...]  # rebuilds the trust store
+    owner_command: tuple[str, ...]  # prints the package of a file
+    verify_command: tuple[str, ...]  # lists the modified files of a package
 
     def supports(self, os_id: str, version_id: str) -> bool:
         return self.release(version_id) in self.versions.get(os_id, ())
@@ -64,6 +66,8 @@ DEBIAN = Family(
     hold_advice="run apt-mark hold {}",
     trust_anchors="/usr/local/share/ca-certificates",
     trust_command=("/usr/sbin/update-ca-certificates", "--fresh"),
+    owner_command=("dpkg-query", "--search"),
+    verify_command=("dpkg", "--verify"),
 )
 RED_HAT = Family(
     name="redhat",
@@ -86,6 +90,8 @@ RED_HAT = Family(
     hold_advice="add {} to excludepkgs in /etc/dnf/dnf.conf",
     trust_anchors="/etc/pki/ca-trust/source/anchors",
     trust_command=("/usr/bin/update-ca-trust", "extract"),
+    owner_command=("rpm", "--query", "--file"),
+    verify_command=("rpm", "--verify"),
 )
 FAMILIES = {family.name: family for family in (DEBIAN, RED_HAT)}
 

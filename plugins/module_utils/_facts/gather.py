@@ -122,6 +122,7 @@ def host(runner: Runner, disk: Disk, options: Options) -> HostFacts:
             restoring=disk.exists(paths.RESTORE_UNFINISHED),
             upgrading_to=_upgrade_target(disk),
             static_pod_references=_static_pod_references(disk),
+            endpoint_pods=probe("endpoint_pods", lambda: _endpoint_pods(runner, disk)),
             trial=trial.read(disk),
             kubespray=kubespray.state(disk),
             cluster_names=derived_config.cluster_names(disk),
@@ -252,6 +253,14 @@ def _static_pod_references(disk: Disk) -> dict[str, str]:
     return {
         name: found for name in names if (found := pod_manifest.api_reference(disk.read(f"{paths.MANIFESTS}/{name}")))
     }
+
+
+def _endpoint_pods(runner: Runner, disk: Disk) -> list[str]:
+    if not host_state.unknown_manifests(disk.names(paths.MANIFESTS)):
+        return []
+    from .._unmanaged import endpoint  # other hosts need not compile it
+
+    return [pod.name for pod in endpoint.serving_pods(runner, disk)]
 
 
 def _images(runner: Runner, runtime: Runtime) -> list[str] | Unknown:

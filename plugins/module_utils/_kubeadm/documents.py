@@ -70,6 +70,7 @@ class Additions(NamedTuple):
 
     flags: Mapping[str, str]
     directories: Mapping[str, bool]  # the host directories to mount, and whether each is read-only
+    files: Sequence[str] = ()  # those of them that are single files
 
 
 class Settings(NamedTuple):
@@ -299,17 +300,18 @@ def _apply_additions(section: Json, additions: Additions) -> None:
             args[positions[name]] = ExtraArg(name=name, value=",".join(items))
     volumes = section.get("extraVolumes") or []
     mounted = {str(volume.get("mountPath")).rstrip("/") for volume in volumes}
-    if added := [_volume(*entry) for entry in additions.directories.items() if entry[0] not in mounted]:
+    missing = {path: read_only for path, read_only in additions.directories.items() if path not in mounted}
+    if added := [_volume(path, read_only, path in additions.files) for path, read_only in missing.items()]:
         section["extraVolumes"] = [*volumes, *added]
 
 
-def _volume(directory: str, read_only: bool) -> Document:
+def _volume(directory: str, read_only: bool, is_file: bool) -> Document:
     return {
         "name": f"quorum-{zlib.crc32(directory.encode()):08x}",
         "hostPath": directory,
         "mountPath": directory,
         "readOnly": read_only,
-        "pathType": "DirectoryOrCreate",
+        "pathType": "File" if is_file else "DirectoryOrCreate",
     }
 
 

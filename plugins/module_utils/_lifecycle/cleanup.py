@@ -31,7 +31,7 @@ from .._etcd import data_directory, data_guard
 from .._etcd.quorum import DATA_NEEDED, DATA_NEEDED_FIX
 from .._host import network
 from .._host.runtime import Runtime
-from .._kubeadm import cluster_facts, disk_facts, host_state, trial
+from .._kubeadm import cluster_facts, control_plane_files, disk_facts, host_state, trial
 from .._network import cni_leftovers
 from .._network import firewall_leftovers as host_firewall_leftovers
 from .._runtime import sandboxes
@@ -41,6 +41,8 @@ TITLE = "kubeadm reset"
 CNI_STATE = "/var/lib/cni"
 # Holds the unmanaged files of the PKI directory, such as an EncryptionConfiguration, during a rejoin.
 SAVED_PKI = f"{core_paths.PKI}.rejoin"
+SAVED_MANIFESTS = f"{core_paths.MANIFESTS}.rejoin"
+_SAVED = (SAVED_PKI, SAVED_MANIFESTS)
 
 # These directories are emptied and not removed, because they belong to packages or are mounts.
 DIRECTORIES = (
@@ -72,7 +74,7 @@ FILES = (
     core_paths.ADOPTION_UNFINISHED,
     core_paths.RESTORE_UNFINISHED,
     core_paths.REVOKED_LOCKS,
-    SAVED_PKI,
+    *_SAVED,
 )
 CNI_DIRECTORY = sandboxes.CNI_DIRECTORY
 IPVS_INTERFACE = "kube-ipvs0"
@@ -110,6 +112,7 @@ class Leftovers:
     nft_tables: tuple[tuple[str, str], ...] = ()
     ipvs: tuple[tuple[str, ...], ...] = ()
     kernel: tuple[tuple[str, ...], ...] = ()
+    virtual_ips: tuple[str, ...] = ()
 
     def describe(self) -> list[str]:
         """One line per item."""
@@ -124,11 +127,14 @@ class Leftovers:
             *(f"nftables table {family} {name}" for family, name in self.nft_tables),
             *(f"IPVS service {service[-1]}" for service in self.ipvs),
             *(f"kernel state: {' '.join(command)}" for command in self.kernel),
+            *(f"virtual IP {address}" for address in self.virtual_ips),
         ]
 
 
 def find(runner: Runner, disk: Disk) -> Leftovers:
     """List what Kubernetes has left on this host."""
+    from .._unmanaged import endpoint  # a first join need not compile it
+
     interfaces, other_networks = _interfaces(runner), _other_networks(disk)
     rulesets = {program: runner.run([f"{program}-save"], timeout=30).stdout for program in ("iptables", "ip6tables")}
     ipvs: list[list[str]] = []
@@ -159,6 +165,7 @@ def find(runner: Runner, disk: Disk) -> Leftovers:
         ),
         ipvs=tuple(tuple(service) for service in ipvs),
         kernel=tuple(cni_leftovers.removals(runner)),
+        virtual_ips=tuple(one["address"] for one in endpoint.held(runner, disk)),
     )
 
 
@@ -187,7 +194,7 @@ def refuse_voting_member(disk: Disk, quorum_lost: bool = False) -> None:
 def find_for_rejoin(runner: Runner, disk: Disk) -> Leftovers:
     """List what is removed before a host joins again: everything except etcd's data and the administrator's files."""
     leftovers = find(runner, disk)
-    return replace(leftovers, etcd=(), files=tuple(path for path in leftovers.files if path != SAVED_PKI))
+    return replace(leftovers, etcd=(), files=tuple(path for path in leftovers.files if path not in _SAVED))
 
 
 def reset_for_rejoin(runner: Runner, disk: Disk, long_command: LongCommand, timeout: float) -> str:
@@ -195,21 +202,32 @@ def reset_for_rejoin(runner: Runner, disk: Disk, long_command: LongCommand, time
 
     Returns the new path of that data, or "" if there was none. As in `reset`, etcd is stopped first.
     """
+    from .._unmanaged import pods, transfer
+
     saved_data = ""
     if f"{core_paths.ETCD_DATA}/{data_directory.MEMBER}" in _etcd_data_paths(disk):
         _stop_applications(runner, disk)
         _stop_etcd(runner, disk, timeout)
         saved_data = data_directory.set_aside(disk, core_paths.ETCD_DATA)
     _move_unmanaged(disk, core_paths.PKI, SAVED_PKI)
+    for path in pods.manifests(disk):  # the reset still needs the originals
+        if manifest := control_plane_files.read(disk, path):
+            saved, content = (
+                f"{SAVED_MANIFESTS}/{os.path.basename(path)}",
+                transfer.for_joined_host(manifest["content"]),
+            )
+            control_plane_files.write(disk, {**manifest, "path": saved, "content": content})
     reset(runner, disk, long_command, find_for_rejoin(runner, disk), timeout, find_for_rejoin)
-    restore_saved_pki(disk)
+    restore_saved_files(disk)
     return saved_data
 
 
-def restore_saved_pki(disk: Disk) -> None:
+def restore_saved_files(disk: Disk) -> None:
     """Restore the files that `reset_for_rejoin` saved, even if it was interrupted."""
     _move_unmanaged(disk, SAVED_PKI, core_paths.PKI)
-    disk.clear(SAVED_PKI)
+    _move_unmanaged(disk, SAVED_MANIFESTS, core_paths.MANIFESTS)
+    for directory in _SAVED:
+        disk.clear(directory)
 
 
 def _move_unmanaged(disk: Disk, source: str, target: str) -> None:
@@ -270,12 +288,14 @@ def reset(
 def _stop_applications(runner: Runner, disk: Disk) -> None:
     """Their data may outlive the node. The kubelet stops first, because it would restart every pod."""
     from .._runtime import pod_shutdown  # a first join need not compile it
+    from .._unmanaged import endpoint
 
     runtime = disk_facts.runtime(disk)
     # Containers keep running when their runtime is down, and only the runtime can stop them.
     runner.run(["systemctl", "start", runtime.unit], timeout=120)
     runner.run(["systemctl", "stop", "kubelet.service"], timeout=60)
     pod_shutdown.PodShutdown(runner, disk, runtime.crictl).stop_applications()
+    endpoint.release(runner, disk)
 
 
 def _stop_etcd(runner: Runner, disk: Disk, timeout: float) -> None:

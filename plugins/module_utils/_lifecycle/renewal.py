@@ -21,6 +21,7 @@ from .._core.runner import Runner
 from .._host import tls
 from .._kubeadm import cluster_facts, disk_facts, documents, pod_manifest
 from .._pki import authorities, certificates, x509
+from .._unmanaged import pods as unmanaged_pods
 
 NOT_RESTARTED = Failure(
     "E2543", "check the kubelet and its containers (journalctl -u kubelet, crictl ps -a), and run again"
@@ -65,6 +66,7 @@ class Certs:
             restart = certificates.to_restart(host_certs, self.start_times())
             if self._disk.exists(paths.RENEWAL_TIMER):  # the timer relies on etcd and the API server reloading
                 restart = [name for name in restart if not (name in certificates.RELOADING and self.has_reloaded(name))]
+            restart += [pod.name for pod in unmanaged_pods.stale(self._runner, self._disk)]
         return Status(host_certs, now, renew, restart)
 
     def expired_kubelet_certificate(self) -> str:
@@ -109,12 +111,12 @@ class Certs:
         read_at_start = [cert for cert in host_certs if cert.holder not in keep]
         stale = certificates.to_restart(read_at_start, started)
         not_running = certificates.missing_components(host_certs, started)
-        if not (stale or not_running):
-            return
         restart = Restart(self._runner, self._disk, timeout, self._sleep, self._clock)
         with reported_as(NOT_RESTARTED):
-            restart.stop([*stale, *not_running])
-            restart.wait([name for name in certificates.COMPONENTS if name in started or name in not_running])
+            if stale or not_running:
+                restart.stop([*stale, *not_running])
+                restart.wait([name for name in certificates.COMPONENTS if name in started or name in not_running])
+            unmanaged_pods.restart_stale(self._runner, self._disk, timeout, self._sleep, self._clock)
 
     def has_reloaded(self, component: str) -> bool:
         """Whether the API server or etcd serves the certificate that is on disk."""

@@ -24,6 +24,7 @@ from .._host_setup import probes
 from .._kubeadm import cluster_facts, disk_facts, host_state
 from .._kubeadm.control_plane_files import ENCRYPTION_FLAG
 from .._lifecycle import renewal
+from .._unmanaged import pods as unmanaged_pods
 from . import layout
 from .stages import API_SERVER, CA, ENCRYPTION, ETCD, ETCD_CA, KUBELET
 
@@ -40,7 +41,7 @@ class Components:
     timeout: float
 
     def restart(self, names: Sequence[str]) -> None:
-        """Restart these components. The caller has checked that the cluster can do without them."""
+        """Restart these components and the user's stale pods. The cluster must be able to do without them."""
         pods = [name for name in names if name in self._static_pods]
         restart = Restart(self.runner, self.disk, self.timeout)
         with reported_as(UNHEALTHY):
@@ -56,6 +57,7 @@ class Components:
                 self._wait(lambda: _named(KUBELET, probes.lease(self.runner, node, restarted)))
             if pods:
                 restart.wait(pods, self._static_pod_problems)
+            unmanaged_pods.restart_stale(self.runner, self.disk, self.timeout)
 
     def wait_until_reloaded(self, keys: Collection[str]) -> None:
         """Wait for the files that components reload without a restart."""

@@ -33,6 +33,7 @@ class Inspection:
     has_private: Sequence[str] = ()
     obstacles: Mapping[str, str] = field(default_factory=dict)
     external_issuer: str = ""
+    addresses: Sequence[str] = ()  # a virtual IP moves in each stage
 
 
 @dataclass(frozen=True)

@@ -24,10 +24,9 @@ from .context import BUILD, UPGRADE, Context, HostRule
 from .findings import Finding
 from .records import Field
 
-# The file's whole directory is mounted into the pod. Mounting /etc/kubernetes would expose the kubeconfigs.
-_is_valid_path = records.matching(paths.KUBERNETES + r"(/[A-Za-z0-9_][A-Za-z0-9_.-]{0,199}){2,}")
+_is_valid_path = records.matching(paths.KUBERNETES + r"(/[A-Za-z0-9_][A-Za-z0-9_.-]{0,199})+")
 _FIELDS = {
-    "path": Field(f"a file in a subdirectory of {paths.KUBERNETES}", _is_valid_path, required=True),
+    "path": Field(f"a file in {paths.KUBERNETES} or below it", _is_valid_path, required=True),
     "content": Field("a string; use the to_nice_yaml filter for a dict", records.STRING.accepts),
     "src": records.STRING,
     "mode": Field(
@@ -67,8 +66,8 @@ def _conflicts(
         )
     if len(file["content"].encode(errors="replace")) > MAX_BYTES:
         yield "is larger than 1 MiB", "copy large files with your own playbook"
-    if any(is_inside(path, reserved) for reserved in _RESERVED_PATHS):
-        fix = f"use another subdirectory of {paths.KUBERNETES}"
+    if any(is_inside(path, reserved) or is_inside(reserved, path) for reserved in _RESERVED_PATHS):
+        fix = f"use another path in {paths.KUBERNETES}"
         yield f"has the path {path}, which is reserved for kubeadm or this collection", fix
     if any(is_inside(path, other) or is_inside(other, path) for other in filter(_is_valid_path, others)):
         yield f"has the path {path}, which conflicts with an earlier item", "list each path once"
@@ -176,7 +175,11 @@ def _file_findings(
 ) -> Iterator[Finding]:
     is_managed = any(file["path"] == path for file in control_plane.files(context.inventory))
     fix = "run cluster.yml with the cluster's current kube_version" if is_managed else f"distribute it with {VARIABLE}"
+    peers = {fingerprints.get(host) for host in context.plan["file_sources"]}
+    gets_copy = context.purpose == BUILD and len(peers) == 1 and all(peers)
     for host in (host for host in fingerprints if not fingerprints[host]):
+        if gets_copy and "quorum_copy_files" in context.plan["hosts"][host]["groups"]:
+            continue
         code = "E1092" if _will_start(context, host, component) else "W1093"
         yield Finding(code, path, "", f"does not exist, so {component} cannot start with --{flag}", fix, host)
     versions = {fingerprint: host for host, fingerprint in reversed(list(fingerprints.items())) if fingerprint}

@@ -25,11 +25,12 @@ def _current_and_desired(context: Context) -> tuple[endpoint.Endpoint, endpoint.
 
 
 def _hosts_at(context: Context, address: str) -> set[str]:
-    """The hosts that can serve an address. An unmanaged virtual IP has none, wherever it is at the moment."""
+    """The hosts that can serve an address. Of an unmanaged virtual IP, only those with a static pod are known."""
     inventory = context.inventory
     if address == canonical(inventory.text("kube_api_vip")):
         return set(inventory.load_balancers)
-    return {host for host in inventory.hosts if address in map(canonical, context.addresses(host))}
+    owners = {host for host in inventory.hosts if address in map(canonical, context.addresses(host))}
+    return owners or {host for host, facts in context.facts.items() if facts.endpoint_pods}
 
 
 def check_endpoint_remains(context: Context) -> Iterator[Finding]:
@@ -44,7 +45,10 @@ def check_endpoint_remains(context: Context) -> Iterator[Finding]:
         names = ", ".join(sorted(set().union(*servers)))
         problem = f"is served only by {names}, whose removal would disconnect all nodes and clients"
         steps = SetVariable("kube_api_endpoint", "HOST:PORT"), Run("cluster", {"kube_confirm_endpoint": "HOST:PORT"})
-        yield Finding("E1340", _SUBJECT, str(current), problem, advise(Route(*steps, when="to move it first")))
+        fix: str = advise(Route(*steps, when="to move it first"))
+        for pod in [pod for _host, facts in context.found(sorted(removed)) for pod in facts.endpoint_pods or ()][:1]:
+            fix = f"first copy the static pod {pod} to a control plane node that remains"
+        yield Finding("E1340", _SUBJECT, str(current), problem, fix)
 
 
 def check_endpoint_matches(context: Context) -> Iterator[Finding]:

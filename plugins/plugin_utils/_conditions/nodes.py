@@ -9,8 +9,8 @@ from collections.abc import Iterator
 from itertools import chain
 
 from ...module_utils._core import versions
-from ...module_utils._core.paths import KUBEADM_MANIFESTS
-from ...module_utils._kubeadm.host_state import NONE, PARTIAL
+from ...module_utils._core.paths import KUBEADM_MANIFESTS, MANIFESTS
+from ...module_utils._kubeadm.host_state import COMPLETE, NONE, PARTIAL
 from .._plan import predicates
 from . import trial
 from .machines import NODE_CAUSES, NODE_SERVICES
@@ -80,6 +80,23 @@ def incomplete_nodes(cluster: Cluster) -> Iterator[Fault]:
             yield Fault(message, (host,), WARNING, fix=fix, harmless=True)
 
 
+def missing_static_pods(cluster: Cluster) -> Iterator[Fault]:
+    """Control planes that lack a static pod of most of their peers, or one that may serve the API endpoint."""
+    manifests = {
+        host: [name for name in facts.kubeadm.unknown_manifests if not name.startswith(KUBEADM_MANIFESTS)]
+        for host, facts in cluster.facts_of(cluster.control_planes)
+        if facts.kubeadm and facts.kubeadm.state == COMPLETE
+    }
+    for name in sorted({name for names in manifests.values() for name in names}):
+        having = [host for host in manifests if name in manifests[host]]
+        lacking = tuple(host for host in manifests if host not in having)
+        if lacking and (len(having) >= len(lacking) or predicates.API_PROXY.search(name)):
+            fix = f"if it belongs on every control plane node, copy it from {having[0]} and check its interface name"
+            yield Fault(
+                f"the static pod {MANIFESTS}/{name} of {', '.join(having)} is missing", lacking, WARNING, fix=fix
+            )
+
+
 def duplicate_machine_ids(cluster: Cluster) -> Iterator[Fault]:
     """Cloned machines that still share a machine ID."""
     hosts_by_id: dict[str, list[str]] = {}
@@ -133,7 +150,7 @@ CONDITIONS = (
         "HostsAreNodes",  # kubeadm has fully set up every node
         "Components of a partly configured node may not run, or may not start again after a reboot.",
         "run cluster.yml, which completes an interrupted setup",
-        lambda cluster: chain(incomplete_nodes(cluster), duplicate_machine_ids(cluster)),
+        lambda cluster: chain(incomplete_nodes(cluster), missing_static_pods(cluster), duplicate_machine_ids(cluster)),
         ("DisksHaveRoom", "DisksMounted", "EtcdDataIsIntact"),
     ),
     Condition(

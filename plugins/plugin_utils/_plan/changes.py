@@ -14,7 +14,7 @@ from ...module_utils._kubeadm.documents import ETCD_CLIENT_PKI, Document
 from ...module_utils._kubeadm.drift import Configuration
 from ...module_utils._kubeadm.host_state import COMPLETE
 from .._inventory.model import Inventory
-from . import bootstrap, control_plane, node_settings
+from . import bootstrap, control_plane, node_settings, unmanaged
 
 #: A placeholder in a host's list of components: an interrupted change must be verified or rolled back.
 UNVERIFIED = "unverified"
@@ -80,7 +80,7 @@ def control_plane_order(inventory: Inventory, facts: Mapping[str, HostFacts]) ->
     def sort_key(host: str) -> tuple[bool, bool]:
         return not facts[host].running_config.unverified, facts[host].api_ready
 
-    return sorted((host for host in inventory.control_planes if host in facts), key=sort_key)
+    return sorted((host for host in unmanaged.restart_order(inventory, facts) if host in facts), key=sort_key)
 
 
 def kubelet_canary(

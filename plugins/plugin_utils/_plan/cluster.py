@@ -48,6 +48,7 @@ from . import (
     snapshots,
     state,
     trial_join,
+    unmanaged,
     upgrade,
 )
 from . import changes as plan_changes
@@ -301,6 +302,7 @@ class _Planner:
         self.encryption["copy_to"] = [host for host in self.encryption["copy_to"] if host not in has_own_key]
         has_key = bool(self.encryption["source"])
         self.settings = plan_documents.settings(inventory, str(endpoint), self.sans, etcd_servers, has_key, stored)
+        self.file_sources = unmanaged.sources(inventory, facts)
         self.has_files = bool(control_plane.files(inventory))
         servers = [facts[host] for host in existing_control_planes(inventory, facts)]
         self.pod_security = control_plane.pod_security(inventory, servers)
@@ -398,6 +400,8 @@ class _Planner:
             "rollout_order": self.rollout.order(),
             "changes": self.changes,
             "change_order": plan_changes.control_plane_order(inventory, facts),
+            "restart_order": unmanaged.restart_order(inventory, facts),
+            "file_sources": self.file_sources,
             "kubelet_canary": plan_changes.kubelet_canary(inventory, facts, self.changes, self.configuration),
             "files": [dict(file) for file in api_server_files.by_flag(inventory).values()],
             "encryption": self.encryption,
@@ -459,6 +463,7 @@ class _Planner:
             "network_managers": node_settings.network_managers(inventory, host_facts),
             "unmanaged_runtime": keeps_runtime,
             "adopts_runtime": runtime_ownership.is_handed_over(inventory, host, host_facts),
+            "moves_endpoint": unmanaged.can_move_endpoint(inventory, self.facts, host),
             "keeps_node": clean and self._keeps_node(host),
             "containerd_snapshotter": data_directories.snapshotter(inventory, host, host_facts),
             "containerd_directories": data_directories.containerd_settings(host_facts),
@@ -568,6 +573,7 @@ class _Planner:
         has_postponed_changes = any(name not in self.changing for name in self.changes)
         return {
             "quorum_control_plane_files": self.has_files and action in _COMMANDS,
+            "quorum_copy_files": bool(self.file_sources) and action == JOIN_CONTROL_PLANE,
             "quorum_pod_security": host == self.first_host and bool(self.pod_security["level"]),
             "quorum_encryption_key": is_source or host in steps["copy_to"],
             "quorum_encryption": bool(steps["finish"]) and not has_postponed_changes,

@@ -52,8 +52,9 @@ def additions(inventory: Inventory, component: str, has_encryption_key: bool = F
     if component == cis.CONTROLLER_MANAGER:
         flags = {**flags, **bootstrap.cloud_flags(inventory)}
     directories = dict.fromkeys(_user_directories(inventory, component), True)
+    single = [path for path in directories if path in (entry.get("path") for entry in inventory.records(VARIABLE))]
     if component != API_SERVER:
-        return Additions(flags, directories)
+        return Additions(flags, directories, single)
     file_flags = {flag: file["path"] for flag, file in api_server_files.by_flag(inventory).items()}
     if has_encryption_key:
         file_flags.update({ENCRYPTION_FLAG: secret_encryption.PATH, f"{ENCRYPTION_FLAG}-automatic-reload": "true"})
@@ -62,19 +63,23 @@ def additions(inventory: Inventory, component: str, has_encryption_key: bool = F
     if hardening.is_enabled(inventory, cis.AUDIT):
         flags.update({"audit-log-path": AUDIT_LOG, **_AUDIT_ROTATION})
         directories[posixpath.dirname(AUDIT_LOG)] = False
-    return Additions({**flags, **file_flags}, directories)
+    return Additions({**flags, **file_flags}, directories, single)
 
 
 def _user_directories(inventory: Inventory, component: str) -> list[str]:
     """The directories of kube_control_plane_files to mount into a component.
 
     A directory is mounted into each component whose flags reference it, or into the API server if none does.
+    /etc/kubernetes would expose the kubeconfigs, so a file in it is mounted alone.
     """
-    directories = sorted({posixpath.dirname(str(entry.get("path"))) for entry in inventory.records(VARIABLE)})
+    files = (str(entry.get("path")) for entry in inventory.records(VARIABLE))
+    directories = sorted(
+        {path if (parent := posixpath.dirname(path)) == paths.KUBERNETES else parent for path in files}
+    )
 
     def components_using(directory: str) -> list[str]:
         flags = {name: filter(drift.flag_name, hardening.user_settings(inventory, name)) for name in paths.COMPONENTS}
-        return [name for name in flags if any(f"={directory}/" in flag for flag in flags[name])] or [API_SERVER]
+        return [name for name in flags if any(f"={directory}/" in f"{flag}/" for flag in flags[name])] or [API_SERVER]
 
     mounts_pki = component != cis.SCHEDULER  # kubeadm already mounts the PKI directory into the other two
     return [

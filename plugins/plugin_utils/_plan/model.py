@@ -264,6 +264,7 @@ class HostPlan(TypedDict):
     runtimes: dict[str, dict[str, object]]  # containerd's tables of additional runtimes, by name.
     unmanaged_runtime: bool  # Whether the package and configuration of the container runtime are left as they are.
     adopts_runtime: bool  # Whether that runtime is replaced when the node is drained.
+    moves_endpoint: bool  # Whether the user's static pods can move the endpoint's address away from this host.
     keeps_node: bool  # Whether only the node's etcd member has to be replaced.
     containerd_snapshotter: str  # containerd's current snapshotter, unless it is the default or in the inventory.
     containerd_directories: dict[str, str]  # containerd's current C(root) and C(state), unless they are the defaults.
@@ -333,6 +334,8 @@ class Plan(TypedDict):
     rollout_order: list[str]  # Running nodes and load balancers, in the order in which host settings are applied.
     changes: dict[str, list[str]]  # Components whose configuration differs from the inventory, by host.
     change_order: list[str]  # Control planes, in the order in which they are reconfigured.
+    restart_order: list[str]  # All control planes. One that holds the address of the user's endpoint is last.
+    file_sources: list[str]  # The control planes whose unmanaged static pods and files are backed up and copied.
     kubelet_canary: list[str]  # Nodes that get new kubelet settings before any static pod changes, in order.
     files: list[dict[str, object]]  # Generated control plane files. The user's are not listed, as they may be secret.
     encryption: Encryption  # Remaining steps of the encryption of Secrets.

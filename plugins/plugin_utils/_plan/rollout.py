@@ -12,7 +12,7 @@ from ...module_utils._core.addresses import join_host_port
 from ...module_utils._facts.model import HostFacts
 from ...module_utils._kubeadm.host_state import COMPLETE
 from .._inventory.model import Inventory, parse_networks
-from . import dns
+from . import dns, unmanaged
 
 WORKER, SERVER = "worker", "server"
 # (offset in the service CIDR, port) of the Services `kubernetes` and `kube-dns`.
@@ -111,7 +111,11 @@ class Rollout:
         return SERVER if self.inventory.is_control_plane(host) or host in self.inventory.load_balancers else WORKER
 
     def _has_vip(self, host: str) -> bool:
-        return self.facts[host].interface_of(self.inventory.text("kube_api_vip")) is not None
+        return host in self._holders or self.facts[host].interface_of(self.inventory.text("kube_api_vip")) is not None
+
+    @cached_property
+    def _holders(self) -> list[str]:
+        return unmanaged.holders(self.inventory, self.facts)
 
     @cached_property
     def _service_addresses(self) -> list[str]:

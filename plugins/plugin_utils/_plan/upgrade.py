@@ -10,7 +10,7 @@ from enum import Enum
 from ...module_utils._core import versions
 from ...module_utils._kubeadm.trial import FLAG
 from .._inventory.model import Inventory
-from . import state
+from . import state, unmanaged
 from .model import Upgrade
 from .state import Facts
 
@@ -69,7 +69,8 @@ def pending_hosts(inventory: Inventory, facts: Facts, step: Action) -> list[str]
         emulating = [host for host, found in unrecorded.items() if any(map(flags.intersection, found.values()))]
         interrupted.update(emulating)
         hosts = [*emulating, *(host for host, one in records.items() if one)] if step == Action.ROLLBACK else []
-    return sorted(hosts, key=lambda host: (facts[host].api_ready, host not in interrupted))
+    last = unmanaged.holders(inventory, facts)
+    return sorted(hosts, key=lambda host: (facts[host].api_ready, host not in interrupted, host in last))
 
 
 def plan(inventory: Inventory, facts: Facts, step: Action = Action.UPGRADE) -> Upgrade:

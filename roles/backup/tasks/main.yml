@@ -30,6 +30,12 @@
     proxy: "{{ quorum_proxy }}"
   when: __backup_kubespray_etcdutl == '' or __backup_etcdutl_is_old
 
+- name: Read the user's static pods and files
+  ansible.builtin.include_role:
+    name: quorum.kubernetes.control_plane
+    tasks_from: export
+  when: __backup_other_servers | length > 0
+
 - name: Back up the cluster
   quorum.kubernetes.cluster_backup:
     cluster: "{{ backup_cluster }}"
@@ -38,6 +44,7 @@
     passphrase: "{{ backup_passphrase }}"
     host_archives: "{{ backup_more_secrets }}"
     require_etcd_ca: "{{ __backup_requires_etcd_ca | default(false) }}"
+    exports: "{{ __backup_exports }}"
     etcdutl: "{{ __backup_etcdutl_directory }}/etcdutl"
   register: __backup_result
 

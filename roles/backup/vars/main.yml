@@ -12,6 +12,13 @@ __backup_etcd_archives: >-
   {{ __backup_etcd_files.results | default([]) | selectattr('paths', 'defined')
      | selectattr('paths', 'contains', __backup_etcd_ca ~ '.key') | map(attribute='sealed') }}
 
+# A control plane that is down, or that --limit excludes, has an empty export.
+__backup_other_servers: >-
+  {{ quorum_plan.restart_order | reject('eq', inventory_hostname) if quorum_plan.file_sources | default([]) else [] }}
+__backup_exports: >-
+  {{ dict.fromkeys(__backup_other_servers, '')
+     | combine(__control_plane_exports.results | items2dict(key_name='item', value_name='export')) if __backup_other_servers else {} }}
+
 __backup_binaries: /usr/local/lib/quorum-etcd-recovery
 
 # kubespray's etcdutl is never replaced. Before 3.6 it cannot verify a snapshot, so a newer one is installed elsewhere.

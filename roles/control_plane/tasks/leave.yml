@@ -17,6 +17,11 @@
     timeout: "{{ control_plane_gate_timeout }}"
   when: control_plane_local_etcd | bool
 
+- name: Out of service | Move the endpoint's address to another host
+  quorum.kubernetes.unmanaged_pods:
+    step: move_endpoint
+  when: quorum_host.moves_endpoint | default(false)
+
 - name: Out of service | Move traffic and etcd leadership away
   block:
     - name: Out of service | Drain this API server from the load balancers

@@ -48,6 +48,11 @@
     hooks_control_plane: "{{ __remove_node_delegate }}"
   when: __remove_node_steps.drain
 
+- name: Move the endpoint's address to another host
+  quorum.kubernetes.unmanaged_pods:
+    step: move_endpoint
+  when: __remove_node_steps.reset and quorum_host.moves_endpoint | default(false)
+
 - name: Drain the API server in the load balancers
   quorum.kubernetes.load_balancer_server:
     name: "{{ __remove_node_steps.name }}"

@@ -51,6 +51,12 @@
 
     - name: Unpack | Compare the keys
       ansible.builtin.import_tasks: compare.yml
+
+    - name: Unpack | Check that the API endpoint will be served
+      ansible.builtin.include_tasks: unmanaged.yml
+      vars:
+        __restore_step: verify
+      when: __restore_plan.endpoint | default('') | length > 0 and inventory_hostname == quorum_plan.first_control_plane
   rescue:
     - name: Unpack | Remove the rejected backup
       ansible.builtin.include_tasks: clean.yml

@@ -117,7 +117,7 @@ def external_etcd(inventory: Inventory, script: str) -> str:
     )
 
 
-def documents(inventory: Inventory, host: Host, etcd: dict[str, Any]) -> str:
+def documents(inventory: Inventory, host: Host, etcd: dict[str, Any], more: dict[str, Any] | None = None) -> str:
     """kubeadm's configuration for one host, as JSON, which is YAML too."""
     version = {"apiVersion": "kubeadm.k8s.io/v1beta4"}
     init = {
@@ -131,6 +131,7 @@ def documents(inventory: Inventory, host: Host, etcd: dict[str, Any]) -> str:
         "kubernetesVersion": f"v{inventory.variable('kube_version')}",
         "networking": {"podSubnet": inventory.variable("kube_pod_subnet", "10.244.0.0/16")},
         "etcd": etcd,
+        **(more or {}),
     }
     return "\n---\n".join(json.dumps({**version, **document}) for document in (init, cluster))
 

@@ -25,6 +25,7 @@ SOURCES
 
 install_distribution() {
   apt-get install -q -y --no-install-recommends containerd >/dev/null
+  apt-mark hold containerd >/dev/null
 }
 
 # containerd's "Getting started". The binaries come out of the lab's packages.

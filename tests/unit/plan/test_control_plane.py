@@ -21,6 +21,14 @@ def test_a_directory_is_mounted_where_it_is_used():
     assert site.check().lines == []
 
 
+def test_a_file_directly_in_the_kubernetes_directory_is_mounted_alone():
+    path = "/etc/kubernetes/scheduler.yaml"
+    site = world().set(control_plane.VARIABLE, [{"path": path, "content": "text"}])
+    site.set("kube_scheduler_extra_args", line(f"config={path}"))
+    [volume] = site.plan()["configuration"][0]["scheduler"]["extraVolumes"]
+    assert (volume["hostPath"], volume["pathType"], settings(site), site.check().lines) == (path, "File", [], [])
+
+
 def test_the_plan_has_no_content_of_the_user():
     assert "hunter2" not in json.dumps(world().set(control_plane.VARIABLE, FILES).plan())
 

@@ -280,7 +280,7 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
     "Keys and other files of the administrator are moved and moved back, or saved in a copy.": (
         "module_utils/_backup/encryption.py restore: os.chmod",
         "module_utils/_lifecycle/cleanup.py _move_unmanaged: shutil.move",
-        "module_utils/_lifecycle/cleanup.py restore_saved_pki: clear",
+        "module_utils/_lifecycle/cleanup.py restore_saved_files: clear",
     ),
     "Control plane files: E1091 protects manual changes, and only files in the index are removed.": (
         "module_utils/_kubeadm/control_plane_files.py remove_all: clear, remove",

@@ -51,7 +51,9 @@ def lockout(kind, content, text):
 HEALTH_ONLY = "anonymous: {enabled: true, conditions: [{path: /livez}, {path: /readyz}, {path: /healthz}]}"
 CLUSTER_INFO = "/api/v1/namespaces/kube-public/configmaps/cluster-info"
 WRONG = [
-    entry("subdirectory", path="/etc/kubernetes/audit.yaml"),
+    entry("for path", path="/etc/audit.yaml"),
+    entry("reserved", path="/etc/kubernetes/admin.conf"),
+    entry("reserved", path="/etc/kubernetes/pki"),
     entry("for path", path="/etc/kubernetes/a/../admin.conf"),
     entry("reserved", path="/etc/kubernetes/pki/ca.key"),
     entry("manifests", path="/etc/kubernetes/manifests/pod.yaml"),
@@ -91,6 +93,9 @@ RIGHT = {
     },
     "both authorizers": lambda: changed(
         world, configuration("authorization", "authorizers: [{type: Node}, {type: RBAC}]")
+    ),
+    "a file that a new control plane gets from its peers": lambda: changed(
+        with_own_file, both(reset("cp3"), on_disk("cp1", "a"), on_disk("cp2", "a"), on_disk("cp3", ""))
     ),
     "an empty world-readable file": lambda: world().set(FILES, [{**FILE, "content": "", "mode": "644"}]),
 }

@@ -60,6 +60,12 @@ def copy(world: World) -> None:
     world.facts["cp2"]["containers"]["running"].remove("kube-scheduler")
 
 
+def lose_kube_vip(world: World) -> None:
+    """A repair of an earlier release has deleted one node's manifest."""
+    for host in ("cp1", "cp3"):
+        world.facts[host]["kubeadm"]["unknown_manifests"] = ["kube-vip.yaml"]
+
+
 CASES = (
     Case("NodesAreReady", "w1", "NotReady: no network yet", known(ready=False, reason="no network yet")),
     Case("NodesAreReady", "w1", "DiskPressure", known(pressure=["DiskPressure"])),
@@ -78,5 +84,6 @@ CASES = (
     Case("HostsAreNodes", "w1", "kubeadm has not run", state(state="none")),
     Case("HostsAreNodes", "cp2", "may run kube-scheduler.yaml.bak instead", copy, effects="ComponentsRun"),
     Case("HostsAreNodes", "w1", "the manifest old.yaml", state(unknown_manifests=["old.yaml"]), WARNING),
+    Case("HostsAreNodes", "cp2", "kube-vip.yaml of cp1, cp3 is missing", lose_kube_vip, WARNING),
     Case("KernelForwards", "w1", "disabled (net.ipv4.ip_forward)", fact("w1", "forwarding", {"ipv4/ip_forward": "0"})),
 )

@@ -1,0 +1,15 @@
+# no_log also hides a task's error message, so the rescue section reports it.
+---
+- name: Export | Read the user's static pods and files without logging them
+  block:
+    - name: Export | Read the user's static pods and files on the other control planes
+      quorum.kubernetes.unmanaged_pods:
+        step: export
+      delegate_to: "{{ item }}"
+      loop: "{{ quorum_plan.file_sources | reject('eq', inventory_hostname) }}"
+      no_log: true
+      register: __control_plane_exports
+  rescue:
+    - name: Export | Report the failure
+      ansible.builtin.fail:
+        msg: "{{ ansible_failed_result.results | default([]) | select('failed') | map(attribute='msg') | unique | join('; ') }}"

@@ -1,0 +1,124 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""The user's static pods restart with new credentials, give their virtual IP up, and survive a rejoin."""
+
+import os
+
+import pytest
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core import paths
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
+from ansible_collections.quorum.kubernetes.plugins.module_utils._lifecycle import cleanup
+from ansible_collections.quorum.kubernetes.plugins.module_utils._unmanaged import endpoint, pods
+from ansible_collections.quorum.kubernetes.tests.unit.unmanaged.node import KUBE_VIP, VIP, Node, kube_vip, pod
+
+
+@pytest.fixture
+def node(tmp_path):
+    return Node(tmp_path)
+
+
+@pytest.fixture
+def warnings(monkeypatch):
+    found = []
+    monkeypatch.setattr(endpoint, "warn", found.append)
+    return found
+
+
+def restart(node):
+    return pods.restart_stale(node.runner, node.disk, 60, node.clock.sleep, node.clock)
+
+
+@pytest.mark.parametrize(
+    ("mount", "written", "expected"),
+    [
+        (paths.ADMIN_CONF, paths.ADMIN_CONF, ["kube-vip"]),
+        (paths.PKI, paths.CA_CERTIFICATE, ["kube-vip"]),
+        (paths.ADMIN_CONF, paths.CA_CERTIFICATE, []),
+        ("/", paths.KUBELET_CERTIFICATE, []),  # the kubelet rotates it
+    ],
+)
+def test_a_pod_restarts_once_if_it_mounts_a_replaced_file(node, mount, written, expected):
+    node.write(KUBE_VIP, pod("kube-vip", mount))
+    os.utime(node.disk.path(written), (600, 600))
+    assert (restart(node), restart(node), node.stops) == (expected, [], len(expected))
+
+
+def test_a_pod_that_keeps_crashing_stops_the_rollout(node):
+    def sleep(seconds):
+        node.clock.sleep(seconds)
+        node.start()
+
+    os.utime(node.disk.path(paths.ADMIN_CONF), (600, 600))
+    with pytest.raises(QuorumError, match=r"E2572 .*kube-vip"):
+        pods.restart_stale(node.runner, node.disk, 60, sleep, node.clock)
+
+
+def move(node):
+    endpoint.move(node.runner, node.disk, lambda _endpoint: "", node.clock.sleep, node.clock)
+
+
+@pytest.mark.parametrize("needed", [1, 2, 3])
+def test_the_address_moves_or_the_run_goes_on_with_a_warning(node, warnings, needed):
+    def on_stop():
+        node.start()
+        if node.stops == needed:
+            node.addresses.remove(VIP)
+
+    node.addresses, node.on_stop = ["10.0.0.11", VIP], on_stop
+    move(node)
+    assert (node.stops, [one[:5] for one in warnings]) == (min(needed, 2), ["W2809"] * (needed > 2))
+
+
+@pytest.mark.parametrize(
+    ("manifest", "server", "addresses"),
+    [
+        (kube_vip(), VIP, []),
+        (kube_vip(address="10.0.0.200"), VIP, [VIP]),
+        (pod("kube-vip", args=[VIP]), VIP, [VIP]),
+        (kube_vip(address="10.0.0.11"), "10.0.0.11", []),
+    ],
+    ids=["a standby", "another address", "a pod that cannot assign addresses", "the node's own address"],
+)
+def test_other_pods_and_addresses_are_left_alone(node, manifest, server, addresses):
+    node.write(KUBE_VIP, manifest).write(paths.ADMIN_CONF, f"    server: https://{server}:6443\n")
+    node.addresses += addresses
+    move(node)
+    endpoint.release(node.runner, node.disk)
+    assert (node.stops, [line for line in node.runner.lines() if "delete" in line]) == (0, [])
+
+
+def test_keepalived_names_the_address_in_its_own_file(node):
+    node.write(KUBE_VIP, pod("kube-vip", "/etc/keepalived", securityContext={"privileged": True}))
+    node.write("/etc/keepalived/keepalived.conf", f"virtual_ipaddress {{\n {VIP}/24\n}}")
+    assert [one.name for one in endpoint.serving_pods(node.runner, node.disk)] == ["kube-vip"]
+
+
+class Kubeadm:
+    """kubeadm reset empties the manifest directory, and may then be killed."""
+
+    log_path = ""
+
+    def __init__(self, disk, is_killed):
+        self._disk, self._is_killed = disk, is_killed
+
+    def run(self, *_arguments):
+        self._disk.empty(paths.MANIFESTS)
+        if self._is_killed:
+            raise KeyboardInterrupt
+        return Result(0)
+
+
+@pytest.mark.parametrize("is_killed", [False, True])
+def test_a_rejoin_keeps_the_manifest_and_releases_the_address(node, is_killed):
+    node.write(KUBE_VIP, kube_vip(paths.SUPER_ADMIN_CONF)).addresses.append(VIP)
+    node.runner.on("kubeadm version", Result(0)).on("ip address delete", Result(0))
+    node.on_stop = lambda: None
+    assert f"virtual IP {VIP}" in cleanup.find(node.runner, node.disk).describe()
+    if is_killed:
+        with pytest.raises(KeyboardInterrupt):
+            cleanup.reset_for_rejoin(node.runner, node.disk, Kubeadm(node.disk, True), 60)
+    cleanup.reset_for_rejoin(node.runner, node.disk, Kubeadm(node.disk, False), 60)
+    assert node.disk.names(paths.MANIFESTS) == ["kube-vip.yaml"]
+    assert (node.disk.read(KUBE_VIP), node.disk.exists(cleanup.SAVED_MANIFESTS)) == (kube_vip(), False)
+    assert f"ip address delete {VIP}/32 dev eth0" in node.runner.lines()
