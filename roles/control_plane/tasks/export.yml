@@ -12,4 +12,6 @@
   rescue:
     - name: Export | Report the failure
       ansible.builtin.fail:
-        msg: "{{ ansible_failed_result.results | default([]) | select('failed') | map(attribute='msg') | unique | join('; ') }}"
+        msg: >-
+          {{ ansible_failed_result.results | default([]) | select('failed') | map(attribute='msg') | unique | join('; ')
+             or ansible_failed_result.msg | default('another host has failed') }}

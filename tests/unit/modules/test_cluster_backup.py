@@ -60,6 +60,7 @@ def params(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, etcd: SavedEtcd) -> 
         "passphrase": PASSPHRASE,
         "more_secrets": {"etcd1": "sealed elsewhere"},
         "require_etcd_ca": False,
+        "exports": {},
         "etcdutl": "etcdutl",
         "api_server_manifest": str(manifest),
         "request_timeout": 5,

@@ -286,6 +286,10 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
         "module_utils/_kubeadm/control_plane_files.py remove_all: clear, remove",
         "module_utils/_kubeadm/control_plane_files.py write: os.chmod",
     ),
+    "The user's files where they are missing, and the endpoint's address that a stopped static pod has left.": (
+        "module_utils/_unmanaged/endpoint.py release: delete",
+        "module_utils/_unmanaged/transfer.py write: os.chmod, os.chown",
+    ),
     "The collection's own unit for the route to the Service CIDR.": (
         "module_utils/_network/service_route.py remove: remove",
         "modules/host_reset.py run: remove",

@@ -46,6 +46,7 @@ MODULES = (
     "kubelet_checkpoint",
     "load_balancer_server",
     "new_kubelet",
+    "unmanaged_pods",
 )
 BALANCERS = ["lb1", "lb2"]
 
@@ -162,6 +163,11 @@ def test_it_is_not_changed_if_it_cannot_be_taken_out_of_service(
     assert seen == ([*DRAIN, *calls, "kube_drain schedulable", *BACK] if name == "upgrade" else calls)
     *_others, last = (line for line in told.splitlines() if line.startswith("fatal: "))
     assert f"E9999 {fails}" in last
+
+
+def test_the_virtual_ip_of_a_static_pod_moves_after_the_gates(run: Run) -> None:
+    calls, _ = run("renewal", quorum_host={"moves_endpoint": True, "node_name": "cp1"})
+    assert calls[:3] == [LEAVE[0], "unmanaged_pods", LEAVE[1]]
 
 
 def test_nothing_is_awaited_if_certificates_have_expired(run: Run) -> None:

@@ -52,7 +52,7 @@ def collections(tmp_path_factory: pytest.TempPathFactory) -> str:
     (collection / "plugins/action").mkdir(parents=True)
     for directory in ("filter", "module_utils", "plugin_utils"):
         (collection / "plugins" / directory).symlink_to(ROOT / "plugins" / directory)
-    for module in (*MODULES.split(), "load_balancer_server", "reboot"):
+    for module in (*MODULES.split(), "load_balancer_server", "reboot", "unmanaged_pods"):
         (collection / f"plugins/action/{module}.py").write_text(ACTION)
     return str(root)
 

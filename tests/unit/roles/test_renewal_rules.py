@@ -59,7 +59,8 @@ def test_hosts_with_expired_certificates_are_renewed_first(
             "tasks": [{"ansible.builtin.debug": {"msg": "renewed {{ inventory_hostname }}"}}],
         },
     ]
-    hosts = {name: {"__renew_certs_report": report | OTHERS} for name, report in reports.items()}
-    done = run_plays(plays, {"kube_control_plane": {"hosts": hosts}}, tmp_path)
+    plan = {"restart_order": list(reports)}
+    hosts = {name: {"__renew_certs_report": report | OTHERS, "quorum_plan": plan} for name, report in reports.items()}
+    done = run_plays(plays, {"quorum_planned": {"hosts": hosts}}, tmp_path)
     assert done.returncode == 0, done.stdout + done.stderr
     assert re.findall(r"renewed (\w+)", done.stdout) == order
