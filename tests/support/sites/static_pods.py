@@ -99,7 +99,9 @@ class StaticPodSite(AdoptedSite, UsedSite):
             run(self.host("lb1"), f"load_balancer {' '.join(map(node_ip, nodes))}")
         documents = {POLICY: _POLICY, MANIFEST: self._pod()}
         files = "; ".join(f"echo {shlex.quote(yaml.safe_dump(one))} >{path}" for path, one in documents.items())
-        remote.on_all(nodes, f"{script}prepare distribution; {files}", timeout=2 * foreign.STEP)
+        remote.on_all(
+            nodes, f"{script}prepare distribution; mkdir -p $(dirname {MANIFEST}); {files}", timeout=2 * foreign.STEP
+        )
         run(first, rf"sed -i 's|path: /etc/kubernetes/admin|path: /etc/kubernetes/super-admin|' {MANIFEST}")
         cluster = {"controlPlaneEndpoint": f"{self.address}:6443", "apiServer": _API_SERVER}
         run(first, f"init {shlex.quote(foreign.documents(self.inventory, first, {'local': {}}, cluster))}")
