@@ -63,10 +63,11 @@ from ..module_utils._core.errors import QuorumError
 from ..module_utils._core.module import Json, Result, finish
 from ..module_utils._core.runner import SubprocessRunner
 from ..module_utils._distro import package_backends
-from ..module_utils._distro.package_manager import PackageManager, Repository
+from ..module_utils._distro.package_manager import PackageManager, Repository, conflicts
 from ..module_utils._host.files import redact
 from ..module_utils._host.kernel import KernelView
 from ..module_utils._host.proxy import environment
+from ..module_utils._host.runtime import CONTAINERD
 from ..module_utils._host_setup.setup import RedactingModule
 from ..module_utils._kubeadm import disk_facts
 from ..module_utils._lifecycle import upgrade_sources
@@ -74,7 +75,7 @@ from ..module_utils._lifecycle import upgrade_sources
 
 def swap_errors(manager: PackageManager) -> Iterator[QuorumError]:
     try:
-        containerd.uninstall(manager, containerd.conflicts(manager), dry_run=True)
+        containerd.uninstall(manager, conflicts(manager, CONTAINERD.package), dry_run=True)
     except QuorumError as error:
         yield QuorumError(error.code, f"on {platform.node()}, {error.problem}", error.fix)
 

@@ -17,13 +17,13 @@ from urllib.parse import urlsplit
 from .._core import paths, versions
 from .._core.errors import QuorumError
 from .._distro import package_backends, system
-from .._distro.package_manager import Package, PackageManager, install
+from .._distro.package_manager import Package, PackageManager, conflicts, install, present
 from .._etcd.membership import prepare_pod_stop
 from .._host import tcp
 from .._host.configuration import HostConfig, configure
 from .._host.kernel import KernelView
 from .._host.options import PackageOptions
-from .._host.runtime import CONTAINERD
+from .._host.runtime import CONFLICTING_PACKAGES, CONTAINERD
 from .._host_setup import checkpoint, probes, rollout, runtime_handlers
 from .._host_setup.setup import Steps
 from .._kubeadm import drift, pod_manifest
@@ -36,7 +36,6 @@ _BINARIES = ("containerd", "containerd-shim", "containerd-shim-runc-v1", "contai
 #: These would take precedence over the package's files.
 _SHADOWING = (*layout.CONTAINERD_UNITS[:-1], "/usr/local/sbin/runc", *(f"/usr/local/bin/{one}" for one in _BINARIES))
 _PACKAGED = (layout.CONTAINERD_UNITS[-1], "/usr/sbin/runc", *(f"/usr/bin/{one}" for one in _BINARIES))
-_CONFLICTING = ("containerd", "runc")
 _LIMITS = layout.drop_in_path(layout.CONTAINERD_UNIT)
 _PACKAGES, _HOLDS = f"{paths.CONTAINERD_SWAP}/packages.json", f"{paths.CONTAINERD_SWAP}/holds"
 
@@ -51,19 +50,10 @@ def route(current: versions.Version | None, pattern: str) -> list[str]:
     return [*(f"{line}.*" for line in versions.containerd_route(current, matched[1])), pattern]
 
 
-def conflicts(packages: PackageManager) -> list[str]:
-    """The installed packages that a swap removes."""
-    return [] if _present(packages, [CONTAINERD.package]) else _present(packages, _CONFLICTING)
-
-
 def uninstall(packages: PackageManager, names: Sequence[str], dry_run: bool = False) -> None:
     fix = "remove the packages that depend on them, such as docker.io, or keep this containerd"
     if problem := packages.uninstall(names, dry_run):
         raise QuorumError("E2970", f"{', '.join(names)} cannot be removed: {problem}", fix)
-
-
-def _present(packages: PackageManager, names: Sequence[str]) -> list[str]:
-    return [name for name, package in packages.installed(names).items() if package.unpacked]
 
 
 class Swap:
@@ -92,7 +82,7 @@ class Swap:
 
     def prepare(self) -> str:
         """Check that the old packages can be removed, and download the new ones. Return the route as text."""
-        uninstall(self.packages, conflicts(self.packages), dry_run=True)
+        uninstall(self.packages, conflicts(self.packages, CONTAINERD.package), dry_run=True)
         self._require_usable_configurations()
         current = self._version()
         patterns = route(current, self._pattern)
@@ -126,7 +116,8 @@ class Swap:
     def apply(self) -> None:
         """Swap, and verify that every probe that passed before passes again. Otherwise roll back."""
         step, patterns = self._rollout(), route(self._version(), self._pattern)
-        uninstall(self.packages, conflicts(self.packages), dry_run=True)  # also waits for other package operations
+        # This also waits for other package operations.
+        uninstall(self.packages, conflicts(self.packages, CONTAINERD.package), dry_run=True)
         baseline = step.baseline()
         self._protect_quorum()
         self.packages.warnings += step.run(partial(self._replace, patterns), self._roll_back, self._discard, baseline)
@@ -136,7 +127,7 @@ class Swap:
         limits = layout.drop_in(next(filter(None, map(self._disk.read, layout.CONTAINERD_UNITS)), ""))
         self._save()
         self._stop()
-        uninstall(self.packages, conflicts(self.packages))
+        uninstall(self.packages, conflicts(self.packages, CONTAINERD.package))
         for path in _SHADOWING:
             self._disk.remove(path)
         if limits:
@@ -154,7 +145,7 @@ class Swap:
         runtime_handlers.verify(self._runner, self._disk, CONTAINERD.crictl, self._steps["runtimes"], timeout)
 
     def _save(self) -> None:
-        installed = self.packages.installed([*_CONFLICTING, CONTAINERD.package])
+        installed = self.packages.installed([*CONFLICTING_PACKAGES, CONTAINERD.package])
         packages = {name: package.version for name, package in installed.items() if package.complete}
         checkpoint.save(self._disk, checkpoint.Checkpoint(packages=packages), _PACKAGES)
         write(self._disk, _HOLDS, " ".join(name for name in packages if installed[name].held))
@@ -169,7 +160,7 @@ class Swap:
         self._stop()
         try:
             uninstall(
-                self.packages, [] if CONTAINERD.package in saved else _present(self.packages, [CONTAINERD.package])
+                self.packages, [] if CONTAINERD.package in saved else present(self.packages, [CONTAINERD.package])
             )
             self._files.restore()  # the old package starts its service
             packages = [Package(name, version, allow_downgrade=True) for name, version in saved.items()]

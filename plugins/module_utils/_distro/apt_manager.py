@@ -31,6 +31,7 @@ from .package_manager import (
     PackageToRemove,
     Repository,
     Update,
+    conflicts,
     installation_diff,
     missing,
     preinstalled,
@@ -289,7 +290,9 @@ class Apt:
             self._update()
         options = ["--yes", "--download-only", "--no-install-recommends", apt.ALLOW_HELD]
         options += ["--allow-downgrades"] if any(package.allow_downgrade for package in packages) else []
-        self._apt_get(["install", *options, *map(apt.argument, packages)])
+        # apt plans the removal of a held package only if the command line asks for it. A download removes nothing.
+        removals = [f"{name}-" for package in packages for name in conflicts(self, package.name)]
+        self._apt_get(["install", *options, *map(apt.argument, packages), *removals])
 
     def _configure_pending(self) -> None:
         """Configure packages that an interrupted run left half installed."""

@@ -17,6 +17,7 @@ from .._core.errors import QuorumError
 from .._host.files import redact
 from .._host.options import PackageOptions
 from .._host.proxy import environment
+from .._host.runtime import CONFLICTING_PACKAGES, CONTAINERD
 
 HEADER = "# Ansible managed (quorum.kubernetes)"
 """The first line of a repository's file."""
@@ -28,6 +29,7 @@ KUBERNETES = "kubernetes"
 """The name of the Kubernetes repository. Its packages are held, so its failure stops only tasks that configure it."""
 
 TRANSACTION_TIMEOUT = 1800.0
+_CONFLICTS = {CONTAINERD.package: CONFLICTING_PACKAGES}
 
 
 class Repository(NamedTuple):
@@ -206,6 +208,15 @@ def missing(desired: Iterable[Package], installed: Mapping[str, Installed]) -> l
         for package in desired
         if package.name not in versions or not fnmatchcase(versions[package.name], package.version or "*")
     ]
+
+
+def present(manager: PackageManager, names: Sequence[str]) -> list[str]:
+    return [name for name, package in manager.installed(names).items() if package.unpacked]
+
+
+def conflicts(manager: PackageManager, name: str) -> list[str]:
+    """The installed packages that must be removed before this one can be installed."""
+    return present(manager, _CONFLICTS[name]) if name in _CONFLICTS and not present(manager, [name]) else []
 
 
 def install(manager: PackageManager, options: PackageOptions, proxy: Mapping[str, str]) -> dict[str, str]:

@@ -16,7 +16,7 @@ from .._core.disk import Disk
 from .._core.runner import RC_TIMEOUT, Runner
 from .._host import apparmor
 from .._host.kernel import forwarding_overrides, is_kmsg_missing, swap_devices
-from .._host.runtime import CONTAINERD, CRIO
+from .._host.runtime import CONFLICTING_PACKAGES, CONTAINERD, CRIO
 from . import os_family
 
 MIB = 1024 * 1024
@@ -27,8 +27,7 @@ PACKAGES = (
     "cri-tools",
     "kubernetes-cni",
     CONTAINERD.package,
-    "containerd",
-    "runc",
+    *CONFLICTING_PACKAGES,
     "haproxy",
     "keepalived",
 )

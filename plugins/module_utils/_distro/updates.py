@@ -9,14 +9,14 @@ from dataclasses import dataclass
 from fnmatch import fnmatchcase
 
 from .._core.errors import QuorumError
-from .._host.runtime import CONTAINERD, RUNTIMES
+from .._host.runtime import CONTAINERD, CONTAINERD_PACKAGES, RUNTIMES
 from .os_family import Family
 from .package_manager import PackageManager, Update
 
 #: Held on nodes by the role kube_packages.
 HELD = (CONTAINERD.package, "kubeadm", "kubelet", "kubectl", "kubernetes-cni", "cri-tools")
 #: The packages of a runtime that the collection does not manage.
-UNMANAGED = ("containerd", "docker.io", *(runtime.package for runtime in RUNTIMES.values()))
+UNMANAGED = (*CONTAINERD_PACKAGES, "docker.io", *(runtime.package for runtime in RUNTIMES.values()))
 RUNTIME_REPOSITORY = "containerd"
 
 

@@ -10,6 +10,9 @@ from __future__ import annotations
 from typing import NamedTuple
 
 CRICTL_CONFIG = "/etc/crictl.yaml"
+#: The distributions' packages, which conflict with containerd.io. Ubuntu 26.04 has two of each.
+CONTAINERD_PACKAGES, RUNC_PACKAGES = ("containerd", "containerd-stable"), ("runc", "runc-stable")
+CONFLICTING_PACKAGES = (*CONTAINERD_PACKAGES, *RUNC_PACKAGES)
 
 
 class Runtime(NamedTuple):

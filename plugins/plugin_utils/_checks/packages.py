@@ -10,6 +10,7 @@ from ...module_utils._core import versions
 from ...module_utils._core.advice import Route, Run, SetVariable, advise
 from ...module_utils._facts.model import HostFacts
 from ...module_utils._host import apparmor
+from ...module_utils._host.runtime import RUNC_PACKAGES
 from ...module_utils._kubeadm.host_state import COMPLETE
 from .._inventory.variables import default_of
 from .._plan import cluster, packages, runtime_ownership
@@ -106,11 +107,12 @@ def check_runc_conflict(context: Context) -> Iterator[Finding]:
         if runtime_ownership.unmanaged(context.inventory, host, facts):
             continue
         from_docker = not context.inventory.has(host, "kube_containerd_repository")
-        if from_docker and "runc" in facts.packages and not {CONTAINERD, "containerd"} & set(facts.packages):
+        runc = next((name for name in RUNC_PACKAGES if name in facts.packages), "")
+        if from_docker and runc and not {CONTAINERD, "containerd"} & set(facts.packages):
             drain = "drain the node, " if facts.state == COMPLETE else ""
-            fix = f"{drain}remove the package ({facts.family.remove_command} runc), and run again"
+            fix = f"{drain}remove the package ({facts.family.remove_command} {runc}), and run again"
             problem = f"conflicts with {CONTAINERD}, which contains its own runc"
-            yield Finding("E1054", "runc", facts.packages["runc"], problem, fix, host)
+            yield Finding("E1054", runc, facts.packages[runc], problem, fix, host)
 
 
 def check_apparmor_restriction(context: Context) -> Iterator[Finding]:

@@ -10,7 +10,7 @@ from ...module_utils._core import versions
 from ...module_utils._core.advice import Route, Run, SetVariable, advise
 from ...module_utils._facts.model import ExistingSetup, HostFacts
 from ...module_utils._facts.records import Unknown
-from ...module_utils._host.runtime import CONTAINERD
+from ...module_utils._host.runtime import CONFLICTING_PACKAGES, CONTAINERD
 from ...module_utils._kubeadm.drift import value_at
 from ...module_utils._runtime import containerd_edits
 from .._inventory.model import Inventory
@@ -52,7 +52,8 @@ def check_new_nodes(context: Context) -> Iterator[Finding]:
             problem = f"lacks SystemdCgroup = true in {CONTAINERD.config}"
         else:
             continue
-        command = f" ({facts.family.remove_command} containerd runc)" if "containerd" in facts.packages else ""
+        names = " ".join(name for name in CONFLICTING_PACKAGES if name in facts.packages)
+        command = f" ({facts.family.remove_command} {names})" if CONTAINERD.name in names else ""
         remove = f"remove it{command}" if runtime.is_installable else f"unset {container_runtime.VARIABLE}"
         fix = f"set it up for Kubernetes, or {remove} to get {CONTAINERD.package}"
         yield Finding("E1054", str(found), "", f"is not managed by this collection, and {problem}", fix, host)

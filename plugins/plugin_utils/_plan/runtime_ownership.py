@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 from ...module_utils._core import versions
 from ...module_utils._facts.model import ExistingSetup, HostFacts
-from ...module_utils._host.runtime import CONTAINERD, Runtime
+from ...module_utils._host.runtime import CONTAINERD, CONTAINERD_PACKAGES, Runtime
 from ...module_utils._kubeadm.host_state import COMPLETE
 from .._inventory.model import Inventory
 from . import container_runtime
@@ -38,7 +38,7 @@ def find(facts: HostFacts, runtime: Runtime, kubernetes: str) -> Unmanaged | Non
     version = running or packaged
     if setup.containerd_swapping:
         return Unmanaged("a partly replaced containerd", version)
-    if distributions := facts.packages.get("containerd"):
+    if distributions := next(filter(None, map(facts.packages.get, CONTAINERD_PACKAGES)), ""):
         return Unmanaged("the distribution's containerd", running or versions.parse_package(distributions))
     if version is None or setup.containerd_managed:
         return None

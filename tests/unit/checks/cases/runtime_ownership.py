@@ -7,6 +7,9 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import upgrad
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import deployed, world
 
 DEBIANS = fact("w1", "packages", {"containerd": {"version": "1.6.20~ds1-1+deb12u1", "status": "ii"}})
+STABLE = fact(
+    "w1", "packages", {f"{one}-stable": {"version": "2.2.2", "status": "ii"} for one in ("containerd", "runc")}
+)
 SERVING = both(DEBIANS, fact("w1", "images", []))
 REMOVED, PLACE = fact("w1", "packages", {}), "w1 the distribution's containerd"
 
@@ -20,6 +23,7 @@ WRONG = [
         fix=fact("w1", "versions", "containerd", "2.4.3"),
     ),
     Case("E1054", DEBIANS, f"{PLACE} 1.6.20", "does not serve the CRI", fix=REMOVED),
+    Case("E1054", STABLE, f"{PLACE} 2.2.2", "containerd-stable runc-stable)", fix=REMOVED),
     Case(
         "E1054",
         both(SERVING, fact("w1", "theirs", {"containerd_cgroupfs": True})),
