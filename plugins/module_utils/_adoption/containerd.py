@@ -110,6 +110,7 @@ class Swap:
             problem = f"a rollback would fail, because containerd rejects its configuration: {dump.reason()}"
             raise QuorumError("E2970", problem, f"correct {CONTAINERD.config}")
         if images.present(self._runner, CONTAINERD.cri_socket) is None:
+            images.require_crictl(self._runner, "E2970")
             problem = "containerd does not respond, so the node cannot be drained"
             raise QuorumError("E2970", problem, f"start it, or read its log: {CONTAINERD.log_command}")
 

@@ -265,6 +265,8 @@ def _endpoint_pods(runner: Runner, disk: Disk) -> list[str]:
 
 def _images(runner: Runner, runtime: Runtime) -> list[str] | Unknown:
     present = images.present(runner, runtime.cri_socket)
+    if present is None and images.listens_without_crictl(runner, runtime.cri_socket):
+        return []
     return Unknown(f"{runtime.service} does not respond") if present is None else present
 
 

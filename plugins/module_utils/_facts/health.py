@@ -45,7 +45,7 @@ from .._kubeadm.kubelet_config import KubeletConfig
 from .._network import balancer_files, haproxy, overlay, pod_probe
 from .._pki import certificates, kubeconfigs
 from .._rotation import stages
-from .._runtime import containerd_edits, registry_mirrors
+from .._runtime import containerd_edits, images, registry_mirrors
 from . import gather, health_api, pod_network
 from .gather import Probes
 from .health_api import PROBE_FAILED, probe_peers
@@ -303,6 +303,7 @@ def containers(runner: Runner, disk: Disk) -> crashes.Containers:
     try:
         return crashes.read(runner, disk, time.time())
     except QuorumError as error:
+        images.require_crictl(runner, error.code)  # without it, the containers are unknown
         return {"error": log_lines.sanitized(error.problem), "running": [], "exited": []}
 
 

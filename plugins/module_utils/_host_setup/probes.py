@@ -103,7 +103,7 @@ def forwarding(disk: Disk, path: str) -> str:
 def runtime(runner: Runner, crictl: Sequence[str]) -> str:
     """Check that the runtime serves the CRI. If its CRI plugin fails to load, containerd runs and only logs why."""
     result = runner.run([*crictl, "version"], timeout=15)
-    if result.ok:
+    if result.ok or images.listens_without_crictl(runner, crictl[-1]):
         return ""
     log = ["journalctl", f"_SYSTEMD_UNIT={by_socket(crictl[-1]).unit}", "--lines=200", "--output=cat", "--quiet"]
     since_start = runner.run(log, timeout=10).stdout.rpartition('msg="starting containerd"')[2].splitlines()

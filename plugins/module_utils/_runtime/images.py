@@ -10,7 +10,8 @@ from collections.abc import Iterable
 from typing import NamedTuple
 
 from .._core.errors import QuorumError
-from .._core.runner import Runner
+from .._core.runner import RC_NOT_FOUND, Runner
+from .._host import tcp
 
 
 class Image(NamedTuple):
@@ -41,6 +42,21 @@ def parse_reference(name: str) -> Image:
 def crictl(socket: str) -> list[str]:
     """The crictl command line for a CRI endpoint (``unix://...``)."""
     return ["crictl", "--runtime-endpoint", socket, "--image-endpoint", socket]
+
+
+def lacks_crictl(runner: Runner) -> bool:
+    """Neither CRI-O, nor the distributions' containerd, nor recent kubeadm packages depend on cri-tools."""
+    return runner.run(["crictl", "--version"], timeout=15).rc == RC_NOT_FOUND
+
+
+def require_crictl(runner: Runner, code: str) -> None:
+    if lacks_crictl(runner):
+        raise QuorumError(code, "crictl (package cri-tools) is not installed", "install it, or run cluster.yml")
+
+
+def listens_without_crictl(runner: Runner, socket: str) -> bool:
+    """Whether the runtime counts as working until cri-tools is installed. The image pulls then test its CRI."""
+    return lacks_crictl(runner) and tcp.is_listening(socket.removeprefix("unix://"))
 
 
 def present(runner: Runner, socket: str) -> list[str] | None:
