@@ -46,9 +46,10 @@ def describe(inventory: Inventory, decision: Decision, task_vars: TaskVars) -> J
     # A node may be out of service since the interruption, and the first run has tried the downloads.
     resumes = decision.context.state == state.State.UPGRADING and not _only_plans(task_vars)
     title = f"route from {state.version(inventory, facts)} to {inventory.text('kube_version')}"
+    stops = [f"stop at {one.at}: {one.fix}" for one in decision.stops]
     return {
         **found,
-        "lines": [title, *preview.lines(), *(f"then it stops: {one}" for one in decision.pause)],
+        "lines": [title, *preview.lines(), *(f"then it stops: {one}" for one in decision.pause), *stops],
         "obstacles": list(map(str, decision.obstacles)),
         "sources": {}
         if resumes or inventory.text("kube_bundle")

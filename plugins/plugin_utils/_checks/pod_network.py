@@ -4,9 +4,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
+from itertools import pairwise
+from typing import NamedTuple
 
 from ...module_utils._core import versions
+from ...module_utils._core.versions import Version
 from ...module_utils._facts.model import PodNetwork
 from ...module_utils._lifecycle.cleanup import IPVS_INTERFACE
 from .._plan import cni_takeover
@@ -15,18 +18,60 @@ from .context import ALL, BUILD, UPGRADE, Context, HostRule
 from .findings import Finding
 from .releases import target, untested
 
-# The newest Kubernetes minor version tested with each Cilium minor version (Cilium's page "Kubernetes Compatibility").
-_CILIUM_TESTED_WITH = {15: "1.29", 16: "1.30", 17: "1.32", 18: "1.33", 19: "1.35", 20: "1.36"}
-NEWEST_TESTED = max(map(versions.minor_number, _CILIUM_TESTED_WITH.values()))
+# The oldest and the newest Kubernetes minor version tested with each minor version of a plugin (Cilium's page
+# "Kubernetes Compatibility", and Calico's "System requirements").
+_TESTED_WITH = {
+    "Cilium": {15: (26, 29), 16: (27, 30), 17: (29, 32), 18: (30, 33), 19: (32, 35), 20: (33, 36)},
+    "Calico": {
+        24: (22, 25),
+        25: (23, 28),
+        26: (24, 28),
+        27: (27, 29),
+        28: (27, 30),
+        29: (29, 32),
+        30: (31, 35),
+        31: (32, 35),
+        32: (34, 36),
+    },
+}
 # The minor version of the Kubernetes client libraries in each Calico minor version. They also support the next one.
 _CALICO_CLIENT = {32: 35}
-# The newest Kubernetes minor version tested with each Calico minor version. 3.27 and 3.28 are unverified.
-_CALICO_TESTED_WITH = {27: "1.29", 28: "1.30", 29: "1.32"}
+
+
+class Stop(NamedTuple):
+    """A route must stay `at` a Kubernetes version until the CNI plugin is upgraded for the `following` one."""
+
+    at: Version
+    following: Version
+    problem: str
+    fix: str
 
 
 def _pod_network(context: Context) -> PodNetwork:
     first = context.first_control_plane()
     return first.pod_network if first else PodNetwork()
+
+
+def _known_plugins(context: Context, new_cilium: Version | None = None) -> dict[str, Version]:
+    """The versions of the cluster's CNI plugins that are in the table."""
+    network = _pod_network(context)
+    calico = network.unmanaged.version if network.unmanaged and network.unmanaged.plugin == "calico" else ""
+    found = {"Cilium": new_cilium or versions.parse(network.cilium), "Calico": versions.parse(calico)}
+    return {name: one for name, one in found.items() if one and one.minor in _TESTED_WITH[name]}
+
+
+def stops(context: Context, path: Sequence[Version]) -> Iterator[Stop]:
+    """The fewest stops on a path that starts with the cluster's version: each installs the newest release it can."""
+    for name, running in _known_plugins(context).items():
+        tested, minor = _TESTED_WITH[name], running.minor
+        for at, following in pairwise(path):
+            newest = max(one for one, (oldest, _last) in tested.items() if oldest <= at.minor)
+            if at.minor < following.minor and tested[minor][1] < following.minor <= tested[newest][1]:
+                minors = range(minor + 1, newest + 1) if name == "Cilium" else [newest]  # Cilium must not skip one
+                releases, old = ", then ".join(f"{running.major}.{one}" for one in minors), f"{running.major}.{minor}"
+                problem = f"is newer than 1.{tested[minor][1]}, the last version that {name} {old} is tested with"
+                yield Stop(at, following, problem, f"upgrade {name} to {releases}")
+                minor = newest
 
 
 def check_cilium_version_step(context: Context) -> Iterator[Finding]:
@@ -48,13 +93,8 @@ def check_tested_versions(context: Context) -> Iterator[Finding]:
         return
     plugin, kubernetes = inventory.text("kube_network_plugin"), target(inventory)
     desired = versions.parse(inventory.text(f"kube_{plugin}_version")) if plugin in ("cilium", "calico") else None
-    agent = desired if is_new and plugin == "cilium" else versions.parse(_pod_network(context).cilium)
-    if agent and agent.minor in _CILIUM_TESTED_WITH:
-        yield from untested(inventory, "W0531", f"Cilium {agent}", _CILIUM_TESTED_WITH[agent.minor], "Cilium")
-    unmanaged = _pod_network(context).unmanaged
-    calico = versions.parse(unmanaged.version) if unmanaged and unmanaged.plugin == "calico" else None
-    if calico and calico.minor in _CALICO_TESTED_WITH:
-        yield from untested(inventory, "W0531", f"Calico {calico}", _CALICO_TESTED_WITH[calico.minor], "Calico")
+    for name, version in _known_plugins(context, desired if is_new and plugin == "cilium" else None).items():
+        yield from untested(inventory, "W0531", f"{name} {version}", f"1.{_TESTED_WITH[name][version.minor][1]}", name)
     client = _CALICO_CLIENT.get(desired.minor) if desired and plugin == "calico" else None
     if client and kubernetes and kubernetes.minor > client + 1:
         problem = f"is more than one minor version ahead of 1.{client}, the version that Calico {desired} is built for"

@@ -26,6 +26,7 @@ class Decision(NamedTuple):
     """`context` and `report` are those of the first of the `steps`.
 
     `obstacles` would stop a later step. `pause` has the reasons why the steps end before kube_version.
+    `stops` are all those that the CNI plugin needs until then.
     """
 
     context: Context
@@ -33,6 +34,7 @@ class Decision(NamedTuple):
     steps: Sequence[route.Step] = ()
     obstacles: Sequence[Finding] = ()
     pause: Sequence[Finding] = ()
+    stops: Sequence[pod_network.Stop] = ()
 
 
 def decide(context: Context, is_first: bool) -> Decision:
@@ -43,7 +45,8 @@ def decide(context: Context, is_first: bool) -> Decision:
     held, inventory = report.postponed(context.inventory), copy.copy(context.inventory)
     inventory.deferred = {**inventory.deferred, "postponed": []}
     context = replace(context, inventory=inventory, in_route=True)
-    passable, pause = _until_pause(context, path)
+    stops = sorted(pod_network.stops(context, [context.version, *path])) if context.version and len(path) > 1 else []
+    passable, pause = _until_pause(context, path, stops)
     steps = list(route.steps(inventory, context.facts, passable or path))
     first = _at(context, steps[0].version)
     result = report.check_hosts(first)
@@ -58,7 +61,9 @@ def decide(context: Context, is_first: bool) -> Decision:
     findings += [] if pause or len(path) == 1 else pod_network.check_tested_versions(context)
     if result.errors or not is_first:
         findings, obstacles = [*findings, *obstacles], []
-    return Decision(first, replace(result, findings=tuple(findings)), steps, obstacles, pause if passable else ())
+    return Decision(
+        first, replace(result, findings=tuple(findings)), steps, obstacles, pause if passable else (), stops
+    )
 
 
 def _path(context: Context, is_first: bool) -> list[Version]:
@@ -82,22 +87,21 @@ def _errors(context: Context, findings: Sequence[Finding]) -> list[Finding]:
     return list(report.report(context.inventory, findings, scope.SCOPES[UPGRADE], UPGRADE).errors)
 
 
-def _until_pause(context: Context, path: list[Version]) -> tuple[list[Version], list[Finding]]:
+def _until_pause(
+    context: Context, path: list[Version], stops: Sequence[pod_network.Stop]
+) -> tuple[list[Version], list[Finding]]:
     """The versions before the first that needs a newer runtime or CNI plugin, which upgrade.yml does not install."""
     for index, version in enumerate(path):
-        step = _at(context, version)
-        found = list(runtime_ownership.check_version(step))
-        if len(path) > 1 and version.minor <= pod_network.NEWEST_TESTED:  # else there is nothing to upgrade to
-            found += map(_as_pause, pod_network.check_tested_versions(step))
+        found = list(runtime_ownership.check_version(_at(context, version)))
+        found += [_as_pause(stop) for stop in stops if stop.following == version]
         if version != context.version and (errors := _errors(context, found)):
             return path[:index], errors
     return path, []
 
 
-def _as_pause(untested: Finding) -> Finding:
-    version = untested.observed.strip("'")
-    fix = f"upgrade the CNI plugin first; or, to try it anyway, set kube_version to {version} and run upgrade.yml"
-    return Finding("E0535", "Kubernetes", version, untested.problem, fix)
+def _as_pause(stop: pod_network.Stop) -> Finding:
+    fix = f"{stop.fix}; or, to try it anyway, set kube_version to {stop.following} and run upgrade.yml"
+    return Finding("E0535", "Kubernetes", str(stop.following), stop.problem, fix)
 
 
 def _look_ahead(context: Context, path: Sequence[Version]) -> Iterator[Finding]:

@@ -36,6 +36,8 @@ def outdated_containerd(cluster: Cluster) -> Iterator[Fault]:
             problem, fix = f"{newest} is available, but does not match '{pattern}'", change_version
         elif inventory and (day := versions.containerd_end_of_life(installed, inventory.today)):
             problem, fix = f"it has been end-of-life since {day}", change_version
+        elif found.newer:  # Docker packages one release line at a time
+            problem, fix = f"the repository has no newer {line}, and continues with {found.newer[0]}", change_version
         else:
             continue
         yield Fault(f"containerd {installed} is outdated: {problem}", (host,), WARNING, fix=fix, harmless=True)

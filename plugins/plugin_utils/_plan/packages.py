@@ -12,6 +12,7 @@ from ...module_utils._facts.model import HostFacts
 from ...module_utils._host import apparmor, runtime
 from ...module_utils._kubeadm.host_state import COMPLETE, NONE
 from .._inventory.model import Inventory
+from .._inventory.variables import default_of
 from . import container_runtime, runtime_ownership
 from .model import OperatingSystem, Package
 
@@ -80,7 +81,8 @@ def containerd_line(inventory: Inventory, facts: Mapping[str, HostFacts], host: 
     if inventory.has(host, CONTAINERD_VARIABLE):
         return ""
     if unmanaged := runtime_ownership.unmanaged(inventory, host, facts.get(host)):  # the target of a hand-over
-        return f"{max(filter(None, (unmanaged.version, versions.CONTAINERD_LTS[-1]))).line}.*"
+        default = versions.parse(str(default_of(CONTAINERD_VARIABLE)).replace("*", "0"))
+        return f"{max(filter(None, (unmanaged.version, default))).line}.*"
     retained = retained_containerd(inventory, facts, host)
     if retained:
         return f"{retained.line}.*"

@@ -8,7 +8,7 @@ from dataclasses import replace
 
 import pytest
 
-from lab.sources import CONTAINERD, CONTAINERD_BEFORE
+from lab.sources import CONTAINERD
 from tests.support.hosts import remote
 from tests.support.runs.killing import kill_at
 from tests.support.runs.resume import Moment
@@ -99,7 +99,7 @@ def test_06_containerd_is_handed_over_although_the_run_is_killed(site, figure):
     has_no_containerd = Moment(victim, "[ ! -e /usr/bin/containerd ]", every=0.2, timeout=1500)
     kill_at(has_no_containerd, site, "patch.yml", HAND_OVER, modules_on=victim)
     figure(f"the resumed hand-over took {site.succeed('patch.yml', HAND_OVER, minutes=35).seconds:.0f} s")
-    assert set(site.runtimes().values()) == {f"/usr/bin/containerd v{CONTAINERD_BEFORE}"}
+    assert set(site.runtimes().values()) == {f"/usr/bin/containerd v{CONTAINERD}"}
     assert DATA_DIRECTORY in remote.output(site.host("w1"), "crictl imagefsinfo")
     assert site.cordoned() == set()
     site.tenants.wait_working()
@@ -116,7 +116,7 @@ def test_08_a_control_plane_is_replaced(site, lab):
     remote.forget(site.host("cp3"))
     lab.node("replace", "cp3")
     site.succeed("cluster.yml")
-    assert site.runtimes()["cp3"].rpartition(" v")[2] in (CONTAINERD_BEFORE, CONTAINERD)
+    assert site.runtimes()["cp3"].rpartition(" v")[2] == CONTAINERD
     site.wait_for_versions()
 
 

@@ -57,7 +57,7 @@ def check(
     skipped = cluster.inventory.hosts - {one.name for one in hosts}
     context = unfinished.restrict(Context(inventory, found, scope.SCOPES[operation].purpose, NOW, skipped, lost))
     if operation == "upgrade" and "kube_confirm_upgrade" in dict(variables) and not validation.errors:
-        context, result, steps, obstacles, _pause = route.decide(context, is_first)
+        context, result, steps, obstacles, _pause, _stops = route.decide(context, is_first)
         result = replace(result, findings=(*result.findings, *obstacles))
     else:
         result, steps = validation if validation.errors else report.check_hosts(context), ()

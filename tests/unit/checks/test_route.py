@@ -60,10 +60,10 @@ def test_from_1_31_each_node_is_drained_twice():
     sources = upgrade_route.describe(made.inventory, decision, {upgrade_route.ROUND: 0, "ansible_run_tags": ["plan"]})[
         "sources"
     ]
-    assert [(step["packages"], step["containerd"]) for step in sources["w2"]] == [([], ["1.7.*", "2.3.*"])]
+    assert [(step["packages"], step["containerd"]) for step in sources["w2"]] == [([], ["1.7.*", "2.3.*", "2.4.*"])]
     assert [step["etcdutl"] for step in sources["cp1"]] == ["3.5.33", "", "3.6.14", "", "", "3.7.1"]
     assert sources["cp1"][1]["version"] == "1.33.4"
-    assert [step["containerd"] for step in sources["cp1"]] == [[], [], ["1.7.*", "2.3.*"], [], [], []]
+    assert [step["containerd"] for step in sources["cp1"]] == [[], [], ["1.7.*", "2.3.*", "2.4.*"], [], [], []]
     etcd = [image.rpartition(":")[2] for step in sources["cp1"] for image in step["images"] if "/etcd:" in image]
     assert etcd == ["3.5.24-0", "3.5.32-0", "3.6.5-0", "3.6.6-0", "3.6.8-0", "3.6.11-0", "3.7.1-0"]
 
@@ -183,6 +183,34 @@ def test_the_route_pauses_for_a_cni_plugin():
     assert (drains(decide(before)), codes(decide(before).pause)) == ({32: (), 33: NODES}, ["E0535"])
     assert codes(decide(at_pause).obstacles) == ["E0535"]
     assert drains(decide(at_pause.set("kube_version", "1.34.4"))) == {}
+
+
+@pytest.mark.parametrize(
+    ("plugin", "current", "target", "stops"),
+    [
+        ("cilium 1.16.5", "1.31.4", "1.37.3", {"1.31.4": "1.17, then 1.18", "1.33.13": "1.19, then 1.20"}),
+        ("cilium 1.17.2", "1.31.4", "1.37.3", {"1.32.13": "1.18, then 1.19", "1.35.12": "1.20"}),
+        ("cilium 1.17.2", "1.31.4", "1.35.12", {"1.32.13": "1.18, then 1.19"}),
+        ("cilium 1.20.5", "1.33.13", "1.37.3", {}),
+        ("calico 3.26.1", "1.31.4", "1.37.3", {"1.31.4": "3.30", "1.35.12": "3.32"}),
+        ("calico 3.29.1", "1.31.4", "1.37.3", {"1.32.13": "3.31", "1.35.12": "3.32"}),
+        ("calico 3.30.3", "1.31.4", "1.37.3", {"1.35.12": "3.32"}),
+        ("calico 3.30.3", "1.31.4", "1.35.12", {}),
+    ],
+)
+def test_the_plan_lists_every_stop_for_a_cni_plugin(plugin, current, target, stops):
+    made, (name, version) = cluster(current, target), plugin.split()
+    for found in clusters(made):
+        unmanaged = {"plugin": name, "helm": False, "version": version, "settings": {}}
+        found["network"] = {"cilium": version * (name == "cilium"), "unmanaged": unmanaged}
+    decision = decide(made.set("kube_network_plugin", "none"))
+    lines = upgrade_route.describe(made.inventory, decision, {upgrade_route.ROUND: 0})["lines"]
+    expected = [f"stop at {at}: upgrade {name.title()} to {releases}" for at, releases in stops.items()]
+    assert [line for line in lines if line.startswith("stop at")] == expected
+    reasons = [*decision.pause, *decision.obstacles]
+    assert codes(reasons) == ["E0535"] * bool(stops)
+    assert all(one.fix.startswith(expected[0].partition(": ")[2]) for one in reasons)
+    assert str(decision.steps[-1].version) == (target if current in stops else next(iter(stops), target))
 
 
 @pytest.mark.parametrize(

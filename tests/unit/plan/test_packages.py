@@ -72,6 +72,16 @@ def test_a_new_node_gets_the_line_of_the_cluster_until_its_end_of_life(installed
     assert containerd_versions(made)["w3"] == planned
 
 
+@pytest.mark.parametrize(
+    ("installed", "planned"), [("1.6.20", "2.4.*"), ("2.2.10", "2.4.*"), ("2.3.8", "2.4.*"), ("2.5.1", "2.5.*")]
+)
+def test_a_hand_over_ends_at_the_default_line_or_a_later_one(installed: str, planned: str) -> None:
+    made = deployed().set("kube_adopt_containerd", True)
+    made.facts["w1"]["packages"] = {"containerd": {"version": installed, "status": "ii"}}
+    made.facts["w1"]["versions"]["containerd"] = installed
+    assert containerd_versions(made)["w1"] == planned
+
+
 def test_a_new_cluster_does_not_follow_what_one_host_happens_to_have() -> None:
     assert containerd_versions(install(world(), "2.3.6", "cp1"))["w1"] == ""
 

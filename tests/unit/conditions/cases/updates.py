@@ -26,5 +26,6 @@ CASES = (
     Case("ContainerdIsCurrent", "w1", "2.3.8-1", containerd("2.4.3-1", "2.3.8-1"), WARNING),
     Case("ContainerdIsCurrent", "w1", "2.4.3-1", containerd("2.4.3-1", kube_containerd_version="2.4.*"), WARNING),
     Case("ContainerdIsCurrent", "w1", "2.3.7*", containerd("2.3.8-1", kube_containerd_version="2.3.7*"), WARNING),
+    Case("ContainerdIsCurrent", "w1", "continues with 2.4.3-1", containerd("2.4.3-1"), WARNING),
     Case("ContainerdIsCurrent", "w1", "end-of-life", containerd("2.4.3-1", today=date.max), WARNING),
 )
