@@ -162,8 +162,8 @@ plan:
     flannel_interface: {type: str, description: "flannel's C(--iface), empty for the interface of the default route."}
     flannel_selector: {type: dict, description: "Selector of the existing flannel DaemonSet."}
     calico_autodetection: {type: str, description: "Calico's C(IP_AUTODETECTION_METHOD)."}
-    has_pod_network: {type: bool, description: "Whether a known CNI plugin runs as a DaemonSet, and all nodes are
-      Ready."}
+    has_pod_network: {type: bool, description: "Whether a CNI plugin runs as a DaemonSet."}
+    cni_daemon_set: {type: str, description: "Its namespace/name, whoever installed it."}
     kubespray:
       type: dict
       description: "Empty unless kubespray manages the first control plane."

@@ -69,6 +69,10 @@ stale_bridges:
   returned: success
   type: list
   elements: str
+cni_daemon_set:
+  description: The C(namespace/name) of the DaemonSet of the restored cluster's CNI plugin, empty if it has none.
+  returned: if the DaemonSets can be listed
+  type: str
 """
 
 import contextlib
@@ -90,6 +94,7 @@ from ..module_utils._core.module import Result, finish, warn
 from ..module_utils._core.runner import SubprocessRunner
 from ..module_utils._core.threads import parallel
 from ..module_utils._core.waiter import wait_until
+from ..module_utils._facts import pod_network
 from ..module_utils._host import tcp
 from ..module_utils._kubeadm.cluster_facts import own_api_server
 from ..module_utils._rotation import renewals
@@ -200,6 +205,8 @@ def run(params: Params, kubectl: Kubectl, check_mode: bool, connect: Connect = t
         "registered": list(nodes),
         "stale_bridges": stale,
     }
+    with contextlib.suppress(QuorumError):  # only the health gates need it, so it must not stop the restore
+        result["cni_daemon_set"] = pod_network.cni_daemon_set(kubectl)
     if deleted:
         names = ", ".join(progress.summarize(deleted, "deleted-nodes"))
         result["warnings"] = [f"deleted the restored Node objects of hosts that are gone: {names}"]

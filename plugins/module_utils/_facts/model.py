@@ -127,6 +127,7 @@ class UnmanagedCni:
 class PodNetwork:
     """The cluster's pod network. Fields that do not apply are empty."""
 
+    daemon_set: str = ""  # namespace/name of the CNI plugin's DaemonSet, whoever installed it
     cilium: str = ""  # Cilium's version
     calico: str = ""  # Calico's namespace
     vxlan: str = ""  # vxlanMode of Calico's first IP pool

@@ -18,6 +18,7 @@ from .model import Flannel, PodNetwork, UnmanagedCni
 
 # Matches the names of DaemonSets that enforce NetworkPolicies.
 _POLICY_ENFORCERS = re.compile(r"calico|canal|cilium|kube-router|weave|antrea|ovn|network-polic")
+_CNI_MOUNT = re.compile(r'"path": "/etc/cni(/net\.d)?/?"')
 _AUTODETECTION = "IP_AUTODETECTION_METHOD"
 _CILIUM_VERSION = re.compile(r"/cilium\S*:v(\d+\.\d+\.\d+)")
 _CALICO_VERSION = re.compile(r"/node:v(\d+\.\d+\.\d+)")
@@ -77,6 +78,7 @@ def read(kubectl: Kubectl) -> PodNetwork:
     pools = _items(kubectl, "/apis/crd.projectcalico.org/v1/ippools") if namespace else []
     environment = _container(calico).get("env") or []
     return PodNetwork(
+        daemon_set=cni_daemon_set(kubectl, list(daemon_sets.values())),
         cilium=cilium_version[1] if cilium_version else "",
         calico=namespace,
         vxlan=str(pools[0]["spec"].get("vxlanMode") or "Never") if pools else "",
@@ -84,6 +86,18 @@ def read(kubectl: Kubectl) -> PodNetwork:
         unenforced=unenforced_policy(kubectl, list(daemon_sets)),
         unmanaged=unmanaged_cni(kubectl, list(daemon_sets.values())),
     )
+
+
+def cni_daemon_set(kubectl: Kubectl, daemon_sets: Sequence[Workload] | None = None) -> str:
+    """The namespace/name of the DaemonSet that provides the pod network, or "". Its pods need not be ready.
+
+    Well-known names come first, because chained plugins such as Istio's mount the CNI directory too.
+    """
+    listed = _daemon_sets(kubectl) if daemon_sets is None else daemon_sets
+    scheduled = [one for one in listed if (one.get("status") or {}).get("desiredNumberScheduled")]
+    found = [one for one in scheduled if one["metadata"]["name"] in (*_PLUGINS, "weave-net")]
+    found += [one for one in scheduled if _CNI_MOUNT.search(json.dumps(one.get("spec")))]
+    return "{namespace}/{name}".format(**found[0]["metadata"]) if found else ""
 
 
 def flannel(kubectl: Kubectl) -> Flannel | None:

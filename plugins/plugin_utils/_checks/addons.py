@@ -206,7 +206,7 @@ def check_kubelet_certificates_on_upgrade(context: Context) -> Iterator[Finding]
 def check_pod_network(context: Context) -> Iterator[Finding]:
     """Check that a new cluster has a pod network for the webhook of the load-balancer add-on."""
     inventory = context.inventory
-    is_new = not context.existing()
+    is_new = not (context.existing() or inventory.is_for_restore)
     if is_new and inventory.text("kube_network_plugin") == "none" and LB_ADDON in addons.enabled_addons(inventory):
         problem = "needs a pod network, but kube_network_plugin is none, so the new cluster will have no CNI plugin"
         yield about(inventory, "E0468", ADDONS, problem, "enable it after installing a CNI plugin", observed=LB_ADDON)

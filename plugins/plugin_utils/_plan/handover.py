@@ -28,14 +28,6 @@ def nodes(inventory: Inventory, reachable: Container[str]) -> list[Node]:
     return result
 
 
-def has_pod_network(first_cp: HostFacts | None) -> bool:
-    """Whether nodes can be expected to become Ready, even if this collection installs no CNI plugin."""
-    if first_cp is None or first_cp.cluster is None:
-        return False
-    has_daemon_set = first_cp.pod_network.calico or first_cp.pod_network.cilium or first_cp.cluster.flannel
-    return bool(has_daemon_set) and {node["ready"] for node in first_cp.cluster_nodes} == {True}
-
-
 def final_steps(
     desired: Sequence[Node], changed: list[str], first_cp: HostFacts | None, admin_cp: HostFacts | None, is_new: bool
 ) -> Handover:

@@ -317,7 +317,8 @@ class Plan(TypedDict):
     flannel_interface: str  # flannel's C(--iface), empty for the interface of the default route.
     flannel_selector: dict[str, str]  # Selector of the existing flannel DaemonSet.
     calico_autodetection: str  # Calico's C(IP_AUTODETECTION_METHOD).
-    has_pod_network: bool  # Whether a known CNI plugin runs as a DaemonSet, and all nodes are Ready.
+    has_pod_network: bool  # Whether a CNI plugin runs as a DaemonSet.
+    cni_daemon_set: str  # Its namespace/name, whoever installed it.
     kubespray: Kubespray  # Empty unless kubespray manages the first control plane.
     dns: Dns  # CoreDNS settings.
     manifests: list[str]  # Paths of the user's manifests on the controller.

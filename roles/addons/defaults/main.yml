@@ -7,7 +7,7 @@ addons_load_balancer_addresses: "{{ quorum_settings.kube_load_balancer_addresses
 addons_control_planes_answer: "{{ quorum_plan.control_planes_take_pods | default(false) }}"
 # The nodes for which metrics-server must report metrics.
 addons_measured_nodes: "{{ quorum_plan.nodes | default([]) | map(attribute='name') | list }}"
-addons_wait: "{{ kube_network_plugin != 'none' }}"
+addons_wait: "{{ kube_network_plugin != 'none' or __quorum_cni != '' }}"
 addons_timeout: 600
 addons_tools: "{{ quorum_settings.kube_tools }}"
 addons_helm_version: "{{ quorum_plan.versions.helm | default(quorum_settings.kube_helm_version) }}"

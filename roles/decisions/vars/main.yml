@@ -7,6 +7,10 @@ __quorum_without_plan:
     {{ kube_own_variables.replace(',', ' ').split() if kube_own_variables is defined and kube_own_variables is string
        else kube_own_variables if kube_own_variables is defined and kube_own_variables is sequence else [] }}
 
+# The DaemonSet of the cluster's CNI plugin, or "". If there is one, the health gates apply even if the collection installs
+# no plugin. The facts of a restore may precede the cluster, so the role restore queries it again.
+__quorum_cni: "{{ __restore_reconciled.cni_daemon_set | default(quorum_plan.cni_daemon_set) | default('') }}"
+
 # The proxy environment for all downloads on this host.
 quorum_proxy: "{{ __quorum_proxy if __quorum_proxy.https_proxy else {} }}"
 __quorum_proxy:

@@ -41,7 +41,7 @@ argument_specs:
       handover_network_plugin:
         type: str
         choices: [flannel, calico, cilium, manifests, none]
-        description: Pod network. With C(none) nodes cannot become Ready, and the role does not wait for them.
+        description: Pod network. With C(none), the role waits for nodes and pods only if the cluster has a CNI plugin.
       handover_cluster_name:
         type: str
         description: Name of the cluster.

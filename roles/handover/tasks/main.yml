@@ -18,7 +18,7 @@
     nodes_ready: "{{ __handover_names if __handover_has_network else [] }}"
     nodes_changed: "{{ __handover_changed if __handover_has_network else [] }}"
     coredns: "{{ __handover_has_coredns }}"
-    spread_coredns: "{{ __handover_has_coredns }}"
+    spread_coredns: "{{ __handover_has_coredns and handover_network_plugin != 'none' }}"
     kube_proxy: "{{ __handover_has_network }}"
     daemon_set: "{{ __handover_cni_daemon_sets[handover_network_plugin] | default('') }}"
     cloud_timeout: "{{ handover_cloud_timeout | int if quorum_plan.cloud_provider | default(false) else 0 }}"

@@ -1,13 +1,14 @@
 ---
 # Without a pod network no node becomes Ready.
-__handover_has_network: "{{ handover_network_plugin != 'none' or quorum_plan.has_pod_network | default(false) }}"
-__handover_has_coredns: "{{ handover_network_plugin != 'none' and not handover_dns_disabled | bool }}"
+__handover_has_network: "{{ handover_network_plugin != 'none' or __quorum_cni != '' }}"
+__handover_has_coredns: "{{ __handover_has_network and not handover_dns_disabled | bool }}"
 __handover_may_lack_dns: >-
   {{ handover_dns_disabled | bool and quorum_plan.configuration | default([]) | selectattr('clusterDNS', 'defined') | length == 0 }}
 __handover_cni_daemon_sets:
   flannel: kube-flannel/kube-flannel-ds
   calico: kube-system/calico-node
   cilium: kube-system/cilium
+  none: "{{ __quorum_cni }}"
 __handover_names: "{{ handover_nodes | map(attribute='name') }}"
 # The steps that the plan found necessary. Without a plan, all steps run.
 __handover_remaining: "{{ quorum_plan.left_to_hand_over | default({}) }}"

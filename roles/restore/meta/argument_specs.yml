@@ -82,7 +82,7 @@ argument_specs:
         description: Checksum of that archive as C(sha256:HEX). Optional for the default etcd versions.
       restore_network_plugin:
         type: str
-        description: The cluster's CNI plugin. With C(none), the role does not wait for nodes to become Ready.
+        description: The cluster's CNI plugin. With C(none), the role waits for nodes only if the restored cluster has one.
       restore_timeout:
         type: int
         default: 600

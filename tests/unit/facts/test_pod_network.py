@@ -16,6 +16,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils._facts.records i
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner, kubectl_of
 
 NOTHING = {"cilium": "", "calico": "", "vxlan": "", "autodetection": "", "unenforced": "", "unmanaged": {}}
+NOTHING["daemon_set"] = ""
 MANAGED = {"managedFields": [{"manager": "quorum.kubernetes"}]}
 POLICY = [{"metadata": {"namespace": "shop", "name": "deny-all"}}]
 AGENT = "quay.io/cilium/cilium:v1.20.5@sha256:aa72"
@@ -41,6 +42,27 @@ def test_a_policy_without_effect_is_named(sets: list[str], policies: list[dict[s
     runner = FakeRunner().on("/apis/apps/v1/daemonsets", items(daemons))
     runner.on("/apis/networking.k8s.io/v1/networkpolicies?limit=1", items(policies))
     assert to_json(pod_network.read(kubectl_of(runner))) == expected
+
+
+def agent(name: str, host_path: str = "/etc/cni/net.d", pods: int = 3) -> dict[str, object]:
+    spec = {"template": {"spec": {"volumes": [{"emptyDir": {}}, {"hostPath": {"path": host_path}}]}}}
+    return {"metadata": {"name": name, "namespace": "n"}, "spec": spec, "status": {"desiredNumberScheduled": pods}}
+
+
+@pytest.mark.parametrize(
+    ("daemon_sets", "expected"),
+    [
+        ([agent("kube-proxy", "/lib/modules")], ""),
+        ([agent("antrea-agent", "/etc/cni/net.d/")], "n/antrea-agent"),
+        ([agent("weave-net", "/etc")], "n/weave-net"),
+        ([agent("istio-cni-node"), agent("kube-flannel-ds")], "n/kube-flannel-ds"),
+        ([agent("calico-node", pods=0), agent("cilium")], "n/cilium"),
+        ([agent("calico-node", pods=0)], ""),
+    ],
+)
+def test_the_daemon_set_of_any_cni_plugin_is_found(daemon_sets: list[dict[str, object]], expected: str) -> None:
+    runner = FakeRunner().on("/apis/apps/v1/daemonsets", items(daemon_sets))
+    assert pod_network.cni_daemon_set(kubectl_of(runner)) == expected
 
 
 def test_a_query_that_fails_is_not_an_empty_list() -> None:

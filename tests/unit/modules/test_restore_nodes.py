@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import json
 from pathlib import Path
 from typing import Any
 
@@ -70,3 +71,12 @@ def test_neither_many_nodes_nor_a_webhook_stop_a_restore(
     result: Any = restore_nodes.run(params, kubectl_of(runner), False, lambda _address, _port: REFUSED)
     assert len(result["deleted"]) == deleted
     assert max(map(len, [*runner.lines(), *result.get("warnings", ())])) < 500
+
+
+def test_the_cni_plugin_of_the_restored_cluster_is_returned() -> None:
+    cilium = {"metadata": {"name": "cilium", "namespace": "kube-system"}, "status": {"desiredNumberScheduled": 1}}
+    runner = FakeRunner().on("get nodes", listing())
+    params: Any = {"nodes": {}, "restarted": [], "bridges": {}, "timeout": 0}
+    assert "cni_daemon_set" not in restore_nodes.run(params, kubectl_of(runner), check_mode=True)
+    runner.on("/apis/apps/v1/daemonsets", Result(0, json.dumps({"items": [cilium]})))
+    assert restore_nodes.run(params, kubectl_of(runner), check_mode=True)["cni_daemon_set"] == "kube-system/cilium"

@@ -29,10 +29,9 @@ def test_another_cluster_dns_is_probed_and_left_alone() -> None:
     assert host["rollout"]["probes"]["services"] == ["10.96.0.1:443", "10.96.0.3:53"]
 
 
-def test_nodes_are_awaited_only_if_an_unmanaged_network_works() -> None:
+def test_an_unmanaged_network_counts_although_a_node_is_not_ready() -> None:
     made = adopted()
     assert not made.plan()["has_pod_network"]
-    made.facts["cp1"]["cluster"]["network"] = {"calico": "kube-system"}
-    assert made.plan()["has_pod_network"]
+    made.facts["cp1"]["cluster"]["network"] = {"calico": "kube-system", "daemon_set": "kube-system/calico-node"}
     made.facts["cp1"]["cluster"]["nodes"][4]["ready"] = False
-    assert not made.plan()["has_pod_network"]
+    assert (made.plan()["has_pod_network"], made.plan()["cni_daemon_set"]) == (True, "kube-system/calico-node")

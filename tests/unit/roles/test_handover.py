@@ -37,3 +37,24 @@ def test_coredns_is_waited_for_unless_it_is_turned_off(configuration: dict[str, 
 @pytest.mark.parametrize(("left", "names"), [({"changed": []}, []), ({"changed": ["w1", "w9"]}, ["w1"]), ({}, ["w1"])])
 def test_new_heartbeats_are_needed_of_reached_nodes_that_may_have_changed(left: Any, names: list[str]) -> None:
     assert option("nodes_changed", quorum_plan={"nodes": [{"name": "w1"}], "left_to_hand_over": left}) == names
+
+
+CILIUM = "kube-system/cilium"
+
+
+@pytest.mark.parametrize(
+    ("planned", "restored", "expected"),
+    [("", None, ""), (CILIUM, None, CILIUM), ("", CILIUM, CILIUM), (CILIUM, "", "")],
+)
+def test_an_unmanaged_cni_plugin_weakens_no_gate(planned: str, restored: str | None, expected: str) -> None:
+    plan = {"nodes": [{"name": "w1"}], "has_pod_network": bool(planned), "cni_daemon_set": planned}
+    given: dict[str, Any] = {"kube_network_plugin": "none", "quorum_plan": plan}
+    if restored is not None:
+        given["__restore_reconciled"] = {"cni_daemon_set": restored}
+    (verify,) = load(ROOT / "roles/restore/tasks/verify.yml")
+    gates = {name: option(name, **given) for name in ("nodes_ready", "nodes_changed", "coredns", "kube_proxy")}
+    gates["addons"] = render("addons", "addons_wait", **given)
+    gates["canary"] = render("cluster_dns", "cluster_dns_canary", **given)
+    gates["restore"] = render("restore", verify["vars"]["__restore_nodes"].strip("{} "), **given)
+    assert [name for name, is_on in gates.items() if bool(is_on) != bool(expected)] == []
+    assert option("daemon_set", **given) == expected

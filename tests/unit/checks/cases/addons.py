@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from ansible_collections.quorum.kubernetes.tests.unit.checks.cases.running_nodes import after_restore
 from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import (
     KUBELET,
     Case,
@@ -166,6 +167,9 @@ WRONG = [
 ]
 
 RIGHT = {
+    "a restore onto new machines, whose backup has the CNI plugin": lambda: changed(
+        world, BALANCED, value(FREE, ["10.0.0.200/32"]), value("kube_network_plugin", "none"), after_restore
+    ),
     "addresses beside those of the nodes": lambda: changed(world, BALANCED, value(FREE, ["10.0.0.200-10.0.0.220"])),
     "addresses as a network": lambda: changed(world, BALANCED, value(FREE, "10.0.0.192/27,fd00::100-fd00::1ff")),
     "a gateway beside an API at 443": lambda: changed(behind_a_vip, GATEWAY, value("kube_api_port", 443)),
