@@ -111,6 +111,7 @@ class StaticPodSite(AdoptedSite, UsedSite):
         for host in others:
             run(host, f"join {shlex.quote(f'{join} --control-plane {key}')}")
         run(first, "kubectl taint nodes --all node-role.kubernetes.io/control-plane-")
+        run(first, "kubectl wait --for=condition=Ready nodes --all --timeout=3m")
 
     def _pod(self):
         if not self.kube_vip:
