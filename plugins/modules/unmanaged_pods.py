@@ -118,7 +118,7 @@ def run(params: Params, check_mode: bool, runner: Runner, disk: Disk) -> Result:
         return {"changed": False}
     exports = map(transfer.Export.decode, params["exports"]) if step == "copy" else from_backup(params, runner, disk)
     sources, identity = list(exports), transfer.Identity(params["node_name"], params["node_ip"], socket.gethostname())
-    plan = transfer.plan(sources, identity, disk.has_content, transfer.interfaces())
+    plan = transfer.plan(sources, identity, disk.has_content, transfer.interfaces(disk))
     if step == "verify":
         endpoint.require_server(disk, endpoint.Endpoint.parse(f"https://{params['endpoint']}"), plan)
         return {"changed": False}

@@ -291,7 +291,8 @@ class Apt:
         options = ["--yes", "--download-only", "--no-install-recommends", apt.ALLOW_HELD]
         options += ["--allow-downgrades"] if any(package.allow_downgrade for package in packages) else []
         # apt plans the removal of a held package only if the command line asks for it. A download removes nothing.
-        removals = [f"{name}-" for package in packages for name in conflicts(self, package.name)]
+        conflicting = [name for package in packages for name in conflicts(self, package.name)]
+        removals = [f"{name}-" for name, one in self.installed(conflicting).items() if one.held] if conflicting else []
         self._apt_get(["install", *options, *map(apt.argument, packages), *removals])
 
     def _configure_pending(self) -> None:

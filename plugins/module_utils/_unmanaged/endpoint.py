@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import errno
 import re
 import socket
@@ -115,8 +116,9 @@ def release(runner: Runner, disk: Disk) -> None:
     """Stop the pods of a stopped kubelet, and delete an address that they leave behind, as they do when killed."""
     if not held(runner, disk):
         return
-    for pod in serving_pods(runner, disk):
-        pods.stop(runner, disk, pod)
+    with contextlib.suppress(QuorumError):  # a broken runtime must not prevent a reset
+        for pod in serving_pods(runner, disk):
+            pods.stop(runner, disk, pod)
     for one in held(runner, disk):
         if one["address"] != network.ssh_address(disk):
             argv = ["ip", "address", "delete", f"{one['address']}/{one['prefix']}", "dev", one["interface"]]

@@ -76,8 +76,8 @@ class Plan(NamedTuple):
     problems: list[str]
 
 
-def interfaces() -> list[str]:
-    return [name for _index, name in socket.if_nameindex()]
+def interfaces(disk: Disk) -> list[str]:
+    return disk.names("/sys/class/net")  # the snapshot timer may not use netlink
 
 
 def export(runner: Runner, disk: Disk) -> Export:
@@ -93,7 +93,7 @@ def export(runner: Runner, disk: Disk) -> Export:
         {path: (stat.S_IMODE(one.st_mode), one.st_uid, one.st_gid) for path, one in stats.items()},
         found.needs,
         found.omitted,
-        [name for name in interfaces() if mentions(files.values(), name)],
+        [name for name in interfaces(disk) if mentions(files.values(), name)],
     )
 
 

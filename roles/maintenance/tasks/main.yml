@@ -84,6 +84,11 @@
     peers: "{{ quorum_host.rollout.vip_peers }}"
   when: __maintenance_has_peers
 
+- name: Move the endpoint's address to another host
+  quorum.kubernetes.unmanaged_pods:
+    step: move_endpoint
+  when: quorum_host.moves_endpoint | default(false)
+
 - name: Drain the API server in the load balancers
   ansible.builtin.import_tasks: api_server.yml
   vars:

@@ -76,7 +76,7 @@ def test_a_file_of_the_api_server_is_copied_verbatim():
 @pytest.fixture
 def restore(tmp_path, monkeypatch):
     """Backs up a node, and returns a function that runs a step of the restore on a host."""
-    monkeypatch.setattr(transfer, "interfaces", lambda: ["eth0"])
+    monkeypatch.setattr(transfer, "interfaces", lambda _disk: ["eth0"])
     monkeypatch.setattr(backups, "PKI_DIRECTORIES", [])
     old = Node(tmp_path / "old").api_server(POLICY).write(POLICY, "policy")
     old.write(f"{paths.MANIFESTS}/lb.yaml", pod("lb", "/etc/lb")).write(CONFIG)
