@@ -1,6 +1,6 @@
 ---
 # Take over a running cluster that kubeadm or kubespray built. hosts.ini lists the machines, and needs no groups:
-#   ansible-playbook -i hosts.ini quorum.kubernetes.adopt --check     reports, and writes a new inventory
+#   ansible-playbook -i hosts.ini quorum.kubernetes.adopt --check     reports, writes a new inventory, and checks it
 #   ansible-playbook -i DIRECTORY-quorum/hosts.yml quorum.kubernetes.adopt
 # A plain kubeadm cluster needs only the backup and cluster.yml. The other plays convert kubespray's layout.
 # If it is interrupted, run it again. It resumes where it stopped.
@@ -19,6 +19,18 @@
   any_errors_fatal: true
   roles:
     - role: quorum.kubernetes.adopt
+
+# Only in check mode, in which the later plays have no hosts.
+- name: Check the hosts
+  hosts: "{{ groups['quorum_adopt_checked'] | default([]) }}"
+  gather_facts: false
+  become: true
+  any_errors_fatal: true
+  tasks:
+    - name: Run the checks of the adoption
+      ansible.builtin.import_role:
+        name: quorum.kubernetes.adopt
+        tasks_from: check
 
 - name: Acquire the cluster lock
   hosts: "{{ groups['quorum_adopt_hosts'] | default([]) }}"

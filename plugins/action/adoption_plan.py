@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import contextlib
 import shlex
+import time
 from dataclasses import replace
 from datetime import date
 from typing import ClassVar
@@ -18,13 +19,13 @@ from ..module_utils._backup.sealed import MINIMUM_LENGTH
 from ..module_utils._core.addresses import etcd_client_url
 from ..module_utils._core.module import Result
 from ..module_utils._facts import records
-from ..plugin_utils._actions.controller_action import ControllerAction, read_inventory, registered
+from ..module_utils._facts.model import HostFacts
+from ..plugin_utils._actions.controller_action import ControllerAction, read_inventory, read_raw_inventory, registered
 from ..plugin_utils._checks import report
-from ..plugin_utils._checks.context import BUILD
 from ..plugin_utils._checks.findings import Finding, in_order
 from ..plugin_utils._inventory.model import Inventory
 from ..plugin_utils._inventory.reading import inventory_of
-from ..plugin_utils._kubespray import adopted_inventory, obstacles
+from ..plugin_utils._kubespray import adopted_inventory, dry_run, obstacles
 from ..plugin_utils._kubespray import report as adoption_report
 from ..plugin_utils._kubespray.cluster import Cluster
 from ..plugin_utils._kubespray.description import Description, describe
@@ -33,7 +34,7 @@ from ..plugin_utils._plan import documents
 from ..plugin_utils._plan.sans import api_server_sans
 from ..plugin_utils._sources.ansible_types import TaskVars
 
-_REGISTERED = "__adopt_survey"
+_REGISTERED, _FACTS = "__adopt_survey", "__preflight_info"
 _CENSORED = "censored due to no log"  # what the ssh connection plugin puts in place of its error
 _GROUPS = ("kube_control_plane", "kube_node", "etcd")
 
@@ -43,6 +44,7 @@ class ActionModule(ControllerAction):
         "directory": {"type": "path", "required": True},
         "described": {"type": "bool", "default": False},
         "allow_changes": {"type": "list", "elements": "str", "default": []},
+        "preflight": {"type": "bool", "default": False},
     }
 
     def execute(self, task_vars: TaskVars) -> Result:
@@ -52,6 +54,8 @@ class ActionModule(ControllerAction):
         if missing := [_not_surveyed(task_vars, name) for name in names if name not in surveys]:
             return _failure(missing)
         cluster = Cluster({name: parsed(records.from_json(Survey, surveys[name])) for name in names})
+        if self.arguments["preflight"]:
+            return self._check(cluster, task_vars)
         if not (cluster.has_work or (self.arguments["described"] and not cluster.is_finalized)):
             return {
                 "changed": False,
@@ -69,25 +73,32 @@ class ActionModule(ControllerAction):
 
     def _write(self, cluster: Cluster, description: Description, task_vars: TaskVars) -> Result:
         """The inventory is written even if it has errors, so that the user can correct them there."""
-        directory, hostvars = self.arguments["directory"], task_vars["hostvars"]
-        connections = {
-            host: {
-                name: hostvars[host][name] for name in filter(adopted_inventory.CONNECTION.fullmatch, hostvars[host])
-            }
-            for host in description.host_variables
-        }
+        directory, connections = self.arguments["directory"], _connections(description, task_vars)
         adopted_inventory.write(directory, adopted_inventory.render(description, connections))
-        checked = report.check_inventory(description.raw(), date.today(), BUILD)
         hosts_file = shlex.quote(f"{directory}/hosts.yml")
         lines = [
             *adoption_report.overview(cluster, date.today()),
             f"Review {directory}, set KUBE_BACKUP_PASSPHRASE (at least {MINIMUM_LENGTH} characters), then run:",
             f"  ansible-playbook -i {hosts_file} quorum.kubernetes.adopt",
         ]
-        return {
-            **output.report_findings(checked, f"the inventory that was written to {directory}", warnings=False),
-            "lines": lines,
-        }
+        inventory = inventory_of(description.raw(connections), date.today())
+        return {"changed": False, "lines": lines, "probes": _probes(cluster, inventory)}
+
+    def _check(self, cluster: Cluster, task_vars: TaskVars) -> Result:
+        """After the report, warnings would repeat what it calls urgent."""
+        is_described, directory = self.arguments["described"], self.arguments["directory"]
+        if is_described:
+            raw = read_raw_inventory(self, task_vars)
+        else:
+            description = describe(cluster)
+            raw = description.raw(_connections(description, task_vars))
+        facts = {host: HostFacts.from_json(dict(one)) for host, one in registered(task_vars, _FACTS, "host")}
+        checked = dry_run.check(raw, facts, not cluster.groups()["unfinished"], date.today(), time.time())
+        result = output.report_findings(checked, "the preflight checks", warnings=is_described)
+        if checked.errors and not is_described:
+            command = f"ansible-playbook -i {shlex.quote(f'{directory}/hosts.yml')} quorum.kubernetes.adopt --check"
+            result["msg"] = f"{result['msg']} Variables belong in the new inventory. To check it again: {command}"
+        return result
 
     def _plan(self, cluster: Cluster, inventory: Inventory) -> Result:
         if cluster.version not in ("", inventory.text("kube_version").lstrip("v")):
@@ -115,7 +126,21 @@ class ActionModule(ControllerAction):
             "localhost_port": inventory.number("kube_api_port") if inventory.flag("kube_api_on_localhost") else 0,
             "notes": adoption_report.notes(cluster),
         }
-        return {"changed": self._task.check_mode, "lines": adoption_report.announcement(cluster), "plan": plan}
+        result = {"changed": self._task.check_mode, "lines": adoption_report.announcement(cluster), "plan": plan}
+        return {**result, "probes": _probes(cluster, inventory)} if self._task.check_mode else result
+
+
+def _connections(description: Description, task_vars: TaskVars) -> dict[str, dict[str, object]]:
+    hostvars = task_vars["hostvars"]
+    return {
+        host: {name: hostvars[host][name] for name in filter(adopted_inventory.CONNECTION.fullmatch, hostvars[host])}
+        for host in description.host_variables
+    }
+
+
+def _probes(cluster: Cluster, inventory: Inventory) -> dict[str, dict[str, object]]:
+    """It lists all surveyed hosts, because the checks read their surveys again."""
+    return dry_run.probes(inventory) | {host: {} for host in cluster.hosts if host not in inventory.hosts}
 
 
 def parsed(survey: Survey) -> Survey:

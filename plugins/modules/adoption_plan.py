@@ -29,6 +29,13 @@ options:
     type: list
     elements: str
     default: []
+  preflight:
+    description:
+      - Only run the preflight checks, with the new inventory, or with the current one if O(described).
+      - Each host must have registered the result of M(quorum.kubernetes.kubeadm_info) as C(__preflight_info).
+    type: bool
+    default: false
+    version_added: 1.2.0
 """
 
 EXAMPLES = r"""
@@ -42,9 +49,14 @@ EXAMPLES = r"""
 RETURN = r"""
 lines:
   description: What will change on which hosts.
-  returned: success
+  returned: unless O(preflight)
   type: list
   elements: str
+probes:
+  description: For each host, the settings with which to gather the facts for O(preflight).
+  returned: in check mode, unless the cluster is adopted already
+  type: dict
+  version_added: 1.2.0
 plan:
   description: The remaining work.
   returned: with O(described), unless the cluster is adopted already

@@ -26,7 +26,15 @@ from .._etcd.members import ClusterStatus
 from .._facts import existing_setup
 from .._facts.model import ExistingSetup
 from .._host.runtime import CONTAINERD
-from .._kubeadm import cluster_facts, config_facts, control_plane_files, disk_facts, drift, host_state
+from .._kubeadm import (
+    cluster_facts,
+    config_facts,
+    control_plane_files,
+    disk_facts,
+    drift,
+    host_state,
+    kubelet_environment,
+)
 from .._pki import certificates, kubeconfigs
 from . import layout
 from .transaction import Transaction
@@ -83,6 +91,7 @@ class Survey:
     setup: ExistingSetup = field(default_factory=ExistingSetup)
     days_valid: int | None = None  # of the certificate that expires first
     own_files: Sequence[str] = ()  # kubeadm patches and other static pods, which no variable describes
+    kubelet_arguments: Sequence[str] = ()  # of the running process
     texts: Mapping[str, str] = field(default_factory=dict)  # configuration files by path
     documents: Mapping[str, Json] = field(default_factory=dict)  # those in YAML or TOML; the controller parses them
     running: drift.Running | None = None  # only on control planes, like the remaining fields
@@ -101,8 +110,15 @@ class Survey:
         )
 
     @property
+    def added_kubelet_flags(self) -> list[tuple[str, str]]:
+        """The flags of the running kubelet that come from a drop-in or from KUBELET_EXTRA_ARGS."""
+        running = [] if self.is_kubesprays else kubelet_environment.flags(tuple(self.kubelet_arguments))
+        return [flag for flag in running if flag not in self.kubelet_flags]
+
+    @property
     def kubelet_config_path(self) -> str:
-        return layout.KUBELET_CONFIG if self.is_kubesprays else paths.KUBELET_CONFIG
+        default = layout.KUBELET_CONFIG if self.is_kubesprays else paths.KUBELET_CONFIG
+        return dict(self.added_kubelet_flags).get("config", default)
 
     @property
     def runtime_endpoint(self) -> str:
@@ -127,6 +143,8 @@ def read(runner: Runner, disk: Disk) -> Survey:
     registries = [f"{REGISTRIES}/{name}/hosts.toml" for name in disk.names(REGISTRIES)]
     drop_ins = [f"{directory}/{name}" for directory in _DROP_INS for name in disk.names(directory)]
     steps = _STEP_FILES if kubespray.state(disk) or disk.exists(layout.STATE) else {}
+    arguments = _kubelet_arguments(runner, disk)
+    configs = [value for name, value in kubelet_environment.flags(arguments) if name == "config"]
     survey = Survey(
         pending=[step for step, path in steps.items() if disk.exists(path) or step == interrupted],
         begun=disk.exists(layout.STATE),
@@ -146,8 +164,9 @@ def read(runner: Runner, disk: Disk) -> Survey:
             *(f"{PATCHES}/{name}" for name in disk.names(PATCHES)),
             *(f"{paths.MANIFESTS}/{name}" for name in host_state.unknown_manifests(on_disk.observed.manifests)),
         ],
+        kubelet_arguments=arguments,
         texts={
-            **{path: disk.read(path) for path in (*_TEXTS, *specs, *registries, *drop_ins) if disk.exists(path)},
+            **{one: disk.read(one) for one in (*_TEXTS, *configs, *specs, *registries, *drop_ins) if disk.exists(one)},
             CONTAINERD_DEFAULTS: runner.run([CONTAINERD.name, "config", "default"], timeout=30).stdout,
         },
     )
@@ -160,6 +179,12 @@ def read(runner: Runner, disk: Disk) -> Survey:
         return replace(survey, cluster=_cluster(kubectl, disk))
     except QuorumError as error:
         return replace(survey, cluster_error=error.problem)
+
+
+def _kubelet_arguments(runner: Runner, disk: Disk) -> tuple[str, ...]:
+    """Empty if the kubelet is not running."""
+    pid = runner.run(["systemctl", "show", "--property=MainPID", "--value", "kubelet.service"], timeout=30).stdout
+    return tuple(disk.read(f"/proc/{pid.strip() or 0}/cmdline").split("\0")[1:-1])
 
 
 def _has_pki_link(disk: Disk) -> bool:

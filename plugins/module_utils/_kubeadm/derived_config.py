@@ -43,7 +43,7 @@ def read(disk: Disk) -> Json:
             kubeconfigs.ENDPOINT: kubeconfigs.server(disk.read(paths.ADMIN_CONF)).partition("://")[2],
             "networking": _without_empty(networking),
             "controllerManager": masks and {"extraArgs": masks},
-            "etcd": None if disk.has_content(paths.manifest("etcd")) else _external_etcd(manifest),
+            "etcd": _local_etcd(etcd) if (etcd := disk.read(paths.manifest("etcd"))) else _external_etcd(manifest),
         }
     )
 
@@ -58,6 +58,11 @@ def _emulated_version(disk: Disk, flags: dict[str, str]) -> str:
     """The cluster's version if the API server is in an upgrade trial, which gives it a newer image."""
     record = trial.read(disk) if trial.FLAG in flags else None
     return "v" + (record.previous or f"{record.emulated}.0") if record else ""
+
+
+def _local_etcd(manifest: str) -> Json:
+    tag = pod_manifest.first_image(manifest).partition("@")[0].rpartition("/")[2].partition(":")[2]
+    return {"local": {"imageTag": tag}} if tag else {}
 
 
 def _external_etcd(manifest: str) -> Json:

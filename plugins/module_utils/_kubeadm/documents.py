@@ -332,7 +332,9 @@ def _node_cidr_masks(settings: Settings) -> list[ExtraArg]:
     """Single-stack clusters use ``node-cidr-mask-size``; dual-stack clusters have one flag per IP family."""
     masks = {4: settings.node_cidr_mask, 6: settings.node_cidr_mask_ipv6}
     families = [ipaddress.ip_network(cidr.strip()).version for cidr in str(settings.pod_subnet).split(",")]
-    names = {families[0]: "node-cidr-mask-size"} if len(families) == 1 else DUAL_STACK_MASKS
+    # The controller manager rejects the generic flag together with the user's flag for an IP family.
+    by_family = any(one.get("name") == DUAL_STACK_MASKS[families[0]] for one in settings.controller_manager_extra_args)
+    names = {families[0]: "node-cidr-mask-size"} if len(families) == 1 and not by_family else DUAL_STACK_MASKS
     return [ExtraArg(name=names[family], value=str(masks[family])) for family in families if masks[family]]
 
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Writes TOML 1.0: strings, integers, floats, booleans, arrays of these, and tables.
+"""Writes TOML 1.0: strings, integers, floats, booleans, arrays and tables.
 
 Keys keep their order, because containerd tries mirrors in the order of their tables.
 """
@@ -16,7 +16,7 @@ _BARE_KEY = re.compile(r"[A-Za-z0-9_-]+")
 
 
 def dump(data: Mapping[str, object]) -> str:
-    """Serialize a document. Raises ValueError for unsupported values, such as None or arrays of tables."""
+    """Serialize a document. Raises ValueError for unsupported values, such as None."""
     return "\n".join(_table(data, ())) + "\n"
 
 
@@ -46,6 +46,8 @@ def _value(value: object, path: tuple[str, ...]) -> str:
         return repr(value)
     if isinstance(value, (list, tuple)):
         return f"[{', '.join(_value(item, path) for item in value)}]"
+    if isinstance(value, Mapping):  # in an array
+        return "{" + ", ".join(f"{_key(key)} = {_value(item, (*path, key))}" for key, item in value.items()) + "}"
     raise ValueError(f"{'.'.join(path)}: cannot write {type(value).__name__} as TOML")
 
 

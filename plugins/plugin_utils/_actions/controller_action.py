@@ -14,7 +14,7 @@ from ansible.plugins.action import ActionBase
 from ...module_utils._core.errors import QuorumError
 from ...module_utils._core.module import Json, Result
 from .._inventory import reading
-from .._inventory.model import Inventory, Joined
+from .._inventory.model import Inventory, Joined, RawInventory
 from .._sources import inventory_reader, play_variables
 from .._sources.ansible_types import TaskVars
 
@@ -39,11 +39,14 @@ class ControllerAction(ActionBase):  # type: ignore[misc]  # ActionBase is untyp
         """Run the action and return the task's result. The validated arguments are in `self.arguments`."""
 
 
+def read_raw_inventory(action: ActionBase, task_vars: TaskVars) -> RawInventory:
+    variables_of = play_variables.of_task(action._task, task_vars)
+    return inventory_reader.read(task_vars, action._templar, action._loader, variables_of=variables_of)
+
+
 def read_inventory(action: ActionBase, task_vars: TaskVars) -> Inventory:
     """The whole inventory with typed values, regardless of `--limit`."""
-    variables_of = play_variables.of_task(action._task, task_vars)
-    raw = inventory_reader.read(task_vars, action._templar, action._loader, variables_of=variables_of)
-    return reading.inventory_of(raw, date.today())
+    return reading.inventory_of(read_raw_inventory(action, task_vars), date.today())
 
 
 def planned_inventory(action: ActionBase, task_vars: TaskVars) -> Inventory:

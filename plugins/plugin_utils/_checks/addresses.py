@@ -8,9 +8,9 @@ from collections.abc import Iterator, Sequence
 from itertools import islice
 
 from ...module_utils._facts.model import Address
-from ...module_utils._kubeadm.host_state import PARTIAL
+from ...module_utils._kubeadm.host_state import COMPLETE, PARTIAL
 from ...module_utils._lifecycle.cleanup import BRIDGE
-from .._inventory.model import ALWAYS, UNLESS_CLUSTER_EXISTS, Inventory, in_subnet, parse_address, split_list
+from .._inventory.model import ALWAYS, UNLESS_CLUSTER_EXISTS, Inventory, IPNetwork, in_subnet, parse_address, split_list
 from .._inventory.variables import CIDR_VARIABLES
 from .._plan import endpoint as plan_endpoint
 from .._plan import load_balancer
@@ -121,13 +121,21 @@ def check_interface_overlap(context: Context) -> Iterator[Finding]:
                 if address.ip not in network or (is_reused and name == "kube_pod_subnet"):
                     continue
                 code = "E0304" if address.ip in node_ips else "E0316"
-                if code == "E0304" and address.address in inventory.declared_addresses(host):
+                if code == "E0304" and _is_accepted_in(context, network, host, address.address):
                     continue
                 observed = f"interface {address.interface} {address.address}/{address.prefix}"
                 fix = f"choose another {name}, or remove the interface"
                 if address.interface == BRIDGE:  # the bridge plugin refuses an old bridge with another address
                     fix = f"delete the bridge of an earlier cluster (ip link delete {BRIDGE}), or choose another {name}"
                 yield Finding(code, "", observed, f"is inside {name} {network}", fix, host)
+
+
+def _is_accepted_in(context: Context, network: IPNetwork, host: str, address: str) -> bool:
+    """Whether the cluster already has nodes in the CIDR, or the inventory check has refused a new cluster for it."""
+    if not context.existing():
+        return context.inventory.is_for_restore or address in context.inventory.declared_addresses(host)
+    running = (name for name, facts in context.facts.items() if facts.state == COMPLETE)
+    return any(ip and ip in network for name in running for ip in map(parse_address, context.addresses(name)))
 
 
 def check_endpoint_name(context: Context) -> Iterator[Finding]:

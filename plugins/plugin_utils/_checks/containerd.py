@@ -13,6 +13,7 @@ from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 
 from ...module_utils._kubeadm.documents import CRI_SOCKET
+from ...module_utils._runtime import toml
 from .._inventory.accepted import VALUE_TYPES, is_of_type
 from .._inventory.model import Inventory
 from .._inventory.spelling import closest
@@ -163,9 +164,21 @@ def _registry_problems(config: Mapping[str, object], dependent: str) -> Iterator
         yield _Problem(_FATAL, (*_REGISTRY, "mirrors"), problem, _REPLACEMENTS["mirrors"])
     if dependent and _CERTS_DIR not in map(posixpath.normpath, directories.split(":")):
         problem = f"does not include {_CERTS_DIR}, so {dependent} has no effect"
-        yield _Problem(
-            _IGNORED, (*_REGISTRY, "config_path"), problem, "delete it, or append that directory after a colon"
-        )
+        yield _Problem(_IGNORED, (*_REGISTRY, "config_path"), problem, "delete it")
+    elif ":" in directories and nested(config, "plugins", _IMAGES, "use_local_image_pull") is not True:
+        problem = "is a list, which containerd's transfer service reads as one directory, so no hosts.toml is used"
+        fix = f"name one directory, or set use_local_image_pull: true in {_toml_path(_REGISTRY[:-1])}"
+        yield _Problem(_IGNORED, (*_REGISTRY, "config_path"), problem, fix)
+
+
+def _format_problems(value: object, path: Path = ()) -> Iterator[_Problem]:
+    """Values that config.toml cannot hold."""
+    for key, item in _as_table(value).items():
+        yield from _format_problems(item, (*path, key))
+    try:
+        toml.dump({} if isinstance(value, Mapping) else {"value": value})
+    except ValueError:
+        yield _Problem(_FATAL, path, "is empty or cannot be written as TOML", "give it a value, or delete it")
 
 
 def _runtime_problems(config: Mapping[str, object]) -> Iterator[_Problem]:
@@ -195,6 +208,7 @@ def check_containerd_config(inventory: Inventory) -> Iterator[Finding]:
         in_use = (name for name in ("kube_registry_mirrors", "kube_registries") if inventory.mapping(name, host))
         for problem in (
             *_key_problems(config),
+            *_format_problems({**config, "imports": config.get("imports") or []}),  # as the role does
             *_daemon_problems(config),
             *_registry_problems(config, next(in_use, "")),
             *_runtime_problems(containerd_config(inventory, host)),

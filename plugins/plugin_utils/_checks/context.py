@@ -25,6 +25,8 @@ UPGRADE = "upgrade"
 MAINTAIN = "maintain"
 RESTORE = "restore"
 ALL = frozenset({BUILD, UPGRADE, MAINTAIN, RESTORE})
+#: The group that adopt.yml creates.
+ADOPTED_HOSTS = "quorum_adopt_hosts"
 
 
 @dataclass(frozen=True)
@@ -65,6 +67,11 @@ class Context:
     def patches(self) -> bool:
         """Whether the playbook is patch.yml. It needs all its hosts: an update may be why one is unreachable."""
         return self.operation == "patch"
+
+    @property
+    def adopts(self) -> bool:
+        """Whether the playbook is part of adopt.yml, which has derived the inventory from what the hosts run."""
+        return ADOPTED_HOSTS in self.inventory.groups
 
     @cached_property
     def plan(self) -> Plan:

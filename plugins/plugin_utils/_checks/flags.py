@@ -132,6 +132,8 @@ def _is_harmless(inventory: Inventory, flag: Setting, variable: str) -> bool:
         return is_true(flag.value) or not (plugin == "flannel" or (plugin == "cilium" and ipam == "kubernetes"))
     if flag.name.startswith("node-cidr-mask-size"):
         return (flag.name, flag.text) in documents.variable_flags(inventory)[SECTIONS[CONTROLLER_MANAGER]]
+    if variable == "kube_leader_election":  # it sets the same timings for both components
+        return not inventory.mapping(variable)
     return bool(variable and flag.text) and flag.text == inventory.text(variable, flag.host)
 
 

@@ -48,7 +48,7 @@ def check_operating_system(context: Context) -> Iterator[Finding]:
                 "E0809",
                 "",
                 observed,
-                "is not supported",
+                "is not supported" + ("" if os["id"] in facts.family.versions else ", and would be treated as Debian"),
                 f"use a supported system ({_SUPPORTED_SYSTEMS_TEXT})",
                 host,
             )

@@ -7,8 +7,9 @@ from __future__ import annotations
 import ipaddress
 import re
 from collections.abc import Iterator
+from dataclasses import replace
 
-from .._inventory.model import Inventory, IPNetwork, parse_address, split_list
+from .._inventory.model import UNLESS_CLUSTER_EXISTS, Inventory, IPNetwork, parse_address, split_list
 from .._inventory.values import show
 from .._inventory.variables import CIDR_VARIABLES
 from . import settings
@@ -38,6 +39,16 @@ def _example(inventory: Inventory, name: str, part: str = "", preferred: str = "
     """A suggested replacement for one CIDR of the variable, to append to a fix; "" if no CIDR is free."""
     found = suggest_value(inventory, name, part, preferred)
     return f", e.g. {found}" if found else ""
+
+
+def _for_new_clusters(finding: Finding, is_tolerable: bool = True) -> Finding:
+    """The CIDRs of a running cluster are immutable, so an error about them would have no way out."""
+    return replace(finding, blocks=UNLESS_CLUSTER_EXISTS) if is_tolerable else finding
+
+
+def _may_have_own_ipam(inventory: Inventory) -> bool:
+    """An unmanaged CNI plugin, such as Calico, may ignore the node CIDRs."""
+    return inventory.text("kube_network_plugin") == "none"
 
 
 def check_cidr_syntax(inventory: Inventory) -> Iterator[Finding]:
@@ -87,7 +98,7 @@ def check_reserved_ranges(inventory: Inventory) -> Iterator[Finding]:
             if reserved_range is not None:
                 problem = f"overlaps the reserved range {reserved_range}"
                 fix = f"choose another CIDR{_example(inventory, name, str(network))}"
-                yield about(inventory, "E0315", name, problem, fix, observed=str(network))
+                yield _for_new_clusters(about(inventory, "E0315", name, problem, fix, observed=str(network)))
 
 
 def check_cidr_overlap(inventory: Inventory) -> Iterator[Finding]:
@@ -101,7 +112,8 @@ def check_cidr_overlap(inventory: Inventory) -> Iterator[Finding]:
                 verb = "is the same as" if outer == inner else "contains"
                 fix = f"choose CIDRs that do not overlap{_example(inventory, POD, str(pod))}"
                 fix += f" for {POD}" if name == SERVICE else ""
-                yield about(inventory, "E0303", name, f"{verb} {other} {inner}", fix, observed=str(outer))
+                problem = f"{verb} {other} {inner}"
+                yield _for_new_clusters(about(inventory, "E0303", name, problem, fix, observed=str(outer)))
 
 
 def check_hosts_outside_cidrs(inventory: Inventory) -> Iterator[Finding]:
@@ -115,7 +127,8 @@ def check_hosts_outside_cidrs(inventory: Inventory) -> Iterator[Finding]:
             for owner, address in inside:
                 problem = f"contains {address}, the address of {owner}"
                 fix = f"choose a CIDR that excludes the hosts' addresses{example}"
-                yield about(inventory, "E0304", name, problem, fix, observed=str(network))
+                finding = about(inventory, "E0304", name, problem, fix, observed=str(network))
+                yield _for_new_clusters(finding, owner != "kube_api_vip" or inside[0][0] in inventory.hosts)
 
 
 def check_repositories_outside_cidrs(inventory: Inventory) -> Iterator[Finding]:
@@ -137,7 +150,7 @@ def check_service_cidr_size(inventory: Inventory) -> Iterator[Finding]:
             problem = f"has a prefix length of /{network.prefixlen}; Kubernetes accepts /{shortest} to /{longest}"
             resized = f"{network.network_address}/{min(max(network.prefixlen, shortest), longest)}"
             fix = f"use a mask from /{shortest} to /{longest}{_example(inventory, SERVICE, str(network), resized)}"
-            yield about(inventory, "E0307", SERVICE, problem, fix, observed=str(network))
+            yield _for_new_clusters(about(inventory, "E0307", SERVICE, problem, fix, observed=str(network)))
 
 
 def _split_networks(inventory: Inventory) -> tuple[IPNetwork, ...]:
@@ -157,7 +170,8 @@ def check_node_cidr_size(inventory: Inventory) -> Iterator[Finding]:
                 "is out of range: the mask size must be greater than the pod CIDR's "
                 f"prefix length ({network.prefixlen}) and at most {width - 2}"
             )
-            yield about(inventory, "E0308", name, problem, _node_mask_fix(inventory, network))
+            finding = about(inventory, "E0308", name, problem, _node_mask_fix(inventory, network))
+            yield _for_new_clusters(finding, mask == network.prefixlen and _may_have_own_ipam(inventory))
         elif mask - network.prefixlen > MAX_MASK_DIFFERENCE:
             problem = (
                 f"exceeds the pod CIDR's prefix length ({network.prefixlen}) "
@@ -167,7 +181,8 @@ def check_node_cidr_size(inventory: Inventory) -> Iterator[Finding]:
         elif len(inventory.nodes) > 1 << (mask - network.prefixlen):
             capacity = 1 << (mask - network.prefixlen)
             problem = f"holds only {capacity} node CIDRs of /{mask}, but there are {len(inventory.nodes)} nodes"
-            yield about(inventory, "E0309", POD, problem, _node_mask_fix(inventory, network), observed=str(network))
+            finding = about(inventory, "E0309", POD, problem, _node_mask_fix(inventory, network), observed=str(network))
+            yield _for_new_clusters(finding, _may_have_own_ipam(inventory))
 
 
 def _node_mask_fix(inventory: Inventory, network: IPNetwork) -> str:
@@ -193,9 +208,10 @@ def check_pods_per_node(inventory: Inventory) -> Iterator[Finding]:
         problem = f"exceeds the {capacity} usable addresses of a /{mask} node CIDR"
         new_mask = node_mask(inventory, network)
         fix = f"set maxPods in {name} to {capacity}" + (f", or {variable} to {new_mask}" if new_mask else "")
-        yield about(
+        finding = about(
             inventory, "W0317" if max_pods is None else "E0310", name, problem, fix, observed=f"maxPods {limit}"
         )
+        yield _for_new_clusters(finding, _may_have_own_ipam(inventory))
 
 
 def check_max_pods_flag(inventory: Inventory) -> Iterator[Finding]:

@@ -32,6 +32,7 @@ _OTHER_SETTINGS = (
     "kube_trusted_cas",
     "kube_docker_config",
 )
+_FROM_RUNTIME = (_CONFIG, "kube_registry_mirrors", "kube_sandbox_image")  # adopt.yml reads them there
 _CRIO_SKEW = 2  # minor versions that CRI-O may be behind the kubelet
 
 
@@ -65,6 +66,7 @@ def check_unapplied_settings(context: Context) -> Iterator[Finding]:
     for host, facts in context.found(inventory.nodes):
         found = runtime_ownership.unmanaged(inventory, host, facts)
         names = [name for name in (*_SETTINGS, *_OTHER_SETTINGS, ADOPT) if found and inventory.value(name, host)]
+        names = [name for name in names if not (context.adopts and name in _FROM_RUNTIME)]
         if runtime_ownership.is_handed_over(inventory, host, facts):
             if context.purpose == BUILD:
                 yield Finding("W1058", str(found), "", "is handed over only on a drained node", "run patch.yml", host)

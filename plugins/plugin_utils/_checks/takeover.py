@@ -61,10 +61,19 @@ def check_unmanaged_settings(context: Context) -> Iterator[Finding]:
     for host, variables in found.items():
         for name, lines in variables.items():
             missing = [line for line in lines if not host or line not in common.get(name, ())]
+            missing = [line for line in missing if not (context.adopts and _is_unused(name, line))]
             if missing:
                 problem = f"lacks settings that the cluster has, which this run would remove: {', '.join(missing)}"
                 fix = "add these settings to the variable; unwanted ones can be dropped in a later run"
                 yield about(context.inventory, "E1050", name, problem, fix, host, observed="")
+
+
+def _is_unused(variable: str, setting: str) -> bool:
+    """Whether a setting that adopt.yml has omitted is without effect. Its report names those that matter.
+
+    It reads the file that each kubelet uses, and the registry settings that containerd 2 reads.
+    """
+    return variable == "kube_kubelet_config" or setting.startswith("configs.")
 
 
 def check_edited_manifests(context: Context) -> Iterator[Finding]:

@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 import posixpath
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from urllib.parse import urlsplit
 
 from ...module_utils._adoption.survey import Survey
@@ -13,17 +13,17 @@ from ...module_utils._core import paths
 from ...module_utils._core.module import Json
 from ...module_utils._etcd import quota
 from ...module_utils._kubeadm import defaults, drift, manual_changes
-from ...module_utils._kubeadm.documents import LEADER_ELECTION_FLAGS, ExtraArg
+from ...module_utils._kubeadm.documents import DUAL_STACK_MASKS, LEADER_ELECTION_FLAGS, ExtraArg
+from .._checks.address_space import NODE_MASKS
 
 Variables = dict[str, object]
 
 _CONTROLLER = manual_changes.CONTROLLER_MANAGER
-_MASKS = {"node-cidr-mask-size": "kube_node_cidr_mask", "node-cidr-mask-size-ipv4": "kube_node_cidr_mask"}
-_MASKS["node-cidr-mask-size-ipv6"] = "kube_node_cidr_mask_ipv6"
+_MASK = "node-cidr-mask-size"
 # These flags follow from other variables.
 _DERIVED_FLAGS = (
     *("service-cluster-ip-range", "cluster-cidr", "etcd-servers", "etcd-cafile", "etcd-certfile", "etcd-keyfile"),
-    *(*_MASKS, *LEADER_ELECTION_FLAGS.values()),
+    _MASK,
 )
 _DEFAULT_ELECTION = {"leaseDuration": "15s", "renewDeadline": "10s", "retryPeriod": "2s"}
 _COPIED_FIELDS = ("encryptionAlgorithm", "certificateValidityPeriod", "caCertificateValidityPeriod", "featureGates")
@@ -41,6 +41,8 @@ _ETCD_MANAGED = """
     peer-cert-file peer-key-file peer-trusted-ca-file peer-client-cert-auth distributed-tracing-instance-id
 """
 _ETCD_DEFAULTS = ("metrics=basic", "log-level=info", "max-request-bytes=1572864", "max-snapshots=5", "max-wals=5")
+# kubeadm sets these, under the names that the version of etcd has.
+_KUBEADM_ETCD_FLAGS = ("initial-corrupt-check=true", "watch-progress-notify-interval=5s")
 
 
 def file_paths(host: Survey) -> dict[str, str]:
@@ -73,10 +75,10 @@ def _own_settings(host: Survey, stored: drift.Configuration, name: str) -> list[
     return [host.in_new_pki(one) for one in running.components.get(name, ()) if drift.normalized(one) in known]
 
 
-def _extra_args(host: Survey, settings: Sequence[str]) -> list[ExtraArg]:
+def _extra_args(host: Survey, settings: Sequence[str], derived: Collection[str]) -> list[ExtraArg]:
     new_paths = file_paths(host)
     flags = [(name, drift.flag_value([one], name)) for one in settings if (name := drift.flag_name(one))]
-    args = [ExtraArg(name=name, value=new_paths.get(text, text)) for name, text in flags if name not in _DERIVED_FLAGS]
+    args = [ExtraArg(name=name, value=new_paths.get(text, text)) for name, text in flags if name not in derived]
     # The collection would add kubeadm's default plugins to the list, although they are off now.
     if omitted := defaults.omitted_items(args, "enable-admission-plugins"):
         args.append(ExtraArg(name="disable-admission-plugins", value=",".join(omitted)))
@@ -108,22 +110,33 @@ def control_plane(host: Survey, stored: drift.Configuration) -> Variables:
     if not (stored.proxy and "kube-proxy" in workloads) or drift.value_at(stored.cluster, drift.PROXY_DISABLED):
         configuration["proxy"] = {"disabled": True}
     variables: Variables = {"kube_api_port": int(host.flag(paths.API_SERVER, "secure-port"))}
+    pods = stored.cluster["networking"].get("podSubnet") or host.flag(_CONTROLLER, "cluster-cidr")
+    masks = {_MASK: NODE_MASKS[6 if ":" in pods else 4]} | {DUAL_STACK_MASKS[one]: NODE_MASKS[one] for one in (4, 6)}
+    election = _shared_election(host)
+    derived = (*_DERIVED_FLAGS, *(masks if "," in pods else ()), *(LEADER_ELECTION_FLAGS[key] for key in election))
     for name, variable in manual_changes.FLAG_VARIABLES.items():
         settings, key = _own_settings(host, stored, name), drift.COMPONENTS[name][0]
         section = stored.cluster.get(key) or {}
-        variables[variable] = _extra_args(host, settings)
+        variables[variable] = _extra_args(host, settings, derived)
         volumes = _volumes(host, settings, section.get(drift.VOLUMES) or ())
         for field, value in ((drift.VOLUMES, volumes), ("extraEnvs", section.get("extraEnvs"))):
             if value:
                 configuration.setdefault(key, {})[field] = value
-    variables.update({name: int(size) for flag, name in _MASKS.items() if (size := host.flag(_CONTROLLER, flag))})
-    election = {key: host.flag(_CONTROLLER, flag) for key, flag in LEADER_ELECTION_FLAGS.items()}
+    variables.update({name: int(size) for flag, name in masks.items() if (size := host.flag(_CONTROLLER, flag))})
     variables["kube_leader_election"] = {
-        key: value
-        for key, value in election.items()
-        if value and not (host.is_kubesprays and value == _DEFAULT_ELECTION[key])
+        key: value for key, value in election.items() if not (host.is_kubesprays and value == _DEFAULT_ELECTION[key])
     }
     return {**variables, manual_changes.CLUSTER_VARIABLE: configuration}
+
+
+def _shared_election(host: Survey) -> dict[str, str]:
+    """The timings of the controller manager, if the scheduler has the same. Otherwise each keeps its flags."""
+    unset = _DEFAULT_ELECTION if host.is_kubesprays else {}
+    controller, scheduler = (
+        {key: value for key, flag in LEADER_ELECTION_FLAGS.items() if (value := host.flag(name, flag))}
+        for name in (_CONTROLLER, manual_changes.SCHEDULER)
+    )
+    return unset | controller if unset | controller == unset | scheduler else {}
 
 
 def kube_proxy(stored: drift.Configuration) -> Variables:
@@ -158,6 +171,7 @@ def etcd(host: Survey, version: str, is_stacked: bool) -> Variables:
         name.removeprefix(prefix): value
         for name, value in host.etcd_flags.items()
         if name.removeprefix("experimental-") not in _ETCD_MANAGED.split() and f"{name}={value}" not in _ETCD_DEFAULTS
+        if not (is_stacked and f"{name}={value}".lower().removeprefix("experimental-") in _KUBEADM_ETCD_FLAGS)
     }
     if flags.pop("initial-corrupt-check", "").lower() == "true" and not is_stacked:  # kubeadm sets this gate
         flags["feature-gates"] = ",".join(filter(None, [flags.get("feature-gates"), "InitialCorruptCheck=true"]))

@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Mapping
 from dataclasses import dataclass
 from urllib.parse import urlsplit
 
@@ -38,14 +39,15 @@ class Description:
     host_variables: dict[str, Variables]
     files: dict[str, str]
 
-    def raw(self) -> RawInventory:
-        """As the checks would read it."""
+    def raw(self, connections: Mapping[str, Mapping[str, object]] | None = None) -> RawInventory:
+        """As the checks would read it. `connections` has each host's connection variables."""
         values = {
             host: {name: value for name, value in {**self.variables, **own}.items() if name in VARIABLES}
             for host, own in self.host_variables.items()
         }
         sources = {src: Source(text) for src, text in self.files.items()}
-        return RawInventory({"all": list(values), **self.groups}, values, sources=sources)
+        plain = {host: dict(own) for host, own in (connections or {}).items()}
+        return RawInventory({"all": list(values), **self.groups}, values, plain, sources=sources)
 
 
 def addresses(host: Survey) -> str:
@@ -68,6 +70,8 @@ def describe(cluster: Cluster) -> Description:
         name: node_settings.host_variables(host) | runtime_settings.host_variables(host)
         for name, host in cluster.nodes.items()
     }
+    runtimes = {by_socket(host.runtime_endpoint).name for host in cluster.nodes.values()}
+    runtime = {container_runtime.VARIABLE: runtimes.pop()} if len(runtimes) == 1 else {}
     shared = {
         key: node_settings.most_common([one[key] for one in nodes.values()]) for key in next(iter(nodes.values()))
     }
@@ -78,13 +82,14 @@ def describe(cluster: Cluster) -> Description:
         **component_settings.kube_proxy(cluster.api.stored),
         "kube_kubelet_config": kubelet,
         **shared,
+        **runtime,
     }
     hosts = {
         name: {
             **_without_defaults(
                 {
                     "kube_node_ip": addresses(host) if host.is_kubesprays else "",  # otherwise each run reads it
-                    container_runtime.VARIABLE: by_socket(host.runtime_endpoint).name,
+                    **({} if runtime else {container_runtime.VARIABLE: by_socket(host.runtime_endpoint).name}),
                     "kube_node_name": "" if host.node_name == name else host.node_name,
                     "kube_node_kubelet_config": own_kubelets.get(name, {}),
                 }
@@ -99,13 +104,10 @@ def describe(cluster: Cluster) -> Description:
 
 
 def _etcd_variables(cluster: Cluster) -> Variables:
-    own: Variables = {}
+    """An older etcd needs no pin here: it keeps its image, and kubeadm-config its tag, until upgrade.yml lifts them."""
     if cluster.members:
-        own = component_settings.etcd(next(iter(cluster.members.values())), cluster.etcd_version, cluster.is_stacked)
-    elif cluster.has_etcd_pods:
-        own = component_settings.etcd_pod(cluster.first_control_plane, cluster.api.stored)
-    pin = {"kube_cluster_configuration": {"etcd": {"local": {"imageTag": cluster.etcd_pin}}}}
-    return dict(merge(pin, own)) if cluster.etcd_pin else own
+        return component_settings.etcd(next(iter(cluster.members.values())), cluster.etcd_version, cluster.is_stacked)
+    return component_settings.etcd_pod(cluster.first_control_plane, cluster.api.stored) if cluster.has_etcd_pods else {}
 
 
 def api_endpoint(cluster: Cluster) -> str:

@@ -5,20 +5,25 @@
 from __future__ import annotations
 
 import json
+import re
 from collections import Counter
 from collections.abc import Mapping, Sequence
 
 from ...module_utils._adoption.survey import Survey
 from ...module_utils._core import versions
 from ...module_utils._core.module import Json
+from ...module_utils._host.network import SYSTEMD_RESOLVER_FILE
 from ...module_utils._kubeadm import defaults, drift
 from ...module_utils._kubeadm.documents import merge
+from .._checks.settings import is_true
+from .._inventory.model import parse_address
 from .component_settings import Variables, explicit
 
 _KUBEADM_FLAGS = (*drift.JOIN_FLAGS, "config", "kubeconfig", "bootstrap-kubeconfig")
+_LOCAL_FLAGS = ("provider-id", "manifest-url-header", "storage-driver-password")
 _KUBEADM_FIELDS = ("apiVersion", "kind", "containerRuntimeEndpoint", "rotateCertificates")
 # kubeadm chooses one of these on each host.
-_RESOLVER_FILES = {"/etc/resolv.conf", "/run/systemd/resolve/resolv.conf"}
+_RESOLVER_FILES = {"/etc/resolv.conf", SYSTEMD_RESOLVER_FILE}
 ANY_VALUE = object()
 
 
@@ -56,7 +61,8 @@ def split_kubelets(
 ) -> tuple[Json, dict[str, Json]]:
     """The cluster's kubelet settings, and those that each node merges over them."""
     configs = {name: kubelet(host, network, version) for name, host in nodes.items()}
-    if {config.get("resolvConf", "/etc/resolv.conf") for config in configs.values()} == _RESOLVER_FILES:
+    resolvers = {config.get("resolvConf", "/etc/resolv.conf") for config in configs.values()}
+    if SYSTEMD_RESOLVER_FILE in resolvers and resolvers <= _RESOLVER_FILES:
         configs = {name: without(config, {"resolvConf": ANY_VALUE}) for name, config in configs.items()}
     addresses = [ip for host in nodes.values() for ip in dict(host.kubelet_flags).get("node-ip", "").split(",")]
     shared = {}
@@ -69,9 +75,21 @@ def split_kubelets(
     return shared, {name: without(config, shared) for name, config in configs.items()}
 
 
+def local_flags(host: Survey) -> list[str]:
+    """The added flags that stay out of the inventory: they name the host or its files, or are secret or need quotes."""
+    return [
+        name
+        for name, value in host.added_kubelet_flags
+        if name not in _KUBEADM_FLAGS and (name in _LOCAL_FLAGS or parse_address(value) or re.search(r"^/|\s", value))
+    ]
+
+
 def host_variables(host: Survey) -> Variables:
-    flags = [(name, value) for name, value in host.kubelet_flags if name not in _KUBEADM_FLAGS]
+    local = local_flags(host)
+    added = [flag for flag in host.added_kubelet_flags if flag[0] not in local]
+    flags = [(name, value) for name, value in (*host.kubelet_flags, *added) if name not in _KUBEADM_FLAGS]
+    fails_with_swap = dict(flags).get("fail-swap-on", host.documents[host.kubelet_config_path].get("failSwapOn"))
     return {
         "kube_kubelet_extra_args": [{"name": name, "value": host.in_new_pki(value)} for name, value in flags],
-        "kube_swap_off": host.documents[host.kubelet_config_path].get("failSwapOn") is not False,
+        "kube_swap_off": fails_with_swap is None or is_true(fails_with_swap),
     }

@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Collection, Iterator, Mapping
 from itertools import chain
 
@@ -11,8 +12,10 @@ from ...module_utils._adoption import layout, node, proxy
 from ...module_utils._adoption.survey import HAPROXY_MANIFEST, KUBELET_DEFAULTS, Survey
 from ...module_utils._core import paths, versions
 from ...module_utils._core.addresses import etcd_peer_url
+from ...module_utils._etcd.data_guard import PATCHES
 from ...module_utils._host.runtime import CONTAINERD, by_socket
 from ...module_utils._kubeadm import kubelet_environment
+from .._checks import common
 from .._checks.common import socket_path
 from .._checks.findings import Finding
 from .._checks.releases import manual_route
@@ -197,7 +200,18 @@ def _unequal(settings: Mapping[str, Mapping[str, object]]) -> Iterator[Finding]:
     for name, own in others:
         for key in (key for key in {**expected, **own} if _unordered(own.get(key)) != _unordered(expected.get(key))):
             fix = f"make {paths.MANIFESTS}, their files and etcd's settings agree on these hosts"
-            yield Finding("E1323", key, "", f"would differ from that of {first}", fix, name)
+            flags = sorted({flag for flag, _value in set(_flags(own.get(key))) ^ set(_flags(expected.get(key)))})
+            if listen := [flag for flag in flags if re.search("bind-address|listen-", flag)]:
+                fix = f"use 0.0.0.0 in {', '.join(listen)}, or repeat each host's value in a kubeadm patch in {PATCHES}"
+            problem = f"would differ from that of {first}" + (f" in {', '.join(flags)}" if flags else "")
+            yield Finding("E1323", key, "", problem, fix, name)
+
+
+def _flags(value: object) -> Iterator[tuple[str, str]]:
+    """The flags in the extraArgs anywhere in a variable."""
+    yield from ((f"--{name}", text) for name, text in common.flags(value))
+    for item in value.values() if isinstance(value, dict) else ():
+        yield from _flags(item)
 
 
 def _unordered(value: object) -> object:

@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import json
 import re
 from collections.abc import Iterable, Iterator, Mapping
 from datetime import date
@@ -11,10 +12,10 @@ from datetime import date
 from ...module_utils._adoption import layout
 from ...module_utils._adoption.survey import Survey
 from ...module_utils._core import log_lines, paths, versions
+from ...module_utils._etcd.data_guard import PATCHES
 from ...module_utils._host.runtime import by_socket
-from ...module_utils._kubeadm import control_plane_files
-from .._plan.predicates import API_PROXY
-from . import component_settings, runtime_settings
+from ...module_utils._kubeadm import control_plane_files, defaults, drift
+from . import component_settings, node_settings, runtime_settings
 from .cluster import Cluster
 from .description import api_endpoint
 
@@ -127,7 +128,20 @@ def changes(cluster: Cluster) -> list[str]:
             else [],
             "the API is down for up to a minute": servers if cluster.is_stacked and len(servers) == 1 else [],
         }
+        if unused := _unused_kubelet_settings(cluster):
+            steps[f"loses {', '.join(unused)}, which not all kubelets run with"] = [f"ConfigMap {drift.KUBELET_MAP}"]
     return [f"{_list(hosts)}: {step}" for step, hosts in steps.items() if hosts]
+
+
+def _unused_kubelet_settings(cluster: Cluster) -> list[str]:
+    """The stored settings that the next kubeadm upgrade would have applied to some node."""
+    running = [dict(drift.leaves(host.documents.get(host.kubelet_config_path, {}))) for host in cluster.nodes.values()]
+    return [
+        f"{path}: {json.dumps(value)}"
+        for path, value in drift.leaves(cluster.api.stored.kubelet)
+        if not (path in drift.HOST_SPECIFIC or drift.is_unset(value))
+        if not all(drift.equivalent(defaults.value_of(one, path), value) for one in running)
+    ]
 
 
 def notes(cluster: Cluster) -> list[str]:
@@ -148,8 +162,9 @@ def _unmanaged(cluster: Cluster) -> Iterator[str]:
         yield "External etcd: you back it up, upgrade it and renew its certificates"
     if not cluster.api.stored.cluster.get("networking", {}).get("podSubnet"):
         yield "The CNI plugin assigns pod addresses. For firewalls and proxies, set kube_pod_subnet after the adoption"
-    if cluster.etcd_pin:
-        yield "etcd is pinned: remove imageTag from kube_cluster_configuration before the next upgrade"
+    for path in dict.fromkeys(host.kubelet_config_path for host in cluster.nodes.values() if not host.is_kubesprays):
+        if path != paths.KUBELET_CONFIG:
+            yield f"Kubelets read {path}. After the adoption, remove that --config, or the inventory has no effect"
     for url in sorted(set(map(component_settings.widened_metrics_url, cluster.members.values())) - {""}):
         yield f"etcd will serve metrics on all addresses ({url}); see kube_etcd_config"
     if cluster.is_kubesprays:
@@ -162,6 +177,10 @@ def _not_on_new_nodes(cluster: Cluster) -> Iterator[str]:
             continue
         if names := [name for name, urls in runtime_settings.mirrors(host).items() if not urls]:
             yield f"New nodes need kube_registry_mirrors or kube_registries for {', '.join(names)}"
+        if names := runtime_settings.registries_with_tls(host):
+            yield f"containerd 2 ignores the tls table of {', '.join(names)}. Set kube_registries"
+        if names := node_settings.local_flags(host):
+            yield f"New nodes lack these kubelet flags, unless kube_kubelet_extra_args has them: {', '.join(names)}"
         if f"{layout.CONTAINERD_UNIT}.d/http-proxy.conf" in host.texts:
             yield "containerd uses an HTTP proxy. Set kube_http_proxy and kube_no_proxy"
         if layout.drop_in(host.texts.get(layout.KUBELET_UNIT, "")):
@@ -171,8 +190,10 @@ def _not_on_new_nodes(cluster: Cluster) -> Iterator[str]:
         if re.search(r"'(auths?|headers)':|://[^/']*@", str(runtime_settings.host_variables(host))):
             yield "The new inventory contains registry credentials. Encrypt its files with ansible-vault"
         for path in _unmanaged_files(host):
-            role = "may serve the API endpoint" if API_PROXY.search(path) else "is in neither the inventory nor backups"
-            yield f"{path} {role}. Keep a copy for new and reinstalled hosts"
+            if host.running and not path.startswith(PATCHES):
+                yield f"{path}: kept in repairs and backups, and copied to new control plane nodes"
+            else:
+                yield f"{path} is not in the inventory. Keep a copy for new and reinstalled hosts"
 
 
 def _unmanaged_files(host: Survey) -> list[str]:

@@ -59,7 +59,7 @@ from .firewall import Firewalls
 from .model import Etcd, EtcdMember, HostPlan, HostRollout, Plan, TrialJoin
 from .rollout import Rollout
 from .sans import api_server_sans
-from .stacked_etcd import StackedEtcd, pin
+from .stacked_etcd import StackedEtcd, pin, running_tag
 
 INIT = "init"
 JOIN_CONTROL_PLANE = "join_control_plane"
@@ -192,9 +192,10 @@ def _original_name(inventory: Inventory, host: str) -> str:
     return host if inventory.text("kube_node_name", host) else inventory.node_name(host)
 
 
-def etcd_version(inventory: Inventory) -> str:
-    """The version of external etcd and of the etcd tools. They must not restore data that a pinned etcd cannot read."""
-    default, pinned = default_version(inventory.text("kube_version")), versions.etcd_version(pin(inventory).tag)
+def etcd_version(inventory: Inventory, running: str = "") -> str:
+    """The version of external etcd and of the etcd tools. They must not restore data that an older etcd cannot read."""
+    default = default_version(inventory.text("kube_version"))
+    pinned = versions.etcd_version(pin(inventory).tag or running)
     if pinned and pinned.line in versions.ETCD_SECURITY_FLOORS and pinned.line < default.rpartition(".")[0]:
         default = str(versions.ETCD_SECURITY_FLOORS[pinned.line])
     return inventory.text("kube_etcd_version") or default
@@ -212,7 +213,7 @@ def _etcd_plan(
     urls = [member["client_url"] for member in members]
     return {
         "external": is_unmanaged or bool(members),
-        "version": etcd_version(inventory),
+        "version": etcd_version(inventory, running_tag(inventory, facts)),
         "members": members,
         "endpoints": plan_changes.etcd_servers(inventory, [], stored) if is_unmanaged else urls,
         "quota_bytes": etcd_settings.desired_quota(inventory)[1],

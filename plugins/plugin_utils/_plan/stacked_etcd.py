@@ -51,6 +51,18 @@ def pin(inventory: Inventory) -> Pin:
     return Pin()
 
 
+def running_tag(inventory: Inventory, facts: Mapping[str, HostFacts]) -> str:
+    """The tag of the newest member. "" if none is known, or if the inventory asks for another Kubernetes release."""
+    line = inventory.text("kube_version").lstrip("v").rpartition(".")[0]
+    servers = [
+        one for one in facts.values() if one.cluster_version.startswith(f"v{line}.") and not inventory.etcd_hosts
+    ]
+    texts = [member["version"] for one in servers for member in one.etcd_members]
+    texts += [drift.value_at(one.cluster.running_configuration, TAG.split(".")) for one in servers if one.cluster]
+    newest = max(filter(None, (versions.etcd_version(text or "") for text in texts)), default=None)
+    return versions.etcd_tag(newest) if newest else ""
+
+
 def security_tag(inventory: Inventory) -> str:
     """The public release that fixes a vulnerability of kubeadm's etcd. "" if there is none, or another etcd is used."""
     default = versions.etcd_version(default_tag(inventory))

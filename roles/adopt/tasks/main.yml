@@ -43,3 +43,13 @@
   loop_control:
     label: "{{ item.1 }}"
   changed_when: false  # only changes the in-memory inventory
+
+- name: Group the hosts for the checks of check mode
+  ansible.builtin.add_host:
+    name: "{{ item.key }}"
+    groups: quorum_adopt_checked
+    __adopt_probes: "{{ item.value }}"
+  loop: "{{ __adopt_plan.probes | default({}) | dict2items }}"
+  loop_control:
+    label: "{{ item.key }}"
+  changed_when: false

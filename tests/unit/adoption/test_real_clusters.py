@@ -17,7 +17,6 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils._runtime.contain
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks import report as checks
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._kubespray import description, obstacles, report
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._kubespray.cluster import Cluster
-from ansible_collections.quorum.kubernetes.plugins.plugin_utils._plan.cluster import etcd_version
 from ansible_collections.quorum.kubernetes.tests.unit.adoption import hosts as kubespray
 from ansible_collections.quorum.kubernetes.tests.unit.checks import world
 from ansible_collections.quorum.kubernetes.tests.unit.roles.rendering import render
@@ -185,7 +184,7 @@ def test_a_kubeadm_cluster_is_accepted_and_keeps_its_settings(version, runtime, 
 @pytest.mark.parametrize(
     ("version", "etcd"), [("1.31.4", "3.5.16"), ("1.32.5", "3.5.16"), ("1.34.3", "3.5.26"), ("1.36.3", "3.6.10")]
 )
-def test_a_kubespray_cluster_is_accepted_and_keeps_its_etcd(version, etcd, deployment, runtime):
+def test_a_kubespray_cluster_is_accepted_and_its_etcd_is_not_pinned(version, etcd, deployment, runtime):
     cluster = copy.deepcopy(kubespray.cluster())
     cluster.api.stored.cluster["kubernetesVersion"], cluster.api.etcd["versions"] = f"v{version}", [etcd]
     for node in cluster.api.nodes:
@@ -198,7 +197,7 @@ def test_a_kubespray_cluster_is_accepted_and_keeps_its_etcd(version, etcd, deplo
     made = with_inventory(cluster, {name: world.bare(name, ip) for name, ip in kubespray.ADDRESSES.items()})
     assert errors(made, "adopt") == []
     assert (cluster.unmanaged_runtime(cluster.hosts["w1"]) is None) == (runtime == "2.3.7")
-    assert made.plan()["versions"]["etcd"][:3] == etcd_version(made.inventory)[:3] == etcd[:3]
+    assert "imageTag" not in str(made.inventory.value("kube_cluster_configuration"))
 
 
 def test_the_inventory_has_what_a_hand_over_must_keep():

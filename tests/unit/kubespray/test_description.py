@@ -60,7 +60,7 @@ def test_kube_proxy_keeps_a_zero_that_matters():
 def test_etcd_gets_flags_that_later_versions_accept():
     expected = {"election-timeout": "5000", "watch-progress-notify-interval": "5s"}
     found = describe(cluster()).variables
-    assert (found["kube_etcd_quota_mib"], found["kube_etcd_config"]) == (4096, expected)
+    assert (found["kube_etcd_quota_mib"], found["kube_etcd_config"]) == (4096, {"election-timeout": "5000"})
     external = component_settings.etcd(cluster().hosts["cp1"], "3.6.10", is_stacked=False)
     assert external["kube_etcd_config"] == {**expected, "feature-gates": "InitialCorruptCheck=true"}
     assert external["kube_etcd_version"] == "3.6.10"

@@ -32,7 +32,7 @@ def test_values_precede_tables_and_keys_are_quoted_if_needed() -> None:
     assert toml.dump(document) == 'version = 3\n\n[plugins."io.containerd.cri"]\non = true\n'
 
 
-@pytest.mark.parametrize("value", [None, [{"a": 1}], b"x"])
+@pytest.mark.parametrize("value", [None, [None], b"x"])
 def test_unsupported_value_is_reported_with_its_path(value: object) -> None:
     with pytest.raises(ValueError, match=r"a\.b: "):
         toml.dump({"a": {"b": value}})

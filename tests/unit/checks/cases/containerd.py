@@ -13,6 +13,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World,
 
 CONFIG = "kube_containerd_config"
 IMAGES, RUNTIME, OLD = "io.containerd.cri.v1.images", "io.containerd.cri.v1.runtime", "io.containerd.grpc.v1.cri"
+DIRECTORIES = "/etc/containerd/certs.d/:/etc/docker/certs.d"
 MIRRORS = {"docker.io": {"endpoint": ["https://mirror.example.com"]}}
 NVIDIA = {"runtime_type": "io.containerd.runc.v2", "options": {"BinaryName": "/bin/nvidia", "SystemdCgroup": True}}
 
@@ -53,6 +54,8 @@ WRONG = [
     of("W0861", plugin(RUNTIME, containerd={"default_runtime_name": "nvidia"}), "default_runtime_name"),
     of("W0861", plugin(RUNTIME, containerd={"runtimes": {"crun": {**NVIDIA, "options": {}}}}), "SystemdCgroup"),
     of("W0861", plugin(RUNTIME, containerd={"runtimes": {"runc": {"options": {"SystemdCgroup": False}}}}), "runc"),
+    of("W0861", plugin(IMAGES, registry={"config_path": DIRECTORIES}), "use_local_image_pull"),
+    of("E0860", {"metrics": {"address": None}}, "metrics.address"),
     of("W0861", plugin(RUNTIME, cni={"conf_dir": "/etc/cni/other"}), "/etc/cni/net.d"),
     Case(
         "W0861",
@@ -96,6 +99,6 @@ RIGHT: dict[str, Callable[[], World]] = {
     "a second directory of registries": lambda: (
         world()
         .set("kube_registry_mirrors", {"docker.io": ["https://mirror.example.com"]})
-        .set(CONFIG, plugin(IMAGES, registry={"config_path": "/etc/containerd/certs.d/:/etc/docker/certs.d"}))
+        .set(CONFIG, plugin(IMAGES, registry={"config_path": DIRECTORIES}, use_local_image_pull=True))
     ),
 }

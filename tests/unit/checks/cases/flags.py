@@ -112,7 +112,10 @@ WRONG = [
     ),
     Case(
         "E0815",
-        value("kube_scheduler_extra_args", args("leader-elect-lease-duration")),
+        both(
+            value("kube_scheduler_extra_args", args("leader-elect-lease-duration")),
+            value("kube_leader_election", {"leaseDuration": "60s"}),
+        ),
         "kube_scheduler_extra_args",
         "set kube_leader_election",
     ),
