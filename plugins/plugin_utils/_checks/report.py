@@ -9,7 +9,7 @@ from dataclasses import dataclass, replace
 from datetime import date
 from typing import TypeVar
 
-from .._inventory.codes import ERROR, number
+from .._inventory.codes import ERROR, number, severity
 from .._inventory.model import ALWAYS, Deferred, Inventory, RawInventory
 from .._inventory.reading import inventory_of
 from .._plan import cluster, control_plane
@@ -87,7 +87,7 @@ from . import (
 )
 from . import variables as checks_variables
 from .common import Rule
-from .context import BUILD, MAINTAIN, RESTORE, Context, HostRule
+from .context import ADOPTED_HOSTS, BUILD, MAINTAIN, RESTORE, Context, HostRule
 from .findings import Finding, in_order
 
 SOURCE_RULES: tuple[Rule[RawInventory], ...] = sources.SOURCE_RULES
@@ -262,6 +262,10 @@ def report(inventory: Inventory, findings: Iterable[Finding], run_scope: scope.S
     scoped = scope.downgrade_errors((finding for finding in redacted if finding not in allowed), run_scope, inventory)
     downgraded = tuple(finding for finding in scoped if finding.downgrade_reason)
     sorted_allowed = in_order(finding for finding in redacted if finding in allowed)
+    if ADOPTED_HOSTS in inventory.groups:  # adopt.yml has written these settings. W0851 announces a change to one.
+        own = (one for one in scoped if one.subject in takeover.DESCRIBING and one.code != "W0851")
+        silenced = {one for one in own if severity(one.code) != ERROR}
+        scoped = [one for one in scoped if one not in silenced]
     return Report(tuple(in_order(scoped)), tuple(sorted_allowed), operation, downgraded)
 
 

@@ -15,7 +15,17 @@ from ...module_utils._kubeadm import drift, kubelet_shutdown, manual_changes
 from ...module_utils._kubeadm.control_plane_files import RESTART
 from ...module_utils._kubeadm.documents import merge
 from ...module_utils._kubeadm.host_state import COMPLETE
-from .._plan import bootstrap, cluster, load_balancer, node_settings, runtime_ownership, unmanaged_settings
+from .._plan import (
+    bootstrap,
+    cluster,
+    container_runtime,
+    control_plane,
+    load_balancer,
+    node_settings,
+    runtime_ownership,
+    unmanaged_settings,
+)
+from .._plan.documents import SETTINGS
 from .common import about
 from .context import ALL, BUILD, UPGRADE, Context, HostRule
 from .findings import Finding
@@ -26,6 +36,16 @@ from .settings import kubelet_variable
 _CNI_NAME = re.compile(r"flannel|calico|canal|cilium|weave|kuberouter|ovn|antrea")
 _MANIFESTS = "static pod manifests"
 _KEEP_CNI_FIX = "set kube_network_plugin: none to keep the installed CNI plugin"
+#: The variables with which adopt.yml describes the cluster as it runs. Others, such as the endpoint, are the user's.
+DESCRIBING = (
+    *(f"kube_{name}" for name in SETTINGS if name != "timeouts"),
+    *control_plane.VARIABLES,
+    *("kube_node_ip", "kube_node_name", "kube_kubelet_extra_args", "kube_node_kubelet_config", "kube_swap_off"),
+    *("kube_containerd_config", container_runtime.VARIABLE, "kube_network_plugin", "kube_addons"),
+    *("kube_cert_extra_sans", "kube_api_on_localhost", "kube_etcd_data_directory", "kube_etcd_compaction_retention"),
+)
+#: Kubelet flags that adopt.yml replaces with fields of the KubeletConfiguration.
+FIELD_FLAGS = ("--cgroup-driver=systemd", "--cluster-dns=")
 
 
 def check_distribution(context: Context) -> Iterator[Finding]:
@@ -69,11 +89,11 @@ def check_unmanaged_settings(context: Context) -> Iterator[Finding]:
 
 
 def _is_unused(variable: str, setting: str) -> bool:
-    """Whether a setting that adopt.yml has omitted is without effect. Its report names those that matter.
+    """Whether a setting that adopt.yml has omitted has no effect, or has the same in another form.
 
     It reads the file that each kubelet uses, and the registry settings that containerd 2 reads.
     """
-    return variable == "kube_kubelet_config" or setting.startswith("configs.")
+    return variable == "kube_kubelet_config" or setting.startswith(("configs.", *FIELD_FLAGS))
 
 
 def check_edited_manifests(context: Context) -> Iterator[Finding]:

@@ -16,11 +16,12 @@ from ...module_utils._host.network import SYSTEMD_RESOLVER_FILE
 from ...module_utils._kubeadm import defaults, drift
 from ...module_utils._kubeadm.documents import merge
 from .._checks.settings import is_true
+from .._checks.takeover import FIELD_FLAGS
 from .._inventory.model import parse_address
 from .component_settings import Variables, explicit
 
 _KUBEADM_FLAGS = (*drift.JOIN_FLAGS, "config", "kubeconfig", "bootstrap-kubeconfig")
-_LOCAL_FLAGS = ("provider-id", "manifest-url-header", "storage-driver-password")
+_LOCAL_FLAGS = ("provider-id", "manifest-url-header", "storage-driver-password", "cgroup-driver", "cluster-domain")
 _KUBEADM_FIELDS = ("apiVersion", "kind", "containerRuntimeEndpoint", "rotateCertificates")
 # kubeadm chooses one of these on each host.
 _RESOLVER_FILES = {"/etc/resolv.conf", SYSTEMD_RESOLVER_FILE}
@@ -47,6 +48,8 @@ def most_common(values: Sequence[object]) -> object:
 def kubelet(host: Survey, network: Mapping[str, str], version: str) -> Json:
     """The KubeletConfiguration of a host, without kubeadm's defaults."""
     config = json.loads(host.in_new_pki(json.dumps(host.documents[host.kubelet_config_path])))
+    if servers := dict([*host.kubelet_flags, *host.added_kubelet_flags]).get("cluster-dns"):
+        config["clusterDNS"] = servers.split(",")
     config = without(config, {**defaults.kubelet_defaults(network), **dict.fromkeys(_KUBEADM_FIELDS, ANY_VALUE)})
     config = config if host.is_kubesprays else explicit(config, {})
     # The collection would add the thresholds that evictionHard omits, although they are off now.
@@ -76,18 +79,22 @@ def split_kubelets(
 
 
 def local_flags(host: Survey) -> list[str]:
-    """The added flags that stay out of the inventory: they name the host or its files, or are secret or need quotes."""
+    """The added flags that stay out of the inventory: those that are specific to the host, secret or managed."""
     return [
         name
-        for name, value in host.added_kubelet_flags
-        if name not in _KUBEADM_FLAGS and (name in _LOCAL_FLAGS or parse_address(value) or re.search(r"^/|\s", value))
+        for name, value in _own_flags(host.added_kubelet_flags)
+        if name in _LOCAL_FLAGS or parse_address(value) or re.search(r"^/|\s", value)
     ]
+
+
+def _own_flags(flags: Sequence[tuple[str, str]]) -> list[tuple[str, str]]:
+    return [one for one in flags if one[0] not in _KUBEADM_FLAGS and not f"--{'='.join(one)}".startswith(FIELD_FLAGS)]
 
 
 def host_variables(host: Survey) -> Variables:
     local = local_flags(host)
     added = [flag for flag in host.added_kubelet_flags if flag[0] not in local]
-    flags = [(name, value) for name, value in (*host.kubelet_flags, *added) if name not in _KUBEADM_FLAGS]
+    flags = _own_flags([*host.kubelet_flags, *added])
     fails_with_swap = dict(flags).get("fail-swap-on", host.documents[host.kubelet_config_path].get("failSwapOn"))
     return {
         "kube_kubelet_extra_args": [{"name": name, "value": host.in_new_pki(value)} for name, value in flags],

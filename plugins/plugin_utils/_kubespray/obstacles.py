@@ -19,22 +19,15 @@ from .._checks import common
 from .._checks.common import socket_path
 from .._checks.findings import Finding
 from .._checks.releases import manual_route
+from .._checks.takeover import DESCRIBING
 from .._inventory.model import Inventory
-from .._plan import container_runtime, control_plane, documents
+from .._plan import control_plane
 from . import component_settings
 from .cluster import Cluster
 from .description import addresses
 
 _MIGRATE = "build a new cluster and migrate the workloads"
 _REWRITE = "run adopt.yml --check with the list of machines and -e adopt_directory=NEW_DIRECTORY"
-#: The variables that must describe the cluster as it runs. Others, such as mirrors and the endpoint, are the user's.
-DESCRIBING = (
-    *(f"kube_{name}" for name in documents.SETTINGS if name != "timeouts"),
-    *control_plane.VARIABLES,
-    *("kube_node_ip", "kube_node_name", "kube_kubelet_extra_args", "kube_node_kubelet_config", "kube_swap_off"),
-    *("kube_containerd_config", container_runtime.VARIABLE, "kube_network_plugin", "kube_addons"),
-    *("kube_cert_extra_sans", "kube_api_on_localhost", "kube_etcd_data_directory", "kube_etcd_compaction_retention"),
-)
 
 
 def of_hosts(cluster: Cluster) -> Iterator[Finding]:

@@ -180,7 +180,7 @@ def _not_on_new_nodes(cluster: Cluster) -> Iterator[str]:
         if names := runtime_settings.registries_with_tls(host):
             yield f"containerd 2 ignores the tls table of {', '.join(names)}. Set kube_registries"
         if names := node_settings.local_flags(host):
-            yield f"New nodes lack these kubelet flags, unless kube_kubelet_extra_args has them: {', '.join(names)}"
+            yield f"These kubelet flags are not in the inventory, so new nodes lack them: {', '.join(names)}"
         if f"{layout.CONTAINERD_UNIT}.d/http-proxy.conf" in host.texts:
             yield "containerd uses an HTTP proxy. Set kube_http_proxy and kube_no_proxy"
         if layout.drop_in(host.texts.get(layout.KUBELET_UNIT, "")):

@@ -56,7 +56,7 @@ imports = ["{containerd_edits.DROP_INS}"]
 config_path = "{BOTH_DIRECTORIES}"
 """
 #: These warnings are about the age of the software, or say what the adoption does.
-EXPECTED = {"W0506", "W0611", "W1051", "W1056"}
+EXPECTED = {"W0611", "W1051", "W1056"}
 
 
 class Site:
@@ -145,6 +145,11 @@ TRAITS = {
     "kubelet: other file": Site.other_config,
     "flags: swap": lambda site: site.arguments.append("--fail-swap-on=false"),
     "flags: cloud": lambda site: site.arguments.extend(["--cloud-provider", "external", "--provider-id=metal://1"]),
+    "flags: old": lambda site: [
+        facts["configuration"]["kubelet_flags"].extend(["--cgroup-driver=systemd", "--cluster-dns=169.254.20.10"])
+        for facts in site.facts.values()
+    ],
+    "flags: discouraged": lambda site: site.arguments.append("--eviction-hard=memory.available<5%"),
     "tls: inline": lambda site: site.containerd(f'[plugins."{CRI}".registry.configs."r.lan".tls]\nca_file = "/ca"'),
     "registry: inline mirror": lambda site: site.containerd(
         f'[plugins."{CRI}".registry.mirrors."docker.io"]\nendpoint = ["https://m.lan"]'
@@ -303,6 +308,7 @@ def test_the_kubelets_flags_come_from_its_command_line():
     flags = {one["name"]: one["value"] for one in site.value("kube_kubelet_extra_args")}
     assert (flags, site.value("kube_swap_off")) == ({"fail-swap-on": "false", "cloud-provider": "external"}, False)
     assert "provider-id" in site.report()
+    assert Site("flags: old").value("kube_kubelet_config")["clusterDNS"] == ["169.254.20.10"]
 
 
 def test_new_nodes_get_the_runtime_of_all_others_and_their_own_resolver():
