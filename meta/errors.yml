@@ -133,7 +133,7 @@ Pod and service CIDRs:
     explanation: A pod and a Service could get the same IP address.
   E0304:
     title: A host address is inside the pod or service CIDR
-    explanation: Traffic for that host would be routed to a pod or Service.
+    explanation: Traffic for that host would be routed to a pod or Service. A running cluster only gets a warning.
   E0306:
     title: A host's DNS server is inside the pod or service CIDR
     explanation: Its queries would be routed into the cluster, and name resolution on the host would fail.

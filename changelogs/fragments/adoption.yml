@@ -5,7 +5,7 @@ minor_changes:
   - An adoption translates the ``hosts.toml`` of Docker Hub mirrors and HTTP registries, and gives new nodes the runtime that all nodes have.
   - An adoption prints no warnings about the settings that it has written, and E1323 names the flags that differ.
   - >-
-    On a running cluster, hosts inside the pod or Service CIDR (E0304) and CIDRs that overlap or have an unusual size (E0303, E0307,
+    On a running cluster, hosts inside the pod or Service CIDR (E0304) and CIDRs that overlap or are too large (E0303, E0307,
     E0315) are warnings. With ``kube_network_plugin: none``, so are too few or too small node CIDRs (E0308, E0309, E0310).
   - Leader election flags are accepted in a component's extra arguments if ``kube_leader_election`` is not set.
   - "``kube_containerd_config`` and the filter ``to_toml`` accept arrays of tables. A key without a value is reported in the preflight checks (E0860)."

@@ -150,7 +150,8 @@ def check_service_cidr_size(inventory: Inventory) -> Iterator[Finding]:
             problem = f"has a prefix length of /{network.prefixlen}; Kubernetes accepts /{shortest} to /{longest}"
             resized = f"{network.network_address}/{min(max(network.prefixlen, shortest), longest)}"
             fix = f"use a mask from /{shortest} to /{longest}{_example(inventory, SERVICE, str(network), resized)}"
-            yield _for_new_clusters(about(inventory, "E0307", SERVICE, problem, fix, observed=str(network)))
+            finding = about(inventory, "E0307", SERVICE, problem, fix, observed=str(network))
+            yield _for_new_clusters(finding, network.prefixlen < shortest)
 
 
 def _split_networks(inventory: Inventory) -> tuple[IPNetwork, ...]:
