@@ -17,6 +17,8 @@ import yaml
 from ansible_collections.quorum.kubernetes.plugins.action.adoption_plan import parsed
 from ansible_collections.quorum.kubernetes.plugins.module_utils._adoption import survey
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core import paths
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.disk import Disk
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
 from ansible_collections.quorum.kubernetes.plugins.module_utils._facts import existing_setup
 from ansible_collections.quorum.kubernetes.plugins.module_utils._facts.model import HostFacts
 from ansible_collections.quorum.kubernetes.plugins.module_utils._host.network import SYSTEMD_RESOLVER_FILE
@@ -29,6 +31,7 @@ from ansible_collections.quorum.kubernetes.plugins.plugin_utils._plan import run
 from ansible_collections.quorum.kubernetes.tests.unit.adoption import hosts as kubespray
 from ansible_collections.quorum.kubernetes.tests.unit.adoption import test_real_clusters as real
 from ansible_collections.quorum.kubernetes.tests.unit.checks import test_route, world
+from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
 
 SEED = os.environ.get("SEED", "1")
 CRI, IMAGES = "io.containerd.grpc.v1.cri", "io.containerd.cri.v1.images"
@@ -200,7 +203,11 @@ def assert_usable(site):
     assert not {CONTROLLER, SCHEDULER, "kube-apiserver"} & {one for parts in plan["changes"].values() for one in parts}
     config = runtimes.containerd_config(made.inventory, "w1")
     assert tomllib.loads(toml.dump(config)) == config
-    if site.cluster.version < "1.36" and site.is_containerd_2 and site.cluster.is_stacked:
+    if (
+        site.cluster.version < "1.36"
+        and site.cluster.hosts["w1"].containerd_version == "2.3.7"
+        and site.cluster.is_stacked
+    ):
         # The cluster as the adoption leaves it.
         stored = drift.to_store(
             made.context.facts["cp1"].stored_config, drift.desired_configuration(plan["configuration"])
@@ -309,6 +316,18 @@ def test_the_kubelets_flags_come_from_its_command_line():
     assert (flags, site.value("kube_swap_off")) == ({"fail-swap-on": "false", "cloud-provider": "external"}, False)
     assert "provider-id" in site.report()
     assert Site("flags: old").value("kube_kubelet_config")["clusterDNS"] == ["169.254.20.10"]
+
+
+def test_the_survey_reads_the_running_kubelet(tmp_path):
+    for path, text in {
+        "proc/7/cmdline": "/usr/bin/kubelet\0--config\0/etc/k.yaml\0",
+        "etc/k.yaml": "maxPods: 9",
+    }.items():
+        (tmp_path / path).parent.mkdir(parents=True)
+        (tmp_path / path).write_text(text)
+    runner = FakeRunner().on("systemctl show kubelet.service", Result(0, "7\n")).on("dpkg-query")
+    host = parsed(survey.read(runner, Disk(str(tmp_path))))
+    assert host.documents[host.kubelet_config_path] == {"maxPods": 9}
 
 
 def test_new_nodes_get_the_runtime_of_all_others_and_their_own_resolver():

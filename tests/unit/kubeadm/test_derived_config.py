@@ -25,3 +25,9 @@ def test_node_mask_and_external_etcd_are_read_from_the_manifests(tmp_path: Path)
     assert found["controllerManager"] == {"extraArgs": [{"name": "node-cidr-mask-size", "value": "25"}]}
     assert found["etcd"]["external"]["caFile"] == "/etc/kubernetes/pki/etcd/ca.crt"
     assert found["imageRepository"] == "mirror.example.com/k8s"
+
+
+def test_the_tag_of_stacked_etcd_is_read_from_its_manifest(tmp_path: Path) -> None:
+    disk = Cluster(tmp_path).host.disk
+    Path(disk.path(paths.manifest("etcd"))).write_text("spec:\n  containers:\n  - image: r.lan:5000/etcd:3.5.26-0\n")
+    assert derived_config.read(disk)["etcd"] == {"local": {"imageTag": "3.5.26-0"}}
