@@ -382,7 +382,7 @@ IN_TASKS: dict[str, tuple[str, ...]] = {
         "host/main.yml: Install packages, configure the host and pull images",
     ),
     "It only reads these files.": (
-        "preflight/main.yml: Gather host facts",
+        "preflight/facts.yml: Gather host facts",
         "backup/main.yml: Check the version of kubespray's etcdutl",
     ),
     "What the module says above.": (
