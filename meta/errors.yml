@@ -1822,7 +1822,7 @@ Snapshots, backups and restores:
     title: A static pod or one of its files was not copied
     explanation: >-
       A new control plane node gets them only if all of its peers agree, and if it has the interface and the other files that the
-      pod needs. See [your own static pods](static-pods.md).
+      pod needs. A restore also skips a pod that serves a former API endpoint. See [your own static pods](static-pods.md).
 
 Files, kernel and services:
   E2401:

@@ -241,7 +241,7 @@ host:
       type: dict
       version_added: 1.1.0
     endpoint_pods:
-      description: The static pods that can assign the address of the API endpoint to this host, such as kube-vip.
+      description: The running static pods that can assign the API endpoint's address to this host, such as kube-vip.
       type: list
       elements: str
       version_added: 1.2.0

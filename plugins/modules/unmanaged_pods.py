@@ -45,7 +45,7 @@ options:
     type: str
     default: ""
   endpoint:
-    description: The API endpoint, as C(host:port).
+    description: The API endpoint, as C(host:port). Empty if the collection's load balancers serve it.
     type: str
     default: ""
 attributes:
@@ -82,7 +82,7 @@ from ..module_utils._core.disk import Disk
 from ..module_utils._core.module import Result, changed, finish
 from ..module_utils._core.runner import Runner, SubprocessRunner
 from ..module_utils._host_setup import probes
-from ..module_utils._unmanaged import endpoint, pods, transfer
+from ..module_utils._unmanaged import endpoint, transfer
 
 
 class Params(TypedDict):
@@ -95,17 +95,21 @@ class Params(TypedDict):
     endpoint: str
 
 
-def from_backup(params: Params, runner: Runner, disk: Disk) -> list[transfer.Export]:
-    """This node's own files, or else those of all others."""
-    secrets = sealed.unseal(runner, backup_file.read_part(params["directory"], backups.SEALED), params["passphrase"])
-    exports = backup_secrets.unmanaged_files(secrets)
-    exports = [one for one in exports if one.identity.node == params["node_name"]] or exports
-    if not disk.has_content(paths.API_SERVER_MANIFEST):
-        return exports
+def from_backup(
+    exports: list[transfer.Export], host: transfer.Identity, api: endpoint.Endpoint, disk: Disk
+) -> transfer.Plan:
+    """Plan with this node's own files, or else with those of all others."""
+    sources = [one for one in exports if one.identity.node == host.node] or exports
+    missing = {path for one in sources for path in one.needs if path in one.files and not disk.has_content(path)}
+    obsolete = missing.intersection(path for one in sources for path in endpoint.obsolete_manifests(one, api))
     # A static pod that was removed since the backup could compete with its successor for the virtual IP.
-    kubeadms = [f"{paths.MANIFESTS}/{name}" for name in paths.KUBEADM_MANIFESTS]
-    kept = {*kubeadms, *pods.manifests(disk)}
-    return [replace(one, needs={path: files for path, files in one.needs.items() if path in kept}) for one in exports]
+    skipped = missing if disk.has_content(paths.API_SERVER_MANIFEST) else obsolete
+    sources = [replace(one, needs={key: one.needs[key] for key in one.needs.keys() - skipped}) for one in sources]
+    files, problems = transfer.plan(sources, host, disk.has_content, transfer.interfaces(disk))
+    problems += [
+        f"the static pod {path} was not restored: it serves a former API endpoint" for path in sorted(obsolete)
+    ]
+    return transfer.Plan(files, problems + transfer.former_addresses(exports, host, files))
 
 
 def run(params: Params, check_mode: bool, runner: Runner, disk: Disk) -> Result:
@@ -116,15 +120,21 @@ def run(params: Params, check_mode: bool, runner: Runner, disk: Disk) -> Result:
         if not check_mode:
             endpoint.move(runner, disk, probes.api_ready)
         return {"changed": False}
-    exports = map(transfer.Export.decode, params["exports"]) if step == "copy" else from_backup(params, runner, disk)
-    sources, identity = list(exports), transfer.Identity(params["node_name"], params["node_ip"], socket.gethostname())
-    plan = transfer.plan(sources, identity, disk.has_content, transfer.interfaces(disk))
+    host = transfer.Identity(params["node_name"], params["node_ip"], socket.gethostname())
+    api = endpoint.Endpoint.parse(f"https://{params['endpoint']}")
+    if step == "copy":
+        sources = list(map(transfer.Export.decode, params["exports"]))
+        plan = transfer.plan(sources, host, disk.has_content, transfer.interfaces(disk))
+    else:
+        archive = backup_file.read_part(params["directory"], backups.SEALED)
+        sources = backup_secrets.unmanaged_files(sealed.unseal(runner, archive, params["passphrase"]))
+        plan = from_backup(sources, host, api, disk)
     if step == "verify":
-        endpoint.require_server(disk, endpoint.Endpoint.parse(f"https://{params['endpoint']}"), plan)
+        endpoint.require_server(disk, api, plan)
         return {"changed": False}
     if not check_mode:
         transfer.write(disk, sources, plan.files)
-    warnings = [f"W2373 {problem}. Fix: if this node needs it, put it there yourself" for problem in plan.problems]
+    warnings = [f"W2373 {problem}. Fix: if this node needs it, write it yourself" for problem in plan.problems]
     return {**changed([f"write {path}" for path in plan.files]), "warnings": warnings}
 
 

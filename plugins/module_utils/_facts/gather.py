@@ -260,7 +260,7 @@ def _endpoint_pods(runner: Runner, disk: Disk) -> list[str]:
         return []
     from .._unmanaged import endpoint  # other hosts need not compile it
 
-    return [pod.name for pod in endpoint.serving_pods(runner, disk)]
+    return endpoint.running_pods(runner, disk)
 
 
 def _images(runner: Runner, runtime: Runtime) -> list[str] | Unknown:

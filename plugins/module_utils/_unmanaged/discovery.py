@@ -29,8 +29,9 @@ _NOT_THE_USERS = (
     *(f"{paths.MANIFESTS}/{name}" for name in paths.KUBEADM_MANIFESTS),
     *(paths.KUBEADM_SCRATCH, paths.MANAGED_FILES, paths.ROTATION, paths.RETIRED_AUTHORITIES, paths.KUBELET),
     *(paths.EXTERNAL_ETCD_PKI, paths.ETCD_DATA, data_guard.LINK, f"{paths.KUBERNETES}/ssl", "/etc/ssl/etcd"),
-    *("/etc/ssl/certs/ca-certificates.crt", "/etc/pki/ca-trust/extracted", "/usr/share", "/usr/lib", "/usr/libexec"),
+    *("/etc/ssl/certs/ca-certificates.crt", "/etc/pki/ca-trust/extracted"),
     *(f"/etc/{name}" for name in ("hosts", "hostname", "resolv.conf", "machine-id", "passwd", "group", "shadow")),
+    *("/etc/localtime", "/etc/timezone"),
     *("/proc", "/sys", "/dev", "/run", "/var/run", "/var/log", "/lib", "/boot"),
 )
 # Directories with files of many owners. Only a file that the pod names is its own.
@@ -39,6 +40,7 @@ _SHARED = (
     *("/etc/ssl", "/etc/ssl/certs", "/etc/ca-certificates", "/usr/local/share/ca-certificates"),
     *("/etc/pki", "/etc/pki/ca-trust", "/etc/pki/tls", "/etc/pki/tls/certs"),
 )
+_SHARED_TREES = ("/usr/share", "/usr/lib", "/usr/libexec")
 _CONFIGURATION = ("/etc", "/usr/local/etc")
 _LOG = re.compile(r"\.(log|pid)\b[^/]*$")
 _LOG_FLAG = re.compile(r"(.+-)?log-(path|file)")
@@ -59,7 +61,7 @@ def may_have_files(components: Mapping[str, Sequence[str]], managed: Collection[
     settings = [one for name in components for one in components[name]]
     mounted = (mount.host_path for mount in map(drift.parse_mount, settings) if mount and mount.host_path)
     named = control_plane_files.files_by_flag(settings).values()
-    return any(_is_users(path, managed) and path not in _SHARED for path in (*mounted, *named))
+    return any(is_users(path, managed) for path in (*(one for one in mounted if not _is_shared(one)), *named))
 
 
 def find(runner: Runner, disk: Disk) -> Found:
@@ -96,8 +98,8 @@ def of_pod(disk: Disk, pod: pods.StaticPod) -> tuple[list[str], dict[str, str]]:
 
     def is_configuration(path: str) -> bool:
         is_log = path in logs or path.startswith(rotated_logs) or _LOG.search(path)
-        is_users = _is_users(path, managed) and _is_users(disk.resolve(path), managed)
-        return is_users and not is_log and os.path.isfile(disk.path(path))
+        is_own = is_users(path, managed) and is_users(disk.resolve(path), managed)
+        return is_own and not is_log and os.path.isfile(disk.path(path))
 
     def named_in(path: str) -> Iterator[str]:
         for name in _PATH.findall(disk.tail(path, MAX_BYTES)):
@@ -108,7 +110,7 @@ def of_pod(disk: Disk, pod: pods.StaticPod) -> tuple[list[str], dict[str, str]]:
     for source, _target, read_only in pod.mounts:
         if not os.path.isdir(disk.path(source)):
             candidates.append(source)
-        elif source in _SHARED or not _is_users(disk.resolve(source), managed):
+        elif _is_shared(source) or not is_users(disk.resolve(source), managed):
             continue
         elif is_inside(source, "/var") or not (read_only or any(is_inside(source, one) for one in _CONFIGURATION)):
             omitted[source] = "it is a data directory"
@@ -125,8 +127,12 @@ def of_pod(disk: Disk, pod: pods.StaticPod) -> tuple[list[str], dict[str, str]]:
     return sorted(files), omitted
 
 
-def _is_users(path: str, managed: Collection[str]) -> bool:
+def is_users(path: str, managed: Collection[str] = ()) -> bool:
     return path not in managed and not any(is_inside(path, other) for other in _NOT_THE_USERS)
+
+
+def _is_shared(directory: str) -> bool:
+    return directory in _SHARED or any(is_inside(directory, tree) for tree in _SHARED_TREES)
 
 
 def _walk(disk: Disk, directory: str) -> Iterator[str]:

@@ -6,13 +6,15 @@ from __future__ import annotations
 
 import contextlib
 import errno
+import ipaddress
 import re
 import socket
 import time
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Sequence
 from typing import NamedTuple
 from urllib.parse import urlsplit
 
+from .._components.static_pods import CriContainer
 from .._core import paths
 from .._core.addresses import join_host_port
 from .._core.disk import Disk
@@ -31,6 +33,7 @@ from . import discovery, pods, transfer
 TAKEOVER_SECONDS = 6.0
 #: The restarted container may acquire the Lease again. After a second stop, the kubelet backs off for ten seconds.
 ATTEMPTS = 2
+RESTART_SECONDS = 60.0
 CONNECT_SECONDS = 10.0  # the kernel gives up ARP after three seconds
 
 _MANAGES_ADDRESSES = re.compile(r"\bNET_ADMIN\b|\bprivileged\W+true")
@@ -71,12 +74,23 @@ def serving_pods(runner: Runner, disk: Disk) -> list[pods.StaticPod]:
     return [pod for pod in capable if pod.name and endpoint.is_named_in(texts(pod))]
 
 
+def running_pods(runner: Runner, disk: Disk) -> list[str]:
+    """The names of the `serving_pods` that could take the address over now."""
+    return [pod.name for pod in serving_pods(runner, disk) if pods.containers(runner, disk, pod)]
+
+
 def held(runner: Runner, disk: Disk) -> list[network.Address]:
     """The endpoint's addresses that one of the `serving_pods` has assigned to this host."""
     if not serving_pods(runner, disk):
         return []
     api = disk_facts.read(disk).api
-    return _assigned(runner, set(Endpoint.of_host(disk).addresses()) - {api[0] if api else ""})
+    candidates, assigned = set(Endpoint.of_host(disk).addresses()) - {api[0] if api else ""}, network.addresses(runner)
+
+    def is_virtual(one: network.Address) -> bool:
+        subnet = ipaddress.ip_network(f"{one['address']}/{one['prefix']}", strict=False)
+        return subnet.num_addresses == 1 or sum(ipaddress.ip_address(it["address"]) in subnet for it in assigned) > 1
+
+    return [one for one in assigned if one["address"] in candidates and is_virtual(one)]
 
 
 def move(
@@ -84,28 +98,32 @@ def move(
     disk: Disk,
     api_problem: Callable[[str], str],
     sleep: Callable[[float], None] = time.sleep,
-    clock: Callable[[], float] = time.monotonic,
+    clock: Callable[[], float] = time.time,
 ) -> None:
-    """Have another host take the `held` addresses over. If none does, only warn: the caller must not be blocked."""
+    """Have another host take the `held` addresses over. If none does, warn once the local pods run again."""
     addresses = [one["address"] for one in held(runner, disk)]
     if not addresses:
         return
     serving, endpoint = serving_pods(runner, disk), join_host_port(addresses[0], Endpoint.of_host(disk).port)
 
     def problems() -> list[str]:
-        problem = "it is still on this host" if _assigned(runner, addresses) else api_problem(endpoint)
+        is_here = any(one["address"] in addresses for one in network.addresses(runner))
+        problem = "it is still on this host" if is_here else api_problem(endpoint)
         return [problem] if problem else []
 
-    stopped, failure = [], ""
+    stopped: list[list[CriContainer]] = [[] for _pod in serving]
+    failure = ""
     for _attempt in range(ATTEMPTS):
-        stopped += [container for pod in serving for container in pods.stop(runner, disk, pod)]
+        stopped = [[*before, *pods.stop(runner, disk, pod)] for pod, before in zip(serving, stopped)]
         try:
             wait_until(problems, list, TAKEOVER_SECONDS, "E2805", "", 0.25, clock, sleep)
         except QuorumError as error:
             failure = error.problem
         else:
             return
-    pods.reset_backoff(runner, stopped)
+    for pod, containers in zip(serving, stopped):
+        if containers:
+            pods.wait_restarted(runner, disk, pod, containers, RESTART_SECONDS, sleep, clock)
     warn(
         f"W2809 no other host took {endpoint} over, so the API may be unavailable while this one restarts "
         f"({failure}). Fix: read the log of the static pod {serving[0].name} on the other control plane nodes"
@@ -125,6 +143,21 @@ def release(runner: Runner, disk: Disk) -> None:
             run_checked(runner, argv, "E2119", "delete the address by hand, then run again")
 
 
+def obsolete_manifests(source: transfer.Export, endpoint: Endpoint) -> list[str]:
+    """The saved pods that would claim another address than `endpoint`, which may now belong to another cluster."""
+    if endpoint.host and {endpoint.host, *endpoint.addresses()}.intersection(source.endpoint):
+        return []
+    return [
+        manifest
+        for manifest, needed in source.needs.items()
+        if _MANAGES_ADDRESSES.search(source.files.get(manifest, ""))
+        and any(
+            transfer.mentions([source.files.get(path, "") for path in (manifest, *needed)], one)
+            for one in source.endpoint
+        )
+    ]
+
+
 def require_server(disk: Disk, endpoint: Endpoint, plan: transfer.Plan) -> None:
     """Raise QuorumError if no machine has the endpoint's address, and nothing on this host would assign it."""
     if endpoint.is_named_in([*map(disk.read, (KEEPALIVED, *pods.manifests(disk))), *plan.files.values()]):
@@ -132,7 +165,7 @@ def require_server(disk: Disk, endpoint: Endpoint, plan: transfer.Plan) -> None:
     try:
         socket.create_connection(endpoint, CONNECT_SECONDS).close()
     except OSError as error:  # a load balancer without backends may refuse or drop the connection
-        if error.errno == errno.EHOSTUNREACH:
+        if error.errno in (errno.EHOSTUNREACH, errno.ENETUNREACH):
             cause = "; ".join(plan.problems) or "neither this host nor the backup has a static pod for it"
             raise QuorumError(
                 "E2372",
@@ -140,8 +173,3 @@ def require_server(disk: Disk, endpoint: Endpoint, plan: transfer.Plan) -> None:
                 f"start its load balancer, or put its static pod, such as kube-vip.yaml, into {paths.MANIFESTS} on "
                 "every control plane node. Then run again",
             ) from error
-
-
-def _assigned(runner: Runner, addresses: Iterable[str]) -> list[network.Address]:
-    wanted = set(addresses)
-    return [one for one in network.addresses(runner) if one["address"] in wanted]

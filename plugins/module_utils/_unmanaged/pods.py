@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import os
 import re
 import time
 from collections.abc import Callable, Sequence
@@ -11,7 +12,6 @@ from typing import NamedTuple, cast
 
 from .._api.kubectl import Kubectl
 from .._api.schema import Pod
-from .._components import crashes
 from .._components.static_pods import NANOSECONDS, Containers, CriContainer
 from .._core import paths
 from .._core.disk import Disk
@@ -19,14 +19,20 @@ from .._core.errors import QuorumError
 from .._core.runner import Runner
 from .._core.waiter import wait_until
 from .._etcd.data_directory import is_inside
+from .._host import files
 from .._kubeadm import control_plane_files, disk_facts, host_state
 from .._kubeadm.drift import Mount
 
 STOP_SECONDS = 10
 #: A container in a crash loop also runs briefly.
 SETTLE_SECONDS = 3.0
+#: Has a file for each manifest whose pod was stopped, until that pod runs again.
+RESTARTING = "/run/quorum/restarting-pods"
 
-_KUBEADM_LABEL = re.compile(rf"^ +component: (etcd|{'|'.join(paths.COMPONENTS)})\n +tier: control-plane$", re.MULTILINE)
+_KUBEADM_METADATA = re.compile(
+    rf"^ +component: (etcd|{'|'.join(paths.COMPONENTS)})\n +tier: control-plane\n(.*\n)*?  name: \1$", re.MULTILINE
+)
+_DOCUMENT = re.compile(r"^(?!---)[ \t]*[^\s#].*?(?=^---|\Z)", re.MULTILINE | re.DOTALL)
 
 
 class StaticPod(NamedTuple):
@@ -40,13 +46,15 @@ class StaticPod(NamedTuple):
 def manifests(disk: Disk, directory: str = paths.MANIFESTS) -> list[str]:
     """The paths of the user's manifests. A stray copy of one of kubeadm's is not among them."""
     found = (f"{directory}/{name}" for name in host_state.unknown_manifests(disk.names(directory)))
-    return [path for path in found if (text := disk.read(path)) and not _KUBEADM_LABEL.search(text)]
+    return [path for path in found if (text := disk.read(path)) and not _KUBEADM_METADATA.search(text)]
 
 
 def read(runner: Runner, disk: Disk, manifest: str) -> StaticPod:
+    """The kubelet reads only the first document."""
+    kubectl = Kubectl(runner, os.devnull, retry_seconds=0)
     try:
-        pod = cast(Pod, Kubectl(runner, retry_seconds=0).yaml_to_json([disk.read(manifest)])[0])
-    except QuorumError:
+        [pod] = cast("list[Pod]", kubectl.yaml_to_json(_DOCUMENT.findall(disk.read(manifest))[:1]))
+    except (QuorumError, ValueError):
         return StaticPod(manifest)
     spec = pod.get("spec") or {}
     sources = {one.get("name"): (one.get("hostPath") or {}).get("path") for one in spec.get("volumes") or []}
@@ -66,12 +74,17 @@ def containers(runner: Runner, disk: Disk, pod: StaticPod) -> list[CriContainer]
 
 
 def stale(runner: Runner, disk: Disk) -> list[StaticPod]:
-    """The pods that run since before one of their mounted certificates, kubeconfigs or managed files was written."""
+    """The pods that run since before one of their mounted certificates, kubeconfigs or managed files was written.
+
+    A pod that has not come back from its restart stays stale, so that the next run does not go on to stop its peers.
+    """
     managed = [path for path in paths.ALL_FILES if not is_inside(path, paths.KUBELET)]
     managed += [f"{paths.EXTERNAL_ETCD_PKI}/{name}" for name in disk.names(paths.EXTERNAL_ETCD_PKI)]
     managed += control_plane_files.index(disk)
 
     def is_stale(pod: StaticPod) -> bool:
+        if disk.exists(_marker(pod)):
+            return True
         sources = [disk.resolve(mount.host_path) for mount in pod.mounts]
         mounted = [path for path in managed if any(is_inside(disk.resolve(path), one) for one in sources)]
         written = max(map(disk.modified, mounted), default=0.0)
@@ -93,16 +106,32 @@ def restart_stale(
     """
     pods = stale(runner, disk)
     for pod in pods:
-        old = stop(runner, disk, pod)
-        reset_backoff(runner, old)
-
-        def pending(pod: StaticPod = pod, old: Sequence[CriContainer] = old) -> list[str]:
-            new = [one for one in containers(runner, disk, pod) if one["id"] not in {other["id"] for other in old}]
-            is_back = sum(clock() - _created(one) >= SETTLE_SECONDS for one in new) >= len(old)
-            return [] if is_back else [f"the static pod {pod.name} has not stayed running since its restart"]
-
-        wait_until(pending, list, timeout, "E2572", crashes.FIX, 1.0, clock, sleep)
+        files.replace(disk.path(_marker(pod)), b"", lambda _path: None)
+        wait_restarted(runner, disk, pod, stop(runner, disk, pod), timeout, sleep, clock)
+        disk.remove(_marker(pod))
     return [pod.name for pod in pods]
+
+
+def wait_restarted(
+    runner: Runner,
+    disk: Disk,
+    pod: StaticPod,
+    stopped: Sequence[CriContainer],
+    timeout: float,
+    sleep: Callable[[float], None],
+    clock: Callable[[], float],
+) -> None:
+    """Raise E2572 unless new containers replace the `stopped` ones, and stay running."""
+    Containers(runner).reset_backoff([one["labels"]["io.kubernetes.pod.uid"] for one in stopped])
+    old, expected = {one["id"] for one in stopped}, len({one["metadata"]["name"] for one in stopped}) or 1
+
+    def pending() -> list[str]:
+        new = [one for one in containers(runner, disk, pod) if one["id"] not in old]
+        is_back = sum(clock() - _created(one) >= SETTLE_SECONDS for one in new) >= expected
+        return [] if is_back else [f"the static pod {pod.name} has not stayed running since its restart"]
+
+    fix = f"read its log: crictl ps -a, then crictl logs ID. Correct or remove {pod.manifest}, and run again"
+    wait_until(pending, list, timeout, "E2572", fix, 1.0, clock, sleep)
 
 
 def stop(runner: Runner, disk: Disk, pod: StaticPod) -> list[CriContainer]:
@@ -112,8 +141,8 @@ def stop(runner: Runner, disk: Disk, pod: StaticPod) -> list[CriContainer]:
     return running
 
 
-def reset_backoff(runner: Runner, stopped: Sequence[CriContainer]) -> None:
-    Containers(runner).reset_backoff([one["labels"]["io.kubernetes.pod.uid"] for one in stopped])
+def _marker(pod: StaticPod) -> str:
+    return f"{RESTARTING}/{os.path.basename(pod.manifest)}"
 
 
 def _created(container: CriContainer) -> float:

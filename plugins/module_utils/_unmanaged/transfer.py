@@ -18,13 +18,16 @@ from dataclasses import asdict, dataclass, field
 from functools import partial
 from pathlib import PurePosixPath
 from typing import NamedTuple
+from urllib.parse import urlsplit
 
 from .._core import paths
 from .._core.disk import Disk
 from .._core.errors import QuorumError
 from .._core.runner import Runner
 from .._host import files as host_files
+from .._host import network
 from .._kubeadm import disk_facts
+from .._pki import kubeconfigs
 from . import discovery
 
 _ENCODING = "latin-1"  # maps every byte to a character
@@ -43,6 +46,7 @@ class Export:
     """One host's files. `attributes` are the mode, UID and GID of each, and of its directories.
 
     `needs` and `omitted` are those of `discovery.Found`. `interfaces` are the host's that the files name.
+    `endpoint` has the API endpoint's name and addresses.
     """
 
     identity: Identity
@@ -51,6 +55,7 @@ class Export:
     needs: Mapping[str, Sequence[str]] = field(default_factory=dict)
     omitted: Mapping[str, str] = field(default_factory=dict)
     interfaces: Sequence[str] = ()
+    endpoint: Sequence[str] = ()
 
     def to_json(self) -> str:
         return json.dumps(asdict(self))
@@ -87,6 +92,7 @@ def export(runner: Runner, disk: Disk) -> Export:
         with open(disk.path(path), encoding=_ENCODING, newline="") as stream:
             files[path] = stream.read()
     stats = {path: os.stat(disk.path(path)) for file in files for path in (file, *_directories(file))}
+    endpoint = urlsplit(kubeconfigs.server(disk.read(paths.ADMIN_CONF))).hostname
     return Export(
         Identity(on_disk.node_name, on_disk.api[0] if on_disk.api else "", socket.gethostname()),
         files,
@@ -94,6 +100,7 @@ def export(runner: Runner, disk: Disk) -> Export:
         found.needs,
         found.omitted,
         [name for name in interfaces(disk) if mentions(files.values(), name)],
+        sorted({endpoint, *network.resolve(endpoint)}) if endpoint else [],
     )
 
 
@@ -117,8 +124,20 @@ def plan(
             if problems:
                 result.problems.append(f"the static pod {manifest} was not copied: {'; '.join(problems)}")
                 continue
+            omitted = {path: reason for source in sources for path, reason in source.omitted.items()}
+            for path in (one for one in omitted if one not in needed and mentions([files.get(manifest, "")], one)):
+                result.problems.append(f"the static pod {manifest} was copied without {path}: {omitted[path]}")
         result.files.update(files)
     return result
+
+
+def former_addresses(sources: Sequence[Export], host: Identity, files: Mapping[str, str]) -> list[str]:
+    """The files that still name the addresses of a backup's nodes, if this host's address is not among them."""
+    old = sorted(source.identity.address for source in sources if source.identity.address)
+    named = {
+        path: [one for one in old if mentions([text], one)] for path, text in files.items() if host.address not in old
+    }
+    return [f"{path} names the former node addresses {', '.join(found)}" for path, found in named.items() if found]
 
 
 def write(disk: Disk, sources: Sequence[Export], files: Mapping[str, str]) -> None:
@@ -159,7 +178,7 @@ def _agreed(sources: Sequence[Export], host: Identity, path: str, is_shared: boo
         return None
     texts = [for_joined_host(source.files[path]) for source in sources]
     if len(set(texts)) > 1 or (len(texts) == 1 and not is_shared):
-        texts = [_swap(text, source.identity, host) for text, source in zip(texts, sources)]
+        texts = [_swap(text, source, host) for text, source in zip(texts, sources)]
     return texts[0] if len(set(texts)) == 1 else None
 
 
@@ -170,15 +189,17 @@ def _disagreement(sources: Sequence[Export], path: str) -> str:
     return f"is missing, and {next((one.omitted[path] for one in sources if path in one.omitted), 'a package owns it')}"
 
 
-def _swap(text: str, one: Identity, other: Identity) -> str:
-    pairs = [(left, right) for left, right in zip(one, other) if left and right][::-1]  # the node name wins
-    replacements = {**{right: left for left, right in pairs}, **dict(pairs)}
-    return _words(replacements).sub(lambda match: replacements[match[0]], text) if pairs else text
+def _swap(text: str, source: Export, host: Identity) -> str:
+    pairs = [(left, right) for left, right in zip(source.identity, host) if left and right][::-1]  # the node name wins
+    unchanged = {word: word for word in (paths.KUBERNETES, *source.endpoint)}  # they may contain a node's name
+    replacements = {**{right: left for left, right in pairs}, **dict(pairs), **unchanged}
+    return _words(replacements).sub(lambda match: replacements[match[0]], text)
 
 
 def _words(words: Iterable[str]) -> re.Pattern[str]:
     """Matches these names and addresses, but not as the part of a longer one."""
-    alternatives = "|".join(map(re.escape, sorted(words, key=len, reverse=True)))
+    patterns = (re.escape(word) + ("(?!:)" if ":" in word else "") for word in sorted(words, key=len, reverse=True))
+    alternatives = "|".join(patterns)
     return re.compile(rf"(?<![\w.-])(?:{alternatives})(?![\w-]|\.\d)")
 
 

@@ -14,6 +14,7 @@ from ...module_utils._etcd.data_directory import is_inside
 from ...module_utils._kubeadm import control_plane_files, drift
 from ...module_utils._kubeadm.control_plane_files import AUTHENTICATION_FLAG, MAX_BYTES, RESTART, FileState
 from ...module_utils._kubeadm.host_state import COMPLETE
+from ...module_utils._unmanaged import discovery
 from .._inventory.model import Inventory, Source
 from .._plan import cluster, control_plane, hardening
 from .._plan.api_server_files import CLUSTER_INFO_PATH
@@ -176,7 +177,7 @@ def _file_findings(
     is_managed = any(file["path"] == path for file in control_plane.files(context.inventory))
     fix = "run cluster.yml with the cluster's current kube_version" if is_managed else f"distribute it with {VARIABLE}"
     peers = {fingerprints.get(host) for host in context.plan["file_sources"]}
-    gets_copy = context.purpose == BUILD and len(peers) == 1 and all(peers)
+    gets_copy = context.purpose == BUILD and len(peers) == 1 and all(peers) and discovery.is_users(path)
     for host in (host for host in fingerprints if not fingerprints[host]):
         if gets_copy and "quorum_copy_files" in context.plan["hosts"][host]["groups"]:
             continue

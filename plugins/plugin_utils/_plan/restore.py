@@ -32,7 +32,7 @@ class Restore(TypedDict):
     restarted: list[str]  # the nodes whose kubelets restart, and so register if the backup lacks them
     reconnecting: list[str]  # the workers that cluster.yml cannot rejoin, because it plans before there is an API
     bridges: dict[str, list[str]]  # the IPs of each node's CNI bridge
-    endpoint: str  # the API endpoint, if kubeadm init depends on the user's load balancer
+    endpoint: str  # the API endpoint, if the user's load balancer or static pods serve it
 
 
 def unfinished(inventory: Inventory, facts: Mapping[str, HostFacts]) -> list[str]:
@@ -57,7 +57,7 @@ def make(inventory: Inventory, facts: Mapping[str, HostFacts], plan: Plan) -> Re
         "nodes": _remaining_nodes(inventory, facts, plan),
         "restarted": [inventory.node_name(host) for host in phases["start"]],
         "reconnecting": [] if phases["start"] else [inventory.node_name(host) for host in joined],
-        "endpoint": "" if phases["start"] or inventory.load_balancers else inventory.text("kube_api_endpoint"),
+        "endpoint": "" if inventory.load_balancers else inventory.text("kube_api_endpoint"),
         "bridges": {
             inventory.node_name(host): [one.address for one in facts[host].addresses or () if one.interface == BRIDGE]
             for host in (*phases["start"], *phases["workers"])

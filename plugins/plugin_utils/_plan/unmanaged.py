@@ -52,7 +52,10 @@ def restart_order(inventory: Inventory, facts: Mapping[str, HostFacts]) -> list[
 
 
 def can_move_endpoint(inventory: Inventory, facts: Mapping[str, HostFacts], host: str) -> bool:
-    """Whether a static pod can assign the endpoint's address to this host, and to another one."""
-    if host not in facts or not facts[host].endpoint_pods:
+    """Whether a static pod can assign the endpoint's address to this host, and to another one.
+
+    With BGP, all hosts have the address at once.
+    """
+    if host not in facts or not facts[host].endpoint_pods or len(holders(inventory, facts)) > 1:
         return False
     return any(facts[other].endpoint_pods for other in inventory.nodes if other != host and other in facts)

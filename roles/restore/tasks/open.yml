@@ -56,7 +56,10 @@
       ansible.builtin.include_tasks: unmanaged.yml
       vars:
         __restore_step: verify
-      when: __restore_plan.endpoint | default('') | length > 0 and inventory_hostname == quorum_plan.first_control_plane
+      when:
+        - __restore_plan.endpoint | default('') | length > 0
+        - __restore_plan.phases.start | length == 0
+        - inventory_hostname == quorum_plan.first_control_plane
   rescue:
     - name: Unpack | Remove the rejected backup
       ansible.builtin.include_tasks: clean.yml

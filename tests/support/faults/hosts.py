@@ -45,6 +45,7 @@ _RESULTS = {
     "slurp": {"content": base64.b64encode(_KUBECONFIG).decode()},
     "stat": {"stat": {"exists": False}},
     "tempfile": {"path": "/var/tmp/copy", "uid": 1000},
+    "unmanaged_pods": {"export": "files"},
     "user_kubeconfig": {"report": ["issued"], "parts": {"certificate": "UEVN", "ca": "UEVN", "server": "https://api"}},
 }
 

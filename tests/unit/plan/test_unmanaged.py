@@ -38,6 +38,12 @@ def test_the_address_moves_only_if_another_host_can_take_it():
     assert not made.plan()["hosts"]["cp1"]["moves_endpoint"]
 
 
+def test_an_anycast_address_is_not_moved():
+    made = held_by("cp1")
+    made.facts["cp2"]["addresses"].append(made.facts["cp1"]["addresses"][-1])
+    assert not made.plan()["hosts"]["cp1"]["moves_endpoint"]
+
+
 def test_a_new_control_plane_gets_the_files_of_its_peers():
     made = held_by("cp1")
     reset("cp3")(made)

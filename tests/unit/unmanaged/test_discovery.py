@@ -11,6 +11,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils._unmanaged impor
 from ansible_collections.quorum.kubernetes.tests.unit.unmanaged.node import KUBE_VIP, POLICY, Node, pod
 
 OWN = f"{paths.MANIFESTS}/own.yaml"
+LABELS = "metadata:\n  labels:\n    component: etcd\n    tier: control-plane\n"
 
 
 @pytest.fixture
@@ -92,8 +93,19 @@ def test_what_is_left_out_is_named(node):
 
 def test_an_invalid_manifest_is_kept_but_a_copy_of_kubeadms_is_not(node):
     node.write(OWN, "broken: [")
-    node.write(f"{paths.MANIFESTS}/etcd.yaml.bak", "  labels:\n    component: etcd\n    tier: control-plane\n")
+    node.write(f"{paths.MANIFESTS}/etcd.yaml.bak", f"{LABELS}  name: etcd\n")
     assert discovery.find(node.runner, node.disk).files == [KUBE_VIP, OWN]
+
+
+def test_a_pod_with_kubeadms_labels_and_its_own_name_is_the_users(node):
+    node.write(OWN, f"{LABELS}  name: etcd-events\n")
+    assert discovery.find(node.runner, node.disk).files == [KUBE_VIP, OWN]
+
+
+def test_a_named_file_in_a_system_directory_is_the_users(node):
+    own = "/usr/share/ca-certificates/oidc.crt"
+    node.api_server(flags=[f"--oidc-ca-file={own}"]).write(own, "PEM").write("/usr/share/ca-certificates/a.crt", "PEM")
+    assert discovery.find(node.runner, node.disk).files == [KUBE_VIP, own]
 
 
 @pytest.mark.parametrize(
@@ -102,6 +114,7 @@ def test_an_invalid_manifest_is_kept_but_a_copy_of_kubeadms_is_not(node):
         ([f"--client-ca-file={paths.CA_CERTIFICATE}", f"mount {paths.PKI} at {paths.PKI} read-only"], False),
         (["mount /var/lib/etcd at /var/lib/etcd", "mount /etc/ssl/certs at /etc/ssl/certs read-only"], False),
         ([f"mount {paths.MANAGED_FILES} at {paths.MANAGED_FILES}", "mount /var/log/audit at /log"], False),
+        (["mount /usr/share/ca-certificates at /usr/share/ca-certificates read-only"], False),
         ([f"mount {POLICY} at {POLICY}"], True),
         ([f"--oidc-ca-file={paths.PKI}/oidc.pem"], True),
     ],

@@ -54,6 +54,30 @@ def test_a_pod_that_keeps_crashing_stops_the_rollout(node):
         pods.restart_stale(node.runner, node.disk, 60, sleep, node.clock)
 
 
+def test_a_pod_that_did_not_come_back_stops_every_run_until_it_does(node):
+    os.utime(node.disk.path(paths.ADMIN_CONF), (600, 600))
+    node.on_stop = lambda: None
+    for _run in range(2):
+        with pytest.raises(QuorumError, match=r"E2572 .*kube-vip"):
+            restart(node)
+    node.on_stop = node.start
+    node.start()
+    node.clock.sleep(1)
+    assert (restart(node), restart(node)) == (["kube-vip"], [])
+
+
+def test_a_pod_that_was_down_before_stops_no_run(node):
+    os.utime(node.disk.path(paths.ADMIN_CONF), (600, 600))
+    node.created = None
+    assert (restart(node), endpoint.running_pods(node.runner, node.disk)) == ([], [])
+
+
+def test_only_the_first_document_of_a_manifest_counts(node):
+    node.write(KUBE_VIP, f"# generated\n---\n{kube_vip()}---\n{pod('other')}")
+    assert pods.read(node.runner, node.disk, KUBE_VIP).name == "kube-vip"
+    assert not any(paths.ADMIN_CONF in line for line in node.runner.lines())  # workers have none
+
+
 def move(node):
     endpoint.move(node.runner, node.disk, lambda _endpoint: "", node.clock.sleep, node.clock)
 
@@ -68,6 +92,19 @@ def test_the_address_moves_or_the_run_goes_on_with_a_warning(node, warnings, nee
     node.addresses, node.on_stop = ["10.0.0.11", VIP], on_stop
     move(node)
     assert (node.stops, [one[:5] for one in warnings]) == (min(needed, 2), ["W2809"] * (needed > 2))
+
+
+def test_a_failed_move_waits_for_the_pod_that_it_stopped(node, warnings):
+    node.addresses, node.on_stop = ["10.0.0.11", VIP], lambda: None
+    with pytest.raises(QuorumError, match=r"E2572 .*kube-vip"):
+        move(node)
+    assert warnings == []
+
+
+def test_the_only_address_of_a_second_interface_is_not_virtual(node):
+    assigned = '[{"ifname": "eth1", "addr_info": [{"local": "%s", "prefixlen": 24}]}]'
+    node.runner.on("ip address show", Result(0, assigned % VIP))
+    assert endpoint.held(node.runner, node.disk) == []
 
 
 @pytest.mark.parametrize(

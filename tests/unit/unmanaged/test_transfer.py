@@ -46,6 +46,25 @@ def test_peers_agree_apart_from_their_names_and_addresses(configs, expected):
     assert (list(result.files.items()), result.problems) == ([(CONFIG, expected), (KUBE_VIP, "pod")], [])
 
 
+@pytest.mark.parametrize(
+    ("source", "text"),
+    [
+        (("k8s", "10.0.0.1", "k8s"), "address: k8s.example.com"),
+        (("kubernetes", "10.0.0.1", "kubernetes"), "path: /etc/kubernetes/admin.conf"),
+        (("cp1", "fd00::1", "cp1"), "address: fd00::1:100"),
+        (("cp1", VIP, "cp1"), f"address: {VIP}"),
+    ],
+)
+def test_a_single_peer_changes_neither_the_endpoint_nor_a_path(source, text):
+    only = replace(peer(1, text), identity=transfer.Identity(*source), endpoint=["k8s.example.com", VIP])
+    assert plan(only).files[KUBE_VIP] == text
+
+
+def test_a_pod_is_copied_without_its_data_directory_and_says_so():
+    files, [problem] = plan(replace(peer(1, "path: /var/lib/lb"), omitted={"/var/lib/lb": "it is a data directory"}))
+    assert (KUBE_VIP in files, "/var/lib/lb" in problem) == (True, True)
+
+
 def test_a_joined_node_has_no_super_admin_conf():
     assert plan(peer(1, kube_vip(paths.SUPER_ADMIN_CONF)), peer(2, kube_vip())).files[KUBE_VIP] == kube_vip()
 
@@ -84,11 +103,15 @@ def restore(tmp_path, monkeypatch):
     (old.root / "etc/lb").chmod(0o750)
     (old.root / CONFIG[1:]).chmod(0o640)
 
-    def run(host, step="restore", has_files=True):
+    def run(host, step="restore", has_files=True, api_endpoint=f"{VIP}:6443", backends=""):
+        if backends:
+            old.write(CONFIG, backends)
         exports = [transfer.Export.decode(transfer.export(old.runner, old.disk).encode())] * has_files
+        if backends:
+            exports.append(replace(exports[0], identity=identity(3)))
         secrets = backup_secrets.pack("", {}, exports)[0]
         (tmp_path / backups.SEALED).write_text(sealed.seal(SubprocessRunner(), secrets, PASSPHRASE))
-        params = {"step": step, "directory": str(tmp_path), "passphrase": PASSPHRASE, "endpoint": f"{VIP}:6443"}
+        params = {"step": step, "directory": str(tmp_path), "passphrase": PASSPHRASE, "endpoint": api_endpoint}
         params |= {"node_name": "cp2", "node_ip": "10.0.0.12"}
         return unmanaged_pods.run(params, False, SubprocessRunner(), host.disk)
 
@@ -102,6 +125,19 @@ def test_a_backup_brings_the_files_back_with_their_bytes_and_modes(tmp_path, res
     assert (new.root / CONFIG[1:]).read_bytes() == bytes(range(256))
     assert [os.stat(new.disk.path(path)).st_mode & 0o777 for path in ("/etc/lb", CONFIG)] == [0o750, 0o640]
     assert not restore(new)["changed"]
+
+
+@pytest.mark.parametrize("api_endpoint", ["10.0.0.200:6443", ""], ids=["another address", "load balancers"])
+def test_a_restore_does_not_claim_an_endpoint_that_the_inventory_has_given_up(tmp_path, restore, api_endpoint):
+    new = Host(tmp_path / "new").write("/etc/hostname")
+    [warning] = restore(new, api_endpoint=api_endpoint)["warnings"]
+    assert (KUBE_VIP in warning, KUBE_VIP in new.files(), CONFIG in new.files()) == (True, False, True)
+
+
+def test_a_restore_onto_other_addresses_names_a_file_with_the_old_ones(tmp_path, restore):
+    new = Host(tmp_path / "new").write("/etc/hostname")
+    [warning] = restore(new, backends="server 10.0.0.11:6443\nserver 10.0.0.3:6443\n")["warnings"]
+    assert (CONFIG in warning, "10.0.0.11, 10.0.0.3" in warning) == (True, True)
 
 
 def test_a_restore_in_place_does_not_revive_a_removed_pod(tmp_path, restore):
@@ -118,6 +154,7 @@ def test_a_restore_in_place_does_not_revive_a_removed_pod(tmp_path, restore):
         (OSError(endpoint.errno.EHOSTUNREACH, "No route to host"), True, "", False),
         (OSError(endpoint.errno.EHOSTUNREACH, "No route to host"), False, KUBE_VIP, False),
         (OSError(endpoint.errno.EHOSTUNREACH, "No route to host"), False, "/etc/keepalived/keepalived.conf", False),
+        (OSError(endpoint.errno.ENETUNREACH, "Network is unreachable"), False, "", True),
         (ConnectionRefusedError(endpoint.errno.ECONNREFUSED, "refused"), False, "", False),
         (TimeoutError(), False, "", False),
     ],
