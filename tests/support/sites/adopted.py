@@ -27,6 +27,11 @@ _MORE_FILES = "/usr/local/bin /etc/etcd.env /etc/ssl/etcd /etc/nginx /etc/resolv
 class AdoptedSite(PatchSite, RestoreSite):
     new_directory: Path
 
+    def list_machines(self, path: Path) -> None:
+        """Write the inventory that an administrator starts with: addresses and the login, but no groups."""
+        write_file(path.with_name("group_vars") / "all.yml", yaml.safe_dump(self.lab_variables("ansible_")), 0o600)
+        write_file(path, "".join(f"{one.name} ansible_host={one.address}\n" for one in self.inventory.hosts.values()))
+
     def use_new_inventory(self) -> None:
         """Use the directory that `adopt.yml --check` wrote, and add the site's settings that it does not have."""
         variables = self.new_directory / "group_vars/all"

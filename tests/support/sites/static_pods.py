@@ -60,10 +60,7 @@ class StaticPodSite(AdoptedSite, UsedSite):
         self.machines, self.new_directory = directory / "machines/hosts.ini", directory / "machines-quorum"
         if not kubeconfig.exists():
             self._build()
-            connection = yaml.safe_dump(self.lab_variables("ansible_"))
-            write_file(self.machines.with_name("group_vars") / "all.yml", connection, 0o600)
-            lines = (f"{host.name} ansible_host={host.address}\n" for host in self.inventory.hosts.values())
-            write_file(self.machines, "".join(lines))
+            self.list_machines(self.machines)
             write_file(kubeconfig, remote.output(self.host("cp1"), "cat /etc/kubernetes/admin.conf"), 0o600)
         fetched = self.new_directory / "kubernetes.kubeconfig"
         self.config = read_kubeconfig(fetched if fetched.exists() else kubeconfig)
