@@ -76,7 +76,11 @@ def serving_pods(runner: Runner, disk: Disk) -> list[pods.StaticPod]:
 
 def running_pods(runner: Runner, disk: Disk) -> list[str]:
     """The names of the `serving_pods` that could take the address over now."""
-    return [pod.name for pod in serving_pods(runner, disk) if pods.containers(runner, disk, pod)]
+    serving = serving_pods(runner, disk)
+    try:
+        return [pod.name for pod in serving if pods.containers(runner, disk, pod)]
+    except QuorumError:  # an adoption may have yet to install crictl
+        return [pod.name for pod in serving]
 
 
 def held(runner: Runner, disk: Disk) -> list[network.Address]:

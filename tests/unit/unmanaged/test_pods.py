@@ -72,6 +72,11 @@ def test_a_pod_that_was_down_before_stops_no_run(node):
     assert (restart(node), endpoint.running_pods(node.runner, node.disk)) == ([], [])
 
 
+def test_without_crictl_a_pod_counts_as_running(node):
+    node.runner.on("crictl ps --output", Result(127, "", "crictl: No such file or directory"))
+    assert endpoint.running_pods(node.runner, node.disk) == ["kube-vip"]
+
+
 def test_only_the_first_document_of_a_manifest_counts(node):
     node.write(KUBE_VIP, f"# generated\n---\n{kube_vip()}---\n{pod('other')}")
     assert pods.read(node.runner, node.disk, KUBE_VIP).name == "kube-vip"
