@@ -111,9 +111,9 @@ def move(
     serving, endpoint = serving_pods(runner, disk), join_host_port(addresses[0], Endpoint.of_host(disk).port)
 
     def problems() -> list[str]:
+        problem = api_problem(endpoint)  # it waits for any holder, which may be this host again
         is_here = any(one["address"] in addresses for one in network.addresses(runner))
-        problem = "it is still on this host" if is_here else api_problem(endpoint)
-        return [problem] if problem else []
+        return ["it is still on this host"] if is_here else [problem] if problem else []
 
     stopped: list[list[CriContainer]] = [[] for _pod in serving]
     failure = ""

@@ -99,6 +99,17 @@ def test_the_address_moves_or_the_run_goes_on_with_a_warning(node, warnings, nee
     assert (node.stops, [one[:5] for one in warnings]) == (min(needed, 2), ["W2809"] * (needed > 2))
 
 
+def test_a_response_is_no_move_if_the_restarted_pod_took_the_address_back(node, warnings):
+    def api_problem(_endpoint):
+        if node.stops == 1:
+            node.addresses = ["10.0.0.11", VIP]
+        return ""
+
+    node.addresses, node.on_stop = ["10.0.0.11", VIP], lambda: (node.start(), node.addresses.remove(VIP))
+    endpoint.move(node.runner, node.disk, api_problem, node.clock.sleep, node.clock)
+    assert (node.stops, node.addresses, warnings) == (2, ["10.0.0.11"], [])
+
+
 def test_a_failed_move_waits_for_the_pod_that_it_stopped(node, warnings):
     node.addresses, node.on_stop = ["10.0.0.11", VIP], lambda: None
     with pytest.raises(QuorumError, match=r"E2572 .*kube-vip"):
