@@ -31,7 +31,7 @@ from .._etcd import data_directory, data_guard
 from .._etcd.quorum import DATA_NEEDED, DATA_NEEDED_FIX
 from .._host import network
 from .._host.runtime import Runtime
-from .._kubeadm import cluster_facts, control_plane_files, disk_facts, host_state, trial
+from .._kubeadm import cluster_facts, disk_facts, host_state, trial
 from .._network import cni_leftovers
 from .._network import firewall_leftovers as host_firewall_leftovers
 from .._runtime import sandboxes
@@ -202,6 +202,7 @@ def reset_for_rejoin(runner: Runner, disk: Disk, long_command: LongCommand, time
 
     Returns the new path of that data, or "" if there was none. As in `reset`, etcd is stopped first.
     """
+    from .._kubeadm import control_plane_files
     from .._unmanaged import pods, transfer
 
     saved_data = ""

@@ -11,7 +11,6 @@ from typing import NamedTuple
 
 from .._core.errors import QuorumError
 from .._core.runner import RC_NOT_FOUND, Runner
-from .._host import tcp
 
 
 class Image(NamedTuple):
@@ -56,6 +55,8 @@ def require_crictl(runner: Runner, code: str) -> None:
 
 def listens_without_crictl(runner: Runner, socket: str) -> bool:
     """Whether the runtime counts as working until cri-tools is installed. The image pulls then test its CRI."""
+    from .._host import tcp  # other hosts need not compile it
+
     return lacks_crictl(runner) and tcp.is_listening(socket.removeprefix("unix://"))
 
 

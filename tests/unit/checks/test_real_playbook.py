@@ -141,15 +141,15 @@ def test_the_lab_inventories_are_valid(site: Site, topology: str) -> None:
 
 
 def test_a_new_user_sees_three_lines_and_nothing_else(site: Site) -> None:
-    """The shipped cluster.yml, with a misspelled group, overlapping CIDRs, and two load balancers without a VIP."""
+    """The shipped cluster.yml, with a misspelled group, an invalid CIDR, and two load balancers without a VIP."""
     site.playbook = ROOT / "playbooks" / "cluster.yml"
     site.callback = "quorum.kubernetes.timeline"
     two_balancers = "lb1 ansible_host=192.0.2.5\nlb2 ansible_host=192.0.2.6"
     misspelt = INVENTORY.replace("kube_control_plane", "kube_controlplane")
     site.write("inventory.ini", misspelt.replace("lb1 ansible_host=192.0.2.5", two_balancers))
-    site.write("group_vars/all/cluster.yml", 'kube_version: "1.37.1"\nkube_pod_subnet: 10.96.0.0/11\n')
+    site.write("group_vars/all/cluster.yml", 'kube_version: "1.37.1"\nkube_pod_subnet: 10.244.0.0/33\n')
     assert site.run() == 2
-    assert [line.split()[0] for line in site.errors.splitlines()] == ["E0116", "E0112", "E0303"]
+    assert [line.split()[0] for line in site.errors.splitlines()] == ["E0116", "E0112", "E0301"]
     assert site.output.count("3 errors in the inventory") == 1
     assert "cp1: " not in site.output
     assert not site.trace.exists()
@@ -214,7 +214,7 @@ def refused(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFac
     site.playbook = request.param
     site.write("inventory.ini", INVENTORY.replace("[kube_node]", "[kube_nodes]"))
     stored = "".join(f"{name}: kubernetes\n" for name in CONFIRMATIONS) + "adopt_inventory: true\n"
-    site.write("group_vars/all/cluster.yml", f'kube_version: "1.37.1"\nkube_pod_subnet: 10.96.0.0/11\n{stored}')
+    site.write("group_vars/all/cluster.yml", f'kube_version: "1.37.1"\nkube_pod_subnet: 10.244.0.0/33\n{stored}')
     assert site.run() == 2
     return site
 
@@ -223,7 +223,7 @@ def test_every_playbook_refuses_a_wrong_inventory_first(refused: Site) -> None:
     """A misspelt group stops all of them, a wrong setting only those that apply or list settings."""
     letter = "E" if refused.playbook.stem in ("adopt", "cluster", "upgrade", "bundle", "downloads") else "W"
     codes = [line.split()[0] for line in refused.lines if line.split()[1] not in CONFIRMATIONS]
-    assert codes == ["E0116", f"{letter}0303"]
+    assert codes == ["E0116", f"{letter}0301"]
     assert not refused.trace.exists()
 
 
@@ -278,10 +278,10 @@ def test_three_mistakes_are_three_lines_and_nothing_is_touched(site: Site) -> No
         "lb1 ansible_host=192.0.2.5", "lb1 ansible_host=192.0.2.5\nlb2 ansible_host=192.0.2.6"
     )
     site.write("inventory.ini", inventory)
-    site.write("group_vars/all/cluster.yml", 'kube_version: "1.37.1"\nkube_pod_subnet: 10.96.0.0/11\n')
+    site.write("group_vars/all/cluster.yml", 'kube_version: "1.37.1"\nkube_pod_subnet: 10.244.0.0/33\n')
     assert site.run() == 2
-    assert [line.split()[0] for line in site.lines] == ["E0116", "E0112", "E0303"]
-    assert "E0303 kube_pod_subnet (group_vars/all/cluster.yml): 10.96.0.0/11 " in site.output
+    assert [line.split()[0] for line in site.lines] == ["E0116", "E0112", "E0301"]
+    assert "E0301 kube_pod_subnet (group_vars/all/cluster.yml): " in site.output
     assert "3 errors in the inventory, printed above; nothing was changed." in site.output
     assert "Traceback" not in site.output
     assert not site.trace.exists()

@@ -74,4 +74,5 @@ def test_the_socket_of_containerd_is_only_a_default() -> None:
         *("_host/options.py", "plugins/modules/container_images.py", "_kubeadm/documents.py"),
         *("_adoption/survey.py", "_adoption/containerd.py"),  # the kubelet's default; only containerd is handed over
         *("plugins/modules/host_bundle.py", "plugins/modules/host_reset.py"),  # bundles support no other runtime
+        "_kubespray/runtime_settings.py",  # a default of config.toml, which the inventory need not repeat
     }

@@ -128,6 +128,7 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
     ),
     "A fixed file in the collection's runtime directory.": (
         "module_utils/_host_setup/last_setup.py save: os.chmod, remove",
+        "module_utils/_unmanaged/pods.py restart_stale: remove",
     ),
     "The kubelet's files that did not exist before its upgrade; and the checkpoint itself.": (
         "module_utils/_lifecycle/upgrade_kubelet.py restore: remove",

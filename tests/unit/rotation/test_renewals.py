@@ -28,6 +28,9 @@ class Api:
         users = ("system:node:w1", "system:node:gone", "system:bootstrap:abcdef") if "signing" in path else ()
         return [{"metadata": {"name": user}, "spec": {"username": user}, "status": {}} for user in users]
 
+    def raw(self, _path):
+        return SimpleNamespace(ok=True, stdout="")
+
     def checked(self, arguments):
         self.deleted.append(arguments[-1])
 
