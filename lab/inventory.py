@@ -20,7 +20,7 @@ from lab.nodes import ssh_command, ssh_options
 from lab.repository import CONTAINERD_PATH, KEY_FILE, kubernetes_path
 from lab.sources import DEFAULT_KUBERNETES, FLANNEL, Release
 from lab.topology import GATEWAY_HOST, GROUPS, VIRTUAL_IP_HOST, Node, Topology, address, ipv6_network
-from lab.traits import BASTION, DOMAIN, MANAGEMENT_NETWORK, NAMES, Trait
+from lab.traits import BASTION, DOMAIN, MANAGEMENT_NETWORK, NAMES, NO_PIPELINING, Trait
 
 _DUAL_STACK = {
     "kube_pod_subnet": "10.244.0.0/16,fd10:244::/56",
@@ -137,6 +137,7 @@ def _connection(cluster: Cluster) -> dict[str, object]:
         "ansible_ssh_private_key_file": str(SSH_KEY),
         "ansible_ssh_common_args": shlex.join([*ssh_options(), *config]),
         "ansible_python_interpreter": "/usr/bin/python3",
+        **({"ansible_pipelining": False} if NO_PIPELINING in cluster.traits else {}),
         **({"ansible_become_password": PASSWORD} if cluster.topology.sudo_password else {}),
     }
 

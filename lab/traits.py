@@ -33,6 +33,7 @@ NAMES = Trait("names", "the inventory has host names instead of addresses")
 SECOND_INTERFACE = Trait("second-interface", "a second interface, in a network of its own")
 MANAGEMENT_NETWORK = Trait("management-network", "SSH through a second interface, with kube_node_ip", slot="ssh")
 BASTION = Trait("bastion", "SSH through the first node", slot="ssh")
+NO_PIPELINING = Trait("no-pipelining", "Ansible's default: each module is copied, and runs with a terminal")
 
 _FORGET_OWN_NAME = 'hosts=$(grep -vw "$NODE" /etc/hosts); echo "$hosts" >/etc/hosts'
 # podman mounts its own file, from which the lab learns the name servers.
@@ -122,6 +123,7 @@ TRAITS = {
         SECOND_INTERFACE,
         MANAGEMENT_NETWORK,
         BASTION,
+        NO_PIPELINING,
         Trait("small-mtu", "an MTU of 1340, as in a VPN", boot="ip link set eth0 mtu 1340"),
         Trait(
             "no-gateway",

@@ -2137,10 +2137,10 @@ Upgrades:
     title: kubeadm upgrade failed
     explanation: >-
       The message names the static pod that did not become ready, or has kubeadm's error and the path of its full output on the
-      host. Correct the cause and run again.
+      host. If a flag is the cause, correct it in the inventory: the next run of `upgrade.yml` applies it.
   E2562:
-    title: This control plane cannot run an upgrade trial
-    explanation: A trial needs the next minor version, kubeadm's image names and commands, and flags that the new binaries accept.
+    title: This control plane cannot run the new binaries
+    explanation: The new binaries must accept its flags. A trial also needs the next minor version, and kubeadm's image names and commands.
   E2563:
     title: The upgrade trial is no longer reversible
     explanation: Without emulation, the new version can store data that the old one cannot read. Finish the upgrade.

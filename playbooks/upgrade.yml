@@ -51,6 +51,33 @@
   ansible.builtin.import_playbook: steps/firewall.yml
   when: &is_full_upgrade quorum_plan.upgrade.action not in ['trial', 'rollback']
 
+- name: Verify the control planes of an interrupted run
+  hosts: "{{ __plan.upgrade.interrupted if __is_full_upgrade else [] }}"
+  gather_facts: false
+  become: true
+  serial: 1
+  vars: &plan
+    __plan: "{{ hostvars[(groups['quorum_planned'] | default(['localhost']))[0]].quorum_plan | default({}) }}"
+    __is_full_upgrade: "{{ __plan.upgrade.action | default('trial') not in ['trial', 'rollback'] }}"
+  tasks:
+    - name: Verify this control plane, or roll it back
+      ansible.builtin.include_role:
+        name: quorum.kubernetes.upgrade
+        tasks_from: recover
+
+- name: Store the settings that were corrected after a failure
+  hosts: "{{ groups['quorum_planned'] if __is_full_upgrade and __plan.corrections.documents else [] }}"
+  gather_facts: false
+  become: true
+  any_errors_fatal: true
+  vars: *plan
+  tasks:
+    - name: Update kubeadm's ConfigMaps
+      ansible.builtin.import_role:
+        name: quorum.kubernetes.upgrade
+        tasks_from: corrections
+      run_once: true
+
 # Ansible parses every play in advance, so only a confirmed run imports the further rounds of a route.
 - name: Upgrade the hosts
   ansible.builtin.import_playbook: "steps/{{ 'upgrade_route' if kube_confirm_upgrade is defined else 'upgrade_hosts' }}.yml"

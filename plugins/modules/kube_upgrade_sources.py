@@ -16,7 +16,7 @@ extends_documentation_fragment:
   - quorum.kubernetes.proxy
 options:
   steps:
-    description: The C(version), C(packages), C(containerd), C(images) and C(etcdutl) of each upgrade.
+    description: The C(version), C(packages), C(containerd), C(images), C(etcdutl) and C(validates) of each upgrade.
     type: list
     elements: dict
     required: true
@@ -57,6 +57,7 @@ obstacles:
 import os
 import platform
 from collections.abc import Iterator
+from functools import partial
 
 from ..module_utils._adoption import containerd
 from ..module_utils._core.errors import QuorumError
@@ -70,7 +71,7 @@ from ..module_utils._host.proxy import environment
 from ..module_utils._host.runtime import CONTAINERD
 from ..module_utils._host_setup.setup import RedactingModule
 from ..module_utils._kubeadm import disk_facts
-from ..module_utils._lifecycle import upgrade_sources
+from ..module_utils._lifecycle import upgrade_flags, upgrade_sources
 
 
 def swap_errors(manager: PackageManager) -> Iterator[QuorumError]:
@@ -96,7 +97,9 @@ def run(params: Json, check_mode: bool) -> Result:
         if archive and step["etcdutl"]:
             errors += upgrade_sources.archive_errors(step["etcdutl"], **archive)
         if not check_mode:
-            errors += upgrade_sources.image_errors(runner, disk_facts.runtime(kernel.disk).cri_socket, step["images"])
+            socket = disk_facts.runtime(kernel.disk).cri_socket
+            validate = [partial(upgrade_flags.require_accepted, runner, kernel.disk)] if step.get("validates") else []
+            errors += upgrade_sources.image_errors(runner, socket, step["images"], *validate)
         obstacles += [
             redact(f"{one.code} step {step['version']}: {one.problem.rstrip('.')}. Fix: {one.fix}.") for one in errors
         ]

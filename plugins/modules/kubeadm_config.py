@@ -73,8 +73,9 @@ options:
         setting on a worker before V(host) on the control planes.
       - V(files) only writes O(files). Use it on a new control plane before C(kubeadm init) or C(kubeadm join).
       - V(unverified) only verifies or rolls back an interrupted change. All other values do that first.
+      - V(record) is internal to C(upgrade.yml). It records the stored settings that O(documents) lack.
     type: str
-    choices: [host, cluster, kubeconfigs, kubelet, files, unverified]
+    choices: [host, cluster, kubeconfigs, kubelet, files, unverified, record]
     default: host
   overwrite:
     description: Whether to discard manual changes to static pod manifests. A moved etcd data directory is never reset.
@@ -143,6 +144,7 @@ KUBECONFIGS = "kubeconfigs"
 KUBELET = "kubelet"
 FILES = "files"
 UNVERIFIED = "unverified"
+RECORD = "record"
 
 
 def run(params: Json, check_mode: bool, kubectl: Kubectl | None, host: Host) -> Result:
@@ -166,6 +168,10 @@ def converge(params: Json, check_mode: bool, kubectl: Kubectl | None, host: Host
     if params["part"] == KUBELET:
         return try_kubelet(desired, check_mode, host)
     stored = config_facts.stored(kubectl) if kubectl and params["part"] != FILES else Configuration()
+    if params["part"] == RECORD:
+        if not check_mode:
+            host.record_dropped(stored, desired)
+        return {}
     files: dict[str, list[File]] = {}
     config_maps = drift.stored_changes(stored, desired)
     if params["part"] == CLUSTER:
@@ -271,7 +277,7 @@ def main() -> None:
             "kubelet_patch": {"type": "dict"},
             "part": {
                 "type": "str",
-                "choices": [HOST, CLUSTER, KUBECONFIGS, KUBELET, FILES, UNVERIFIED],
+                "choices": [HOST, CLUSTER, KUBECONFIGS, KUBELET, FILES, UNVERIFIED, RECORD],
                 "default": HOST,
             },
             "files": {

@@ -236,6 +236,10 @@ host:
       description: The version of an upgrade that has begun on this node, and is not verified yet.
       type: str
       version_added: 1.1.0
+    upgrade_failed:
+      description: Whether that upgrade has failed on this node.
+      type: bool
+      version_added: 1.2.0
     static_pod_references:
       description: The static pod manifests that refer to an API object, each with such a field.
       type: dict

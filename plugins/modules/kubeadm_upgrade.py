@@ -51,6 +51,23 @@ options:
     type: bool
     default: false
     version_added: 1.1.0
+  images:
+    description: >-
+      Internal to C(upgrade.yml). In check mode, the control plane binaries in these images validate the stored flags.
+    type: list
+    elements: str
+    default: []
+    version_added: 1.2.0
+  kubelet:
+    description: Internal to C(upgrade.yml). The corrected C(flags) and C(patch) of this node's kubelet.
+    type: dict
+    default: {}
+    version_added: 1.2.0
+  recover:
+    description: Internal to C(upgrade.yml). Only verifies an interrupted restart of the static pods, or rolls it back.
+    type: bool
+    default: false
+    version_added: 1.2.0
   timeout:
     description: Seconds after which kubeadm is stopped.
     type: int
@@ -82,10 +99,16 @@ previous_kubelet:
   returned: when the kubelet can be rolled back
   type: str
   version_added: 1.1.0
+kubelet_is_broken:
+  description: Internal to C(upgrade.yml). Whether the new kubelet is installed, but not healthy.
+  returned: with O(recover)
+  type: bool
+  version_added: 1.2.0
 """
 
+import contextlib
 import re
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from typing import cast
 
 from ansible.module_utils.basic import AnsibleModule
@@ -93,12 +116,13 @@ from ansible.module_utils.basic import AnsibleModule
 from ..module_utils._api import nodes
 from ..module_utils._api.direct import DirectKubectl
 from ..module_utils._api.schema import Node
+from ..module_utils._components import kubelet
 from ..module_utils._components.static_pods import Containers
 from ..module_utils._core import long_command, paths
 from ..module_utils._core.disk import Disk
 from ..module_utils._core.errors import QuorumError
 from ..module_utils._core.long_command import LongCommand
-from ..module_utils._core.module import Result
+from ..module_utils._core.module import Json, Result
 from ..module_utils._core.runner import Runner
 from ..module_utils._dns import dns_patch
 from ..module_utils._etcd import client as etcd_client
@@ -112,12 +136,13 @@ from ..module_utils._kubeadm import (
     documents,
     drift,
     host_state,
+    kubelet_patch,
     manual_changes,
     node_name,
 )
 from ..module_utils._kubeadm.command import CommonParams, common_options, run_module
 from ..module_utils._kubeadm.journal import Journal
-from ..module_utils._lifecycle import trial_commit, upgrade_kubelet, upgrade_plan, upgrade_pods
+from ..module_utils._lifecycle import trial_commit, upgrade_flags, upgrade_kubelet, upgrade_plan, upgrade_pods
 from ..module_utils._lifecycle import upgrade as kubeadm_upgrade
 from ..module_utils._lifecycle.upgrade_watcher import UpgradeWatcher, restart_disturbs_applications
 from ..module_utils._unmanaged import pods
@@ -139,6 +164,14 @@ class Params(CommonParams):
     drained: bool
     keeps_kubelet: bool
     disabled_addons: list[str]
+    images: list[str]
+    kubelet: Json
+    recover: bool
+
+
+def installed_kubelet(runner: Runner) -> str:
+    found = _KUBELET_VERSION.search(runner.run(["kubelet", "--version"], timeout=20).stdout)
+    return found.group(1) if found else ""
 
 
 def read_versions(runner: Runner, disk: Disk, disabled_addons: list[str]) -> kubeadm_upgrade.Versions:
@@ -146,8 +179,7 @@ def read_versions(runner: Runner, disk: Disk, disabled_addons: list[str]) -> kub
         name: kubeadm_upgrade.manifest_tag(disk.read(paths.manifest(name)))
         for name in host_state.static_pods(disk.has_content)
     }
-    kubelet = _KUBELET_VERSION.search(runner.run(["kubelet", "--version"], timeout=20).stdout)
-    kubelet_version = kubelet.group(1) if kubelet else ""
+    kubelet_version = installed_kubelet(runner)
     if paths.API_SERVER not in manifests:
         return kubeadm_upgrade.Versions(manifests, kubelet_version)
     kubectl = DirectKubectl(runner)
@@ -191,6 +223,30 @@ def remove_copies(disk: Disk, connect: Connect) -> None:
         kubeadm_copies.remove(disk)
 
 
+@contextlib.contextmanager
+def recording_failure(disk: Disk) -> Iterator[None]:
+    try:
+        yield
+    except QuorumError:
+        upgrade_kubelet.record_failure(disk)
+        raise
+
+
+def pod_upgrade(params: Params, runner: Runner, disk: Disk, command: LongCommand) -> upgrade_pods.PodUpgrade:
+    timeout = documents.seconds(params["timeouts"].get("upgradeManifests")) or POD_SECONDS
+    return upgrade_pods.PodUpgrade(runner, disk, command, timeout)
+
+
+def recover(params: Params, check_mode: bool, runner: Runner, disk: Disk, command: LongCommand) -> Result:
+    """Resolve what an interrupted run has left unverified on a control plane; return the module's result."""
+    if not check_mode:
+        with command.sequence(params["timeout"]), recording_failure(disk):
+            pod_upgrade(params, runner, disk, command).recover()
+    previous = upgrade_kubelet.previous_version(disk, params["version"])
+    is_broken = bool(previous and installed_kubelet(runner) == params["version"] and kubelet.health_error(disk))
+    return {"changed": False, "kubelet_is_broken": is_broken, **({"previous_kubelet": previous} if previous else {})}
+
+
 def upgrade(
     params: Params,
     check_mode: bool,
@@ -202,6 +258,8 @@ def upgrade(
     """Run ``kubeadm upgrade`` if this host needs it; return the module's result."""
     version = params["version"]
     waited = command.wait_for_running(params["timeout"])
+    if params.get("recover"):
+        return recover(params, check_mode, runner, disk, command)
     versions = read_versions(runner, disk, params["disabled_addons"])
     reasons = kubeadm_upgrade.reasons(versions, version)
     reasons += [f"{name} is still in the trial" for name in trial_commit.emulating_components(disk)]
@@ -211,11 +269,13 @@ def upgrade(
         if upgrade_plan.ETCD in versions.manifests:
             refuse_moved_data(runner, disk)
             kubeadm_copies.require_space_for_copy(disk)
-        if not check_mode:
+        if check_mode:
+            upgrade_flags.require_accepted(runner, disk, params.get("images", ()))
+        else:
             require_kubeadm_version(runner, version)
             if versions.control_plane:
                 dns_patch.write(DirectKubectl(runner), disk)
-            with command.sequence(params["timeout"]), trial_commit.without_patches(disk):
+            with command.sequence(params["timeout"]), trial_commit.without_patches(disk), recording_failure(disk):
                 run(params, runner, disk, command, versions, connect)
             disk.remove(dns_patch.PATH)
     if not check_mode:
@@ -244,6 +304,9 @@ def run(
         data_guard.protect(disk)
     node_name.pin(disk)  # the kubelet restarts after the upgrade
     upgrade_kubelet.save(disk, versions.kubelet, version)
+    if corrected := params.get("kubelet"):
+        Journal(disk).write(paths.KUBELET_FLAGS, drift.flags_text(disk.read(paths.KUBELET_FLAGS), corrected["flags"]))
+        kubelet_patch.write(disk, corrected["patch"])
     upgrade_kubelet.remove_obsolete_flags(disk, version)
     journal = Journal(disk)
     for part in set(journal.unverified()) - {drift.PROXY_MAP}:
@@ -274,8 +337,7 @@ def run(
     if may_restart_jointly and upgrade_pods.is_applicable(disk, versions, version):
         kubeadm("phase", "preflight")
         skipped["preflight"] = "it has passed"
-        timeout = documents.seconds(params["timeouts"].get("upgradeManifests")) or POD_SECONDS
-        has_new_pods = upgrade_pods.PodUpgrade(runner, disk, command, timeout).run(version)
+        has_new_pods = pod_upgrade(params, runner, disk, command).run(version)
     restarts_etcd = upgrade_plan.ETCD in versions.manifests and not has_new_pods
     if restarts_etcd and params["drained"] and len(versions.control_planes) > 1:  # kubeadm needs an API server
         Containers(runner).drain_api_server()
@@ -302,6 +364,9 @@ def main() -> None:
         "drained": {"type": "bool", "default": False},
         "keeps_kubelet": {"type": "bool", "default": False},
         "disabled_addons": {"type": "list", "elements": "str", "choices": ["dns", "proxy"], "default": []},
+        "images": {"type": "list", "elements": "str", "default": []},
+        "kubelet": {"type": "dict", "default": {}},
+        "recover": {"type": "bool", "default": False},
     }
     module = AnsibleModule(argument_spec={**options, **common_options(timeout=1800)}, supports_check_mode=True)
     run_module(module, upgrade)

@@ -12,7 +12,7 @@ for the real checks and planners, and imitates the effects of tasks. The events:
 
 Two smaller searches start from an interrupted patch downgrade, and from a trial whose API servers crash. A third
 promotes, demotes, renames or clones a node, before or after one other event, and must end with the roles and names that
-were asked for.
+were asked for. A fourth has a flag that makes API servers crash until the administrator removes it from the inventory.
 
 The administrator (tests/support/recovery) starts with cluster.yml, always takes the first alternative that is possible,
 and cannot revive a dead host. Every state must end with all hosts working, all etcd members, one version and no
@@ -23,10 +23,10 @@ from dataclasses import replace
 
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.advice import Run
-from ansible_collections.quorum.kubernetes.plugins.plugin_utils._plan import state
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._plan import corrections, state
 
 from tests.support.recovery import events, preflight, printed, sequences
-from tests.support.recovery.model import EXTERNAL, LAYOUTS, STACKED, initial, outdated
+from tests.support.recovery.model import EXTERNAL, LAYOUTS, NEW, OLD, PATCH, STACKED, initial, outdated, with_flag
 from tests.support.recovery.search import Search
 
 
@@ -88,6 +88,32 @@ def test_no_dead_end_if_the_api_servers_of_a_trial_crash(search, layout):
     # A restore that has stopped the control planes must be repeated, and fail. The event "restore" ends there.
     states = {one: sequence for one, sequence in search.states(layout, 1, broken).items() if not one["cp1"].is_stopped}
     assert_no_dead_end(search, layout, states)
+
+
+@pytest.mark.parametrize("layout", LAYOUTS)
+def test_no_dead_end_if_a_new_version_rejects_a_flag(search, layout):
+    states = search.states(layout, 1, with_flag(initial(layout), NEW))
+    for start, event in (
+        (with_flag(outdated(layout), NEW), events.ROUTE),
+        (with_flag(outdated(layout), OLD, NEW), events.ROUTE),
+        (with_flag(initial(layout), PATCH), events.PATCH_UPGRADE),
+    ):
+        failed = after(search, start, event)
+        assert failed["cp1"].upgrade_failed
+        for first, corrected in [("it fails", failed), *search.outcomes(failed.edit(has_flag=False), event)]:
+            states |= {one: (event.name, first, *rest) for one, rest in search.states(layout, 1, corrected).items()}
+    assert_no_dead_end(search, layout, states)
+
+
+@pytest.mark.parametrize("layout", LAYOUTS)
+def test_no_dead_end_if_the_inventory_gets_an_invalid_flag(search, layout):
+    start = replace(initial(layout), rejecting=frozenset([OLD, NEW])).edit(has_flag=True)
+    assert_no_dead_end(search, layout, search.states(layout, 1, start))
+
+
+def test_search_finds_the_dead_end_of_an_upgrade_that_ignores_corrections(search, monkeypatch):
+    monkeypatch.setattr(corrections, "are_due", lambda *_: False)
+    assert "circles" in search.dead_end(after(search, with_flag(outdated(STACKED), NEW), events.ROUTE))
 
 
 @pytest.mark.parametrize(

@@ -38,7 +38,10 @@ def require_accepted(runner: Runner, runtime: Runtime, container: Container) -> 
         return
     if rejection := _REJECTION.search(result.stderr):
         problem = f"{image} rejects this host's flags: {log_lines.sanitized(rejection[1] or rejection[2])}"
-        raise QuorumError("E2562", problem, "remove that setting at the cluster's current version, then run again")
+        fix = (
+            "remove that setting from the inventory, and run cluster.yml with the cluster's current kube_version first"
+        )
+        raise QuorumError("E2562", problem, fix)
     warn(f"The flags of {image} could not be validated in advance: {result.reason()}")
 
 

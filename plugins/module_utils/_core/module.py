@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import errno
+import signal
 from collections.abc import Mapping, Sequence
 from typing import Any, Callable, Protocol, cast
 
@@ -75,9 +76,14 @@ def _explained(failure: object) -> str:
 
 
 def _result_of(work: Callable[[], Mapping[str, object]]) -> Result:
+    # Without pipelining, a module has a terminal, which hangs up when the run is interrupted or the connection drops.
+    # The module and its commands must still finish their change, or roll it back.
+    hangup = signal.signal(signal.SIGHUP, signal.SIG_IGN)
     try:
         return dict(work())
     except OSError as error:
         if error.errno not in (errno.ENOSPC, errno.EDQUOT):
             raise
         raise QuorumError("E2472", f"cannot write {error.filename or 'a file'}: {error.strerror}") from error
+    finally:
+        signal.signal(signal.SIGHUP, hangup)

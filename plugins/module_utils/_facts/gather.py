@@ -114,13 +114,15 @@ class Probes:
 def host(runner: Runner, disk: Disk, options: Options) -> HostFacts:
     """The facts that kubeadm_info returns; QuorumError if the state of kubeadm cannot be determined."""
     probe, runtime = Probes(), disk_facts.runtime(disk)
+    upgrading_to, upgrade_failed = _begun_upgrade(disk)
 
     def build() -> HostFacts:
         facts = HostFacts(
             hostname=socket.gethostname(),
             join_hook_pending=disk.exists(paths.JOIN_HOOK_PENDING),
             restoring=disk.exists(paths.RESTORE_UNFINISHED),
-            upgrading_to=_upgrade_target(disk),
+            upgrading_to=upgrading_to,
+            upgrade_failed=upgrade_failed,
             static_pod_references=_static_pod_references(disk),
             endpoint_pods=probe("endpoint_pods", lambda: _endpoint_pods(runner, disk)),
             trial=trial.read(disk),
@@ -240,12 +242,13 @@ def _vip_neighbor(runner: Runner, disk: Disk, vip: str) -> str:
     return neighbors.owner(vip, network.addresses(runner))
 
 
-def _upgrade_target(disk: Disk) -> str:
+def _begun_upgrade(disk: Disk) -> tuple[str, bool]:
+    """Its version, and whether it has failed."""
     if not disk.exists(paths.KUBELET_CHECKPOINT):
-        return ""
+        return "", False
     from .._lifecycle import upgrade_kubelet  # other hosts need not compile it
 
-    return saved.target if (saved := upgrade_kubelet.load(disk)) else ""
+    return (saved.target, saved.failed) if (saved := upgrade_kubelet.load(disk)) else ("", False)
 
 
 def _static_pod_references(disk: Disk) -> dict[str, str]:

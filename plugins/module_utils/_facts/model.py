@@ -219,6 +219,7 @@ class HostFacts(KubeadmState):
     join_hook_pending: bool = False
     restoring: bool = False  # restore.yml has begun to change this control plane, and has not finished
     upgrading_to: str = ""  # the version of an upgrade that kubeadm has begun here, until the node is verified
+    upgrade_failed: bool = False  # that upgrade has failed here
     static_pod_references: Mapping[str, str] = field(default_factory=dict)  # see `pod_manifest.api_reference`
     endpoint_pods: Sequence[str] | Unknown = NOT_REPORTED  # see `endpoint.running_pods`
     trial: Trial | None = None

@@ -205,6 +205,13 @@ class Host:
     def move_addon_images(self, stored: Configuration, desired: Configuration) -> None:
         self._addon_images.move(stored.cluster, desired.cluster)
 
+    def record_dropped(self, stored: Configuration, desired: Configuration) -> None:
+        """Once they are no longer stored, the settings that this host still runs with would count as manual changes."""
+        for name in drift.COMPONENTS:
+            old, new = (drift.component_settings(one.cluster, name) for one in (stored, desired))
+            if dropped := [one for one in old if one not in new]:
+                self._journal.record(name, [*self._journal.applied().get(name, []), *dropped])
+
     def edit_manifest(self, name: str, text: str, *settings: str) -> None:
         """Restart a static pod with a manifest that adds these settings. Needs neither kubeadm nor the API."""
         self._journal.record(name, [*self._journal.applied().get(name, []), *settings])

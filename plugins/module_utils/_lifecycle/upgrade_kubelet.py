@@ -4,12 +4,14 @@
 
 from __future__ import annotations
 
+import contextlib
 import json
 import re
 from typing import NamedTuple
 
 from .._core import paths, versions
 from .._core.disk import Disk
+from .._core.errors import QuorumError
 from .._kubeadm.journal import Journal
 
 CHECKPOINT = paths.KUBELET_CHECKPOINT
@@ -28,6 +30,7 @@ class Checkpoint(NamedTuple):
     version: str
     target: str
     files: dict[str, str | None]
+    failed: bool = True  # 1.1.0 did not record it
 
 
 def load(disk: Disk) -> Checkpoint | None:
@@ -49,7 +52,14 @@ def save(disk: Disk, version: str, target: str) -> None:
     if old and new and old != new and not previous_version(disk, target):
         names = _CONFIGURATION + (_STATE if old.line != new.line else ())
         files = {path: disk.read(path) if disk.exists(path) else None for path in names}
-        Journal(disk).write(CHECKPOINT, json.dumps(Checkpoint(version, target, files)._asdict()))
+        Journal(disk).write(CHECKPOINT, json.dumps(Checkpoint(version, target, files, failed=False)._asdict()))
+
+
+def record_failure(disk: Disk) -> None:
+    """Let the next run take corrected settings from the inventory."""
+    if saved := load(disk):
+        with contextlib.suppress(QuorumError):  # a full disk must not hide the failure itself
+            Journal(disk).write(CHECKPOINT, json.dumps(saved._replace(failed=True)._asdict()))
 
 
 def restore(disk: Disk, saved: Checkpoint) -> None:
@@ -59,6 +69,7 @@ def restore(disk: Disk, saved: Checkpoint) -> None:
             disk.remove(path)
         else:
             Journal(disk).write(path, text)
+    record_failure(disk)
 
 
 def remove_obsolete_flags(disk: Disk, target: str) -> None:

@@ -41,7 +41,9 @@ START_ORDER = (drift.ETCD, *paths.COMPONENTS)
 MAX_GRACE_SECONDS = 15
 STOP_SECONDS = 30
 ROLLED_BACK = Failure(
-    "E2561", "correct the cause (crictl ps -a, crictl logs ID), and run again; a running stacked etcd stays upgraded"
+    "E2561",
+    "correct the cause (crictl ps -a, crictl logs ID), which may be a flag in the inventory, and run upgrade.yml "
+    "again; a running stacked etcd stays upgraded",
 )
 
 
@@ -98,12 +100,23 @@ class PodUpgrade:
             warn(f"The static pods are upgraded one at a time, which is slower: {problem}")
             discard(self._disk)
             return False
-        with Change(
-            self._restore, ROLLBACK_FAILED, discard=lambda: discard(self._disk), rolled_back=lambda _: ROLLED_BACK
-        ):
+        with self._change():
             self._restart(NEW)  # also if an interrupted run has installed them without verifying them
             self._await_mirror_pods()
         return True
+
+    def recover(self) -> None:
+        """Verify the pods of an interrupted restart, or roll back and raise QuorumError. Needs no API server."""
+        pods = self._pods(self._installed()) if self._read(PREVIOUS) else {}
+        if not all(kubelet.passes_probe(pod, name) for name, pod in pods.items()):
+            with self._change():
+                kubelet.restart(self._runner)  # ends the back-off of a pod that crashes
+                self._verifier.restarted_pods(pods, {})
+
+    def _change(self) -> Change:
+        return Change(
+            self._restore, ROLLBACK_FAILED, discard=lambda: discard(self._disk), rolled_back=lambda _: ROLLED_BACK
+        )
 
     def _render(self, config: str, current: Mapping[str, str]) -> str:
         """Let a dry run of kubeadm write the manifests to NEW. Return its error, or ""."""

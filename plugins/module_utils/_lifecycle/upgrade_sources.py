@@ -6,7 +6,7 @@ from __future__ import annotations
 
 import platform
 import tempfile
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import TypedDict
 
 from .._core.errors import QuorumError
@@ -27,6 +27,7 @@ class Sources(TypedDict):
     containerd: list[str]  # version patterns
     images: list[str]
     etcdutl: str  # the release that verifies its snapshot, unless an earlier step has it
+    validates: bool  # whether its binaries validate the flags
 
 
 def package_errors(
@@ -64,7 +65,9 @@ def archive_errors(version: str, url: str, checksum: str) -> Iterator[QuorumErro
         yield error
 
 
-def image_errors(runner: Runner, socket: str, references: list[str]) -> list[QuorumError]:
+def image_errors(
+    runner: Runner, socket: str, references: list[str], validate: Callable[[list[str]], None] = lambda _images: None
+) -> list[QuorumError]:
     """Only a pull uses the runtime's own mirrors and credentials. A whole route's images could fill etcd's disk."""
 
     def ids(*reference: str) -> set[str]:
@@ -75,10 +78,13 @@ def image_errors(runner: Runner, socket: str, references: list[str]) -> list[Quo
     if not (references and (before := ids())):  # an interrupted hand-over may have left the runtime down
         return []
     options: ImageOptions = {"images": references, "parallel": 1, "attempts": 2, "timeout": 600, "cri_socket": socket}
+    fix = "add the images to your mirror, or check this host's network"
     try:
         pulls.pull_missing(runner, options, check_mode=False)
+        fix = ""
+        validate(references)
     except QuorumError as error:
-        return [QuorumError(error.code, error.problem, "add the images to your mirror, or check this host's network")]
+        return [QuorumError(error.code, error.problem, fix or error.fix)]
     finally:
         # The CRI removes an image with all its tags, and a new tag may belong to an image that is in use.
         if added := {one for reference in references for one in ids(reference)} - before:

@@ -26,6 +26,7 @@ from . import (
     calico,
     container_runtime,
     control_plane,
+    corrections,
     data_directories,
     dns,
     encryption,
@@ -357,6 +358,7 @@ class _Planner:
             "restore_keep_etcd": inventory.flag("kube_restore_keep_etcd"),
             "unreachable": [],  # only the action plugin can tell them from the hosts that were not queried
             "upgrade": upgrade.plan(inventory, facts),  # `report.plan` sets the action
+            "corrections": corrections.plan(inventory, facts, first, self.configuration),
             "upgrade_batch": inventory.text("kube_upgrade_batch"),
             "zones": {host: zone for host in inventory.nodes if (zone := zones.get(inventory.node_name(host)))},
             "own_variables": sorted(

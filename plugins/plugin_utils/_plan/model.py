@@ -153,6 +153,15 @@ class Upgrade(TypedDict):
     current: str  # The cluster's version, or its version before the trial. Empty if it is unknown.
     trial: dict[str, object]  # The record of the trial, empty if there is none.
     hosts: list[str]  # The control planes that a trial or a rollback has yet to change, broken ones first.
+    interrupted: list[str]  # The control planes on which the upgrade to this version has begun, and is not verified.
+
+
+class Corrections(TypedDict):
+    """The settings that upgrade.yml takes from the inventory, after it has failed on a node."""
+
+    documents: list[dict[str, object]]  # The configuration to store in the cluster, empty if it stays.
+    kubelets: dict[str, dict[str, object]]  # The C(flags) and the C(patch) of each kubelet whose own settings change.
+    names: list[str]  # The settings that change.
 
 
 class OperatingSystem(TypedDict, total=False):
@@ -296,6 +305,7 @@ class Plan(TypedDict):
     restore_keep_etcd: bool  # C(kube_restore_keep_etcd), for play keywords, which cannot read a host's settings.
     unreachable: list[str]  # Hosts that were queried, but reported no facts. No task is delegated to them.
     upgrade: Upgrade  # The kind of upgrade, and the state of a trial.
+    corrections: Corrections  # Settings that a failed upgrade takes from the inventory.
     upgrade_batch: str  # C(kube_upgrade_batch), for play keywords.
     zones: dict[str, str]  # The zone of each host whose Node has one.
     own_variables: list[str]  # The names that C(kube_own_variables) lists on any host.

@@ -12,7 +12,7 @@ from ...module_utils._core import versions
 from ...module_utils._lifecycle import upgrade_plan
 from ...module_utils._lifecycle.upgrade_sources import Sources
 from .._inventory.model import Inventory
-from . import cluster, images, packages, route, runtime_ownership, stacked_etcd
+from . import cluster, corrections, images, packages, route, runtime_ownership, stacked_etcd
 from .state import Facts
 
 
@@ -99,5 +99,6 @@ class Preview:
                 "containerd": swaps.get(host, []),
                 "images": pulls,
                 "etcdutl": "" if etcdutl == previous_etcdutl else etcdutl,
+                "validates": not corrections.are_due(self._inventory, self._facts),
             }
             previous_etcdutl = etcdutl

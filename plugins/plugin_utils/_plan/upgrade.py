@@ -74,10 +74,11 @@ def pending_hosts(inventory: Inventory, facts: Facts, step: Action) -> list[str]
 
 
 def plan(inventory: Inventory, facts: Facts, step: Action = Action.UPGRADE) -> Upgrade:
-    trial = state.trial(inventory, facts)
+    trial, version = state.trial(inventory, facts), str(versions.parse(inventory.text("kube_version")))
     return {
         "action": step.value,
         "current": trial.previous if trial else str(state.version(inventory, facts) or ""),
         "trial": asdict(trial) if trial else {},
         "hosts": pending_hosts(inventory, facts, step),
+        "interrupted": [one for one in inventory.control_planes if one in facts and facts[one].upgrading_to == version],
     }

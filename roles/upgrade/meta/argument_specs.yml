@@ -107,6 +107,14 @@ argument_specs:
   fetch:
     short_description: Download packages and images in advance
     options: *options
+  recover:
+    short_description: Verify a control plane whose upgrade was interrupted, or roll it back
+    version_added: 1.2.0
+    options: *options
+  corrections:
+    short_description: Store the settings that were corrected after a failed upgrade
+    version_added: 1.2.0
+    options: *options
   etcd_fetch:
     short_description: Pull the images for an upgrade of stacked etcd
     version_added: 1.1.0

@@ -58,6 +58,7 @@
         timeouts: "{{ upgrade_timeouts }}"
         drained: "{{ upgrade_load_balancers | length > 0 }}"
         keeps_kubelet: "{{ __upgrade_keeps_kubelet }}"
+        kubelet: "{{ quorum_plan.corrections.kubelets[inventory_hostname] | default({}) }}"
         timeout: "{{ upgrade_timeout }}"
       register: __upgrade_kubeadm
 
@@ -96,24 +97,8 @@
         state: absent
       when: __upgrade_keeps_kubelet and __upgrade_kubelet.missing is defined
   always:
-    - name: Control plane | Uncordon the node
-      quorum.kubernetes.kube_drain:
-        node: "{{ upgrade_node_name }}"
-        state: schedulable
-        own_cordon_only: true
-      when: __upgrade_may_uncordon
-      vars: {__quorum_cleanup: true}
-
-    - name: Control plane | Return the control plane to service
-      ansible.builtin.include_role:
-        name: quorum.kubernetes.control_plane
-        tasks_from: come_back
-      vars:
-        control_plane_node_name: "{{ upgrade_node_name }}"
-        control_plane_load_balancers: "{{ upgrade_load_balancers }}"
-
-    - name: Control plane | Report a kubelet that was rolled back
-      ansible.builtin.import_tasks: kubelet_report.yml
+    - name: Control plane | Return the node to service
+      ansible.builtin.import_tasks: control_plane_return.yml
 
 - name: Control plane | Wait until the node provides what it did before
   quorum.kubernetes.kube_drain:

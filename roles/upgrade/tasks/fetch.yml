@@ -7,6 +7,21 @@
     __container_runtime_step: prepare
   when: quorum_host.adopts_runtime | default(false) and not __upgrade_keeps_kubelet
 
+- name: Fetch | Pull the images
+  quorum.kubernetes.container_images:
+    images: "{{ upgrade_images }}"
+    cri_socket: "{{ quorum_runtime.socket }}"
+    parallel: 1  # limits the load on the disk, which etcd also uses
+
+# The new kubeadm begins the upgrade. Until a node has it, cluster.yml can still change a flag.
+- name: Fetch | Check the flags, and the free disk space for kubeadm's etcd backup
+  quorum.kubernetes.kubeadm_upgrade:
+    version: "{{ upgrade_version }}"
+    images: "{{ upgrade_images if __upgrade_validates_flags else [] }}"
+  check_mode: true
+  changed_when: false
+  when: __upgrade_step.kind == 'control_plane'
+
 - name: Fetch | Install kubeadm and download the other packages
   ansible.builtin.include_role:
     name: quorum.kubernetes.kube_packages
@@ -18,17 +33,3 @@
     kube_packages_only: [kubeadm]
     kube_packages_fetch: "{{ not __upgrade_keeps_kubelet }}"
     kube_packages_allow_downgrade: "{{ __upgrade_may_downgrade }}"
-
-- name: Fetch | Pull the images
-  quorum.kubernetes.container_images:
-    images: "{{ upgrade_images }}"
-    cri_socket: "{{ quorum_runtime.socket }}"
-    parallel: 1  # limits the load on the disk, which etcd also uses
-
-# Fail early, before any control plane has been upgraded.
-- name: Fetch | Check the free disk space for kubeadm's etcd backup
-  quorum.kubernetes.kubeadm_upgrade:
-    version: "{{ upgrade_version }}"
-  check_mode: true
-  changed_when: false
-  when: __upgrade_step.kind == 'control_plane'

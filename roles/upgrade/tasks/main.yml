@@ -54,6 +54,7 @@
         version: "{{ upgrade_version }}"
         ignore_preflight_errors: "{{ upgrade_ignore_preflight_errors }}"
         timeouts: "{{ upgrade_timeouts }}"
+        kubelet: "{{ quorum_plan.corrections.kubelets[inventory_hostname] | default({}) }}"
         timeout: "{{ upgrade_timeout }}"
       register: __upgrade_kubeadm
 

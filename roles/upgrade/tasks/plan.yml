@@ -23,6 +23,12 @@
   when: __upgrade_lines | length > 0
   run_once: true
 
+- name: Plan | Show the corrected settings
+  ansible.builtin.debug:
+    msg: "the last run failed, so this one applies what differs in the inventory: {{ quorum_plan.corrections.names | join(', ') }}"
+  when: quorum_plan.corrections.names | default([]) | length > 0
+  run_once: true
+
 - name: Plan | Show the steps of stacked etcd
   ansible.builtin.debug:
     msg: "{{ quorum_plan.etcd_upgrade.lines }}"

@@ -48,3 +48,7 @@ __upgrade_may_downgrade: >-
 __upgrade_disturbs_pods: >-
   {{ __upgrade_step.drain or 'quorum_restart_disturbs_pods' in quorum_host.groups | default([])
      or (quorum_host.adopts_runtime | default(false) and not __upgrade_keeps_kubelet) }}
+# Check mode has not pulled the images.
+__upgrade_validates_flags: >-
+  {{ inventory_hostname == ansible_play_hosts_all[0] and not ansible_check_mode
+     and upgrade_version not in quorum_plan.hosts | default({}) | dict2items | map(attribute='value.kubeadm_version') }}

@@ -16,6 +16,8 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils._core.advice imp
     Step,
 )
 
+from tests.support.recovery.model import FLAGS
+
 MAX_STEPS = 30
 RESTORE = Run("restore", {"kube_restore_backup": "FILE", "kube_confirm_restore": "kubernetes"})
 
@@ -82,5 +84,5 @@ def _is_possible(step: Step) -> bool:
     if isinstance(step, HostStep):
         return step.action not in (HostAction.START, HostAction.CORRECT_ADDRESS)
     if isinstance(step, SetVariable):
-        return step.name in ("kube_version", "kube_node_name")
+        return step.name in ("kube_version", "kube_node_name", FLAGS)
     return step.playbook != "check" and (step.playbook == "reset") == bool(step.limit)

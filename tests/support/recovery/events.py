@@ -151,6 +151,8 @@ def apply(cluster: Cluster, step: Change) -> Cluster:
             return cluster.edit(version=version)
         case SetVariable("kube_encrypt_secrets", "true"):
             return cluster.edit(encrypts=True)
+        case SetVariable("kube_apiserver_extra_args", "[]"):
+            return cluster.edit(has_flag=False)
         case SetVariable("kube_node_name", name, host):
             return cluster.edit(node_names=frozenset((dict(cluster.inventory.node_names) | {host: name}).items()))
         case NewInventoryName(host):

@@ -58,15 +58,15 @@ def world_of(layout: str, inventory: Inventory) -> world.World:
 
 
 @cache
-def _deployed(layout: str, version: str, encrypts: bool, moved: frozenset[str]) -> dict[str, HostFacts]:
+def _deployed(layout: str, version: str, encrypts: bool, moved: frozenset[str], has_flag: bool) -> dict[str, HostFacts]:
     """The facts of all machines in a healthy cluster."""
     machines = frozenset(one.name for one in initial(layout).hosts)
-    made = world.deployed(world_of(layout, Inventory(machines, version, encrypts, moved)), version)
+    made = world.deployed(world_of(layout, Inventory(machines, version, encrypts, moved, has_flag=has_flag)), version)
     return {name: HostFacts.from_json(facts) for name, facts in made.facts.items()}
 
 
-def _healthy(layout: str, host: Host, version: str, encrypts: bool) -> HostFacts:
-    return _deployed(layout, version, encrypts, frozenset([host.name] if host.is_moved else []))[host.name]
+def _healthy(layout: str, host: Host, version: str, encrypts: bool, has_flag: bool = False) -> HostFacts:
+    return _deployed(layout, version, encrypts, frozenset([host.name] if host.is_moved else []), has_flag)[host.name]
 
 
 def _ca(keys: int) -> str:
@@ -77,7 +77,7 @@ def _ca(keys: int) -> str:
 def _on_disk(layout: str, host: Host) -> HostFacts:
     """The facts that do not depend on other hosts."""
     if host.is_set_up:
-        facts = _healthy(layout, host, host.images or OLD, host.can_decrypt)
+        facts = _healthy(layout, host, host.images or OLD, host.can_decrypt, host.has_flag)
     else:
         facts = HostFacts.from_json(world.bare(host.name, address(host.name)))
     if host.is_partial:
@@ -101,6 +101,7 @@ def _on_disk(layout: str, host: Host) -> HostFacts:
         rotation=host.journal,
         trial=host.trial,
         upgrading_to=host.upgrading_to,
+        upgrade_failed=host.upgrade_failed,
         manifests=[f"{stages.API_SERVER}.yaml"] if host.role == "cp" and host.is_set_up and not host.is_stopped else [],
         restoring=host.is_restoring,
         encryption=secret_encryption.State(_KEY, encrypts=True) if host.can_decrypt else None,
@@ -132,15 +133,13 @@ def _through_api(cluster: Cluster, host: Host) -> ClusterFacts:
     if host.name not in cluster.api_servers and not is_crashing:
         return ClusterFacts()
     data, healthy = cluster.data, cluster.healthy_members
-    members = [
-        _member(one, data.node_name(one), ETCD_VERSIONS[cluster[one].images or OLD] if one in healthy else None)
-        for one in sorted(cluster.members)
-    ]
+    running = {one: ETCD_VERSIONS[cluster[one].etcd_of or cluster[one].images or OLD] for one in healthy}
+    members = [_member(one, data.node_name(one), running.get(one)) for one in sorted(cluster.members)]
     etcd = {"members": members, "agreement": healthy == cluster.members, "cluster_id": "1"}
     if host.name not in cluster.api_servers:
         return ClusterFacts(etcd=etcd)
     return replace(
-        _healthy(cluster.layout, host, data.version, data.has_encryption_flag).cluster,
+        _healthy(cluster.layout, host, data.version, data.has_encryption_flag, data.has_flag).cluster,
         nodes=nodes(cluster),
         proxy_image=f"kube-proxy:v{data.addons}",
         running_configuration={"kubernetesVersion": f"v{host.images}"},

@@ -19,6 +19,7 @@ OLDER = "1.35.12"  # where a route starts
 #: Lab topologies: stacked etcd, external etcd, and a single control plane. w2 is a spare machine.
 STACKED, EXTERNAL, SINGLE = LAYOUTS = ("five-nodes", "external-etcd", "workers")
 SPARE = "w2"
+FLAGS = "kube_apiserver_extra_args"
 
 
 class Host(NamedTuple):
@@ -34,6 +35,9 @@ class Host(NamedTuple):
     images: str = ""  # of the static pods, apart from a trial
     kubelet: str = ""
     upgrading_to: str = ""
+    upgrade_failed: bool = False
+    etcd_of: str = ""  # the version whose etcd it has kept in a rollback
+    has_flag: bool = False  # see `Cluster.rejecting`
     keys: int = 0  # the number of the rotation that generated its keys
     known_keys: int = 0  # the newest keys that it has had
     journal: Journal | None = None
@@ -68,6 +72,7 @@ class Data(NamedTuple):
     addons: str = OLD
     has_encryption_flag: bool = False  # in kubeadm-config
     is_encrypted: bool = False
+    has_flag: bool = False
     moved: frozenset[str] = frozenset()  # the nodes that have registered with the other role
     with_former_name: frozenset[str] = frozenset()
 
@@ -87,13 +92,15 @@ class Inventory(NamedTuple):
     encrypts: bool = False
     moved: frozenset[str] = frozenset()  # the hosts that are in the group of the other role
     node_names: frozenset[tuple[str, str]] = frozenset()  # kube_node_name by host
+    has_flag: bool = False
 
     def __str__(self) -> str:
         return f"use an inventory with {', '.join(sorted(self.hosts))} and {self.variables}"
 
     @property
     def variables(self) -> dict[str, object]:
-        return {"kube_version": self.version, **({"kube_encrypt_secrets": True} if self.encrypts else {})}
+        flags = {FLAGS: [{"name": "runtime-config", "value": "example.io/v1alpha1=true"}]} if self.has_flag else {}
+        return {"kube_version": self.version, **({"kube_encrypt_secrets": True} if self.encrypts else {}), **flags}
 
 
 @dataclass(frozen=True)
@@ -106,6 +113,7 @@ class Cluster:
     backup: Backup  # the newest one
     keys: int = 0  # those that the cluster signs with, or did before the current rotation
     is_trial_broken: bool = False  # emulating API servers crash
+    rejecting: frozenset[str] = frozenset()  # the versions whose API server crashes with the flag of `has_flag`
 
     def __getitem__(self, name: str) -> Host:
         return next(host for host in self.hosts if host.name == name)
@@ -194,6 +202,7 @@ class Cluster:
             "etcd lacks a member": len(self.healthy_members) < members,
             "an operation is unfinished": any(one.journal or one.is_restoring or one.trial for one in self.listed()),
             "versions differ": versions != {self.inventory.version},
+            "flags differ": {data.has_flag, *(one.has_flag for one in self.listed("cp"))} != {self.inventory.has_flag},
             "encryption is incomplete": len(encryption) > 1 or (self.inventory.encrypts and not data.is_encrypted),
         }
         return [problem for problem, is_found in found.items() if is_found]
@@ -208,6 +217,13 @@ def initial(layout: str) -> Cluster:
     members = frozenset(name for name in names if name.startswith("etcd" if layout == EXTERNAL else "cp"))
     cluster = Cluster(layout, machines, members, data, Inventory(names), Backup(data)).change(*names, is_set_up=True)
     return cluster.change(*data.nodes, kubeadm=OLD, images=OLD, kubelet=OLD)
+
+
+def with_flag(cluster: Cluster, *rejecting: str) -> Cluster:
+    """The same cluster and backup with a flag that these versions reject."""
+    servers = (one.name for one in cluster.listed("cp"))
+    cluster = cluster.write(has_flag=True).edit(has_flag=True).change(*servers, has_flag=True)
+    return replace(cluster, backup=Backup(cluster.data), rejecting=frozenset(rejecting))
 
 
 def outdated(layout: str) -> Cluster:

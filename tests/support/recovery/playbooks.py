@@ -7,7 +7,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from ansible_collections.quorum.kubernetes.plugins.action.kube_rotation_plan import cluster_of
-from ansible_collections.quorum.kubernetes.plugins.module_utils._core.advice import Run
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.advice import Run, SetVariable, advise
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd import quorum
 from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm.trial import Trial
@@ -23,7 +23,7 @@ from ansible_collections.quorum.kubernetes.plugins.plugin_utils._plan.upgrade im
 
 from tests.support.recovery import facts, preflight
 from tests.support.recovery.administrator import Message, Outcome
-from tests.support.recovery.model import EXTERNAL, Backup, Cluster, former, initial
+from tests.support.recovery.model import EXTERNAL, FLAGS, Backup, Cluster, former, initial
 from tests.support.recovery.preflight import Preflight
 
 FIRST_BACKUP = "FIRST_FILE"  # any other value of kube_restore_backup stands for the newest backup
@@ -81,6 +81,12 @@ class Simulation:
             if not decision.allowed:
                 raise QuorumError("E2307", decision.reason, decision.fix)
 
+    def _start(self, version: str, has_flag: bool, rolled_back: Cluster | None = None) -> None:
+        """Start an API server. Its log tells the administrator which setting to correct."""
+        if has_flag and version in self.state.rejecting:
+            self.state = rolled_back or self.state
+            raise QuorumError("E2574", "kube-apiserver crashed", advise(SetVariable(FLAGS, "[]")))
+
     def _finalize(self, context: Context) -> None:
         self._require_health()
         for name, _facts in context.found(context.inventory.nodes):
@@ -90,11 +96,11 @@ class Simulation:
     def _cluster(self, operation: str = "build") -> None:
         context, plan, *_ = self._preflight(operation)
         if not plan["restore_only"] and (version := plan["repair"]["version"]):
-            flag = self.state[plan["first_control_plane"]].can_decrypt
+            first = self.state[plan["first_control_plane"]]
             addons = version if plan["repair"]["upgrade_addons"] else self.state.data.addons
-            self._reach(
-                "updated kubeadm-config", self.state.write(version=version, addons=addons, has_encryption_flag=flag)
-            )
+            stored, desired = self.state.data.has_flag, self.state.inventory.has_flag
+            flags = {"has_encryption_flag": first.can_decrypt, "has_flag": stored + desired + first.has_flag > 1}
+            self._reach("updated kubeadm-config", self.state.write(version=version, addons=addons, **flags))
             context, plan, *_ = self._preflight(operation)
         if not plan["restore_only"]:
             self._apply(context, plan)
@@ -109,6 +115,7 @@ class Simulation:
             return {"is_moved": name in self.state.inventory.moved, "has_former_name": has_former_name}
 
         version, has_key = plan["versions"]["kubernetes"], bool(plan["encryption"]["source"])
+        has_flag = self.state.inventory.has_flag
         joins = rotation_plan.joins(context.inventory, context.facts)
         balancers = (one.name for one in self.state.listed("lb") if one.is_up)
         self._reach("set up the load balancers", self.state.change(*balancers, is_set_up=True))
@@ -122,14 +129,17 @@ class Simulation:
         for name in group("change_control_plane"):
             if plan["changes"][name]:
                 self._restart(name)
-            self._reach(f"reconfigured {name}", self.state.change(name, can_decrypt=has_key))
+                self._start(version, has_flag)
+            self._reach(f"reconfigured {name}", self.state.change(name, can_decrypt=has_key, has_flag=has_flag))
         if group("change_control_plane"):
-            self._reach("stored the configuration", self.state.write(has_encryption_flag=has_key))
+            self._reach("stored the configuration", self.state.write(has_encryption_flag=has_key, has_flag=has_flag))
         for name in group("init"):
             if context.inventory.etcd_hosts and self._run.playbook != "restore":
                 raise QuorumError("E2335", "etcd already stores a Kubernetes cluster", quorum.ALREADY_IN_USE_FIX)
             self._require(self._run.playbook == "restore", "it would initialize a new, empty cluster")
+            self._start(version, has_flag)
             self.state = self.state.write(version=version, addons=version, has_encryption_flag=has_key)
+            self.state = self.state.write(has_flag=has_flag)
             self.state = self.state.change(name, trial=None, emulates=False, **identity(name))
             self._join(name, None, version)
             self._finish_restore()
@@ -152,6 +162,9 @@ class Simulation:
         can_decrypt = role == "cp" and state.data.has_encryption_flag
         others = [state[one] for one in state.api_servers]
         self._require(can_decrypt or role != "cp" or not state.data.is_encrypted, f"{name} cannot decrypt Secrets")
+        has_flag = role == "cp" and state.data.has_flag
+        self._start(state[name].trial.version if state[name].emulates else version, has_flag)
+        state = state.change(name, has_flag=has_flag)
         keys = min((one.keys for one in others), default=state.keys)
         state = state.change(name, kubeadm=version, images=version, kubelet=version, can_decrypt=can_decrypt)
         state = state.change(
@@ -173,6 +186,7 @@ class Simulation:
         trial = Trial(self.state.inventory.version, context.version.line, str(context.version))
         for name in pending_hosts(context.inventory, context.facts, Action.TRIAL):
             self._require_health()
+            self._start(trial.version, self.state[name].has_flag)
             self._reach(f"begun the trial on {name}", self.state.change(name, trial=trial, emulates=True))
             self._reach(f"started the trial on {name}", self.state.change(name, trial=replace(trial, applied=True)))
 
@@ -198,9 +212,14 @@ class Simulation:
         for name in names:
             self._require(self.state[name].is_set_up, f"{name} has no container runtime")
             self._reach(f"installed kubeadm on {name}", self.state.change(name, kubeadm=version))
+        if any(one.upgrade_failed for one in self.state.hosts):  # the condition only saves time
+            self._store_corrections(context)
         for name in (name for name in names if self._needs_upgrade(name, version)):
             if self.state[name].role == "cp":
                 self._restart(name)
+                failed = self.state.change(name, upgrading_to=version, upgrade_failed=True, etcd_of=version)
+                self._start(version, self.state.data.has_flag, failed)
+                self.state = self.state.change(name, has_flag=self.state.data.has_flag, etcd_of="")
                 self._require(
                     self.state.data.has_encryption_flag or not self.state[name].can_decrypt, "it drops a flag"
                 )
@@ -221,9 +240,13 @@ class Simulation:
             kubelet = state[name].kubelet
             self._reach(f"run kubeadm on {name}", state.change(name, upgrading_to=version * (kubelet != version)))
             kubelet = kubelet if name in kept else version
-            self._reach(f"upgraded {name}", state.change(name, kubelet=kubelet, upgrading_to=""))
+            self._reach(f"upgraded {name}", state.change(name, kubelet=kubelet, upgrading_to="", upgrade_failed=False))
         self.state = self.state.change(*servers, trial=None)
         self._finalize(context)
+
+    def _store_corrections(self, context: Context) -> None:
+        if documents := context.plan["corrections"]["documents"]:
+            self._reach("stored the corrections", self.state.write(has_flag="runtime-config" in str(documents)))
 
     def _needs_upgrade(self, name: str, version: str) -> bool:
         state, host = self.state, self.state[name]

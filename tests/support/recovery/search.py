@@ -18,7 +18,7 @@ from tests.support.recovery.playbooks import Simulation
 _KILL_POINTS = re.compile(
     "installed kubeadm on w1|run kubeadm on cp1|upgraded cp.|performed (prepare|trust|distrust|cleanup) on cp1"
     "|stopped the control planes|updated the Nodes|reconfigured cp1|begun to join .*|removed the member cp."
-    "|(begun the trial on|rolled back|recorded the commit on) cp1"
+    "|stored the corrections|(begun the trial on|rolled back|recorded the commit on) cp1"
 )
 
 

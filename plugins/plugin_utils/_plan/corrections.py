@@ -1,0 +1,89 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""The settings that upgrade.yml takes from the inventory after it has failed on a node.
+
+kubeadm upgrades from its stored configuration, and cluster.yml does not change that during an upgrade. If the new
+version rejects a setting, the upgrade itself must therefore roll the correction out: node by node, with its rollbacks.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+
+from ...module_utils._core.module import Json
+from ...module_utils._facts.model import HostFacts
+from ...module_utils._kubeadm import drift
+from ...module_utils._kubeadm.documents import merge
+from ...module_utils._kubeadm.host_state import COMPLETE
+from .._inventory.model import Inventory
+from . import bootstrap, node_settings
+from .model import Corrections
+from .state import Facts
+
+# A change of these needs other steps or checks of cluster.yml, and could do harm without making a component fail.
+_POSTPONED_FLAGS = re.compile(
+    "encryption-provider-config.*|etcd-(servers|prefix|cafile|certfile|keyfile)|quota-backend-bytes"
+)
+_POSTPONED_KUBELET = ("clusterDNS", "evictionHard", "serverTLSBootstrap")
+
+
+def are_due(inventory: Inventory, facts: Facts) -> bool:
+    """Before an adoption, the inventory may lack settings that the cluster needs."""
+    nodes = [facts[host] for host in inventory.nodes if host in facts and facts[host].state == COMPLETE]
+    return any(one.upgrade_failed for one in nodes) and all(one.managed for one in nodes)
+
+
+def plan(inventory: Inventory, facts: Facts, first: HostFacts | None, documents: Sequence[Json]) -> Corrections:
+    if not (first and first.stored_config.cluster and are_due(inventory, facts)):
+        return {"documents": [], "kubelets": {}, "names": []}
+    stored = first.stored_config
+    corrected = _corrected(stored, drift.desired_configuration(documents))
+    changes = drift.stored_changes(stored, corrected)
+    kubelets = {
+        host: found for host in inventory.nodes if host in facts and (found := _kubelet(inventory, host, facts))
+    }
+    # Values may be secret.
+    names = [re.split("[=:]", line[2:])[0] for line in changes.get(drift.KUBEADM_MAP, ())]
+    names += [f"kubelet {line[2:].partition(':')[0]}" for line in changes.get(drift.KUBELET_MAP, ())]
+    return {
+        "documents": list(filter(None, (corrected.cluster, corrected.kubelet, corrected.proxy))) if names else [],
+        "kubelets": kubelets,
+        "names": [*dict.fromkeys(names), *(["the nodes' own kubelet settings"] if kubelets else [])],
+    }
+
+
+def _corrected(stored: drift.Configuration, desired: drift.Configuration) -> drift.Configuration:
+    cluster = stored.cluster
+    for path in drift.COMPONENTS.values():
+        old, new = (drift.mappings_at(one.cluster, (*path, drift.ARGUMENTS)) for one in (stored, desired))
+        postponed = {one.get("name") for one in (*old, *new) if _is_postponed(one, new)}
+        flags = [one for one in old if one.get("name") in postponed] + [
+            one for one in new if one["name"] not in postponed
+        ]
+        if flags or old:
+            section: Json = {drift.ARGUMENTS: flags}
+            for key in reversed(path):
+                section = {key: section}
+            cluster = merge(cluster, section)
+    kubelet = {key: value for key, value in desired.kubelet.items() if key not in _POSTPONED_KUBELET}
+    kubelet |= {key: value for key, value in stored.kubelet.items() if key in _POSTPONED_KUBELET}
+    return replace(stored, cluster=cluster, kubelet=kubelet)
+
+
+def _is_postponed(flag: Mapping[str, object], desired: Sequence[Mapping[str, object]]) -> bool:
+    """Only cluster.yml writes and mounts the file that a new path names."""
+    names_file = flag in desired and str(flag.get("value")).startswith("/")
+    return names_file or bool(_POSTPONED_FLAGS.fullmatch(str(flag.get("name"))))
+
+
+def _kubelet(inventory: Inventory, host: str, facts: Facts) -> Json:
+    """The kubelet settings that only this node stores, if they differ from the inventory."""
+    running = facts[host].running_config
+    flags, patch = (
+        bootstrap.kubelet_args(inventory, host, facts[host]),
+        node_settings.patch(inventory, host, facts[host]),
+    )
+    old, new = (set(drift.changeable_flags(one)) for one in (running.kubelet_flags, drift.flag_lines(flags)))
+    return {"flags": flags, "patch": patch} if running.kubelet and (old, running.kubelet_patch) != (new, patch) else {}

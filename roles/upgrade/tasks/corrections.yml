@@ -1,0 +1,13 @@
+---
+- name: Corrections | Record the settings that the control planes still run with
+  quorum.kubernetes.kubeadm_config:
+    documents: "{{ quorum_plan.corrections.documents }}"
+    part: record
+  delegate_to: "{{ item }}"
+  loop: "{{ quorum_plan.restart_order }}"
+
+- name: Corrections | Store the corrected settings in the cluster
+  quorum.kubernetes.kubeadm_config:
+    documents: "{{ quorum_plan.corrections.documents }}"
+    part: cluster
+  delegate_to: "{{ upgrade_speaker }}"
