@@ -1,4 +1,5 @@
 # kubeadm fails to upgrade the only etcd member, and cannot roll back its data. The tests run the playbooks.
+# Then, on three new control plane nodes, an upgrade fails because of settings, until the inventory is corrected.
 ---
 ansible:
   env:

@@ -13,13 +13,7 @@
     - name: Recover | Verify the kubelet
       ansible.builtin.include_tasks: kubelet.yml
       when: __upgrade_kubeadm.kubelet_is_broken and not ansible_check_mode
-
-    - name: Recover | Report a kubelet that was rolled back
-      ansible.builtin.import_tasks: kubelet_report.yml
-  rescue:
-    - name: Recover | Return the node to service
+  always:
+    - name: Recover | Return the node to service after a rollback
       ansible.builtin.include_tasks: control_plane_return.yml
-
-    - name: Recover | Report the failure
-      ansible.builtin.fail:
-        msg: "{{ ansible_failed_result.msg | default('see the failed task above') }}"
+      when: __upgrade_kubeadm is failed or __upgrade_kubelet_log is defined

@@ -5,6 +5,9 @@
 
 from __future__ import annotations
 
+import signal
+import subprocess
+
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.module import finish
@@ -61,3 +64,13 @@ def test_required_options_are_checked_first(run, params, missing) -> None:
     nobody = [None] * (run.__code__.co_argcount - 1 - len(run.__defaults__ or ()))
     with pytest.raises(QuorumError, match=f"E2014 missing required arguments: {missing}"):
         run(params, *nobody)
+
+
+def test_a_module_and_its_commands_survive_a_hangup():
+    def work():
+        assert signal.getsignal(signal.SIGHUP) != signal.SIG_DFL, "the hangup would end this test"
+        return {"stdout": subprocess.check_output(["/bin/sh", "-c", "kill -HUP $PPID $$; echo finished"], text=True)}
+
+    module = Module()
+    finish(module, work)
+    assert module.ended["stdout"] == "finished\n"

@@ -75,11 +75,14 @@ class Node(FakeLongCommand):
         return Result(0, json.dumps({"containers": running}))
 
     def upgrade(self):
+        return self.pods().run("1.37.3")
+
+    def pods(self):
         runner = FakeRunner().on("patch --local", read_yaml).on("get configmap", items())
         runner.on("crictl ps", self.containers)
         runner.on("get pods", lambda *_call: items(*map(pod, NAMES, self.mirrors or self.tags())))
         clock = FakeClock()
-        return upgrade_pods.PodUpgrade(runner, self.disk, self, 5, clock.sleep, clock).run("1.37.3")
+        return upgrade_pods.PodUpgrade(runner, self.disk, self, 5, clock.sleep, clock)
 
 
 @pytest.fixture
@@ -182,3 +185,21 @@ def test_when_it_applies(node, control_planes, version, delay, expected):
     node.journal.write(paths.API_SERVER_MANIFEST, f"    - --shutdown-delay-duration={delay}s\n")
     versions = upgrade.Versions({"etcd": ""}, "", control_planes=("",) * control_planes)
     assert upgrade_pods.is_applicable(node.disk, versions, version) == expected
+
+
+def test_a_recovery_rolls_back_without_kubeadm(node):
+    node.install(NEW)
+    node.install(OLD, upgrade_pods.PREVIOUS)
+    node.broken = NEW[1]
+    with pytest.raises(QuorumError, match=r"E2561 .*rolled back"):
+        node.pods().recover()
+    assert (node.tags(), {line.split()[0] for line in node.calls()}) == ([NEW[0], *OLD[1:]], {"systemctl", "crictl"})
+
+
+@pytest.mark.parametrize(("previous", "broken"), [(OLD, ""), ([], NEW[1])])
+def test_a_recovery_restarts_no_pod_that_works_or_was_verified(node, previous, broken):
+    node.install(NEW)
+    node.install(previous, upgrade_pods.PREVIOUS)
+    node.broken = broken
+    node.pods().recover()
+    assert (node.tags(), node.calls()) == (NEW, [])

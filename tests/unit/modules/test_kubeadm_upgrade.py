@@ -17,10 +17,16 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils._core.disk impor
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.long_command import LongCommand, Outcome
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
-from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm import cluster_facts, trial
+from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm import (
+    cluster_facts,
+    config_facts,
+    drift,
+    kubelet_patch,
+    trial,
+)
 from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm.journal import Journal
 from ansible_collections.quorum.kubernetes.plugins.module_utils._lifecycle import upgrade as kubeadm_upgrade
-from ansible_collections.quorum.kubernetes.plugins.module_utils._lifecycle import upgrade_pods
+from ansible_collections.quorum.kubernetes.plugins.module_utils._lifecycle import upgrade_kubelet, upgrade_pods
 from ansible_collections.quorum.kubernetes.plugins.modules.kubeadm_upgrade import upgrade
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.etcd import FakeEtcd
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import FIRST_KUBELET_CONF, Host
@@ -129,7 +135,7 @@ class FakeHost:
         kubelets = (self.kubelet, self.other_kubelet)
         return Result(0, json.dumps({"items": [node(f"cp{n}", version=one) for n, one in enumerate(kubelets)]}))
 
-    def run(self, command: LongCommand, check_mode: bool = False, drained: bool = False) -> Json:
+    def run(self, command: LongCommand, check_mode: bool = False, drained: bool = False, **more: Any) -> Json:
         """Run the module."""
         params: Json = {
             "version": "1.37.1",
@@ -138,6 +144,7 @@ class FakeHost:
             "drained": drained,
             "disabled_addons": self.disabled,
             "timeout": 60,
+            **more,
         }
         return upgrade(params, check_mode, self.runner, Disk(str(self.root)), command, lambda _credentials: self.etcd)
 
@@ -441,3 +448,40 @@ def test_an_old_kubelet_is_not_restarted_under_applications(tmp_path, monkeypatc
     monkeypatch.setattr(cluster_facts, "readyz", lambda *_arguments, **_options: "")
     host.run(FakeCommand(host))
     assert bool(joint_restarts) == ("systemctl restart kubelet.service" in host.runner.lines()) == is_joint
+
+
+def test_a_failure_is_recorded_and_the_next_run_writes_the_corrected_kubelet_settings(tmp_path):
+    host, disk = FakeHost(tmp_path, control_plane=False), Disk(str(tmp_path))
+    old = 'KUBELET_KUBEADM_ARGS="--node-ip=10.0.0.1 --v=high"\n'
+    Journal(disk).write(paths.KUBELET_FLAGS, old)
+    with pytest.raises(QuorumError):
+        host.run(FakeCommand(host, Outcome("exit-code", "error: invalid")))
+    assert upgrade_kubelet.load(disk).failed
+    host.run(FakeCommand(host), kubelet={"flags": [{"name": "v", "value": "2"}], "patch": {"maxPods": 50}})
+    assert (disk.read(paths.KUBELET_FLAGS), kubelet_patch.read(disk)) == (old.replace("high", "2"), {"maxPods": 50})
+    assert upgrade_kubelet.load(disk).files[paths.KUBELET_FLAGS] == old
+
+
+def test_the_new_binaries_validate_the_stored_flags(tmp_path, monkeypatch):
+    stored = drift.Configuration({"scheduler": {"extraArgs": [{"name": "v", "value": "high"}]}})
+    monkeypatch.setattr(config_facts, "stored", lambda _kubectl: stored)
+    host = FakeHost(tmp_path)
+    host.runner.on("kube-scheduler --version --v=high", Result(1, "", 'Error: invalid argument "high"'))
+    with pytest.raises(QuorumError, match=r"E2562 .*kube-scheduler:v1.37.1 rejects .*high"):
+        host.run(FakeCommand(host), check_mode=True, images=[f"registry.k8s.io/{one}:v1.37.1" for one in COMPONENTS])
+
+
+@pytest.mark.parametrize(
+    ("installed", "error", "is_broken"),
+    [("1.37.1", "refused", True), ("1.37.1", "", False), ("1.36.3", "refused", False)],
+)
+def test_a_recovery_reports_a_new_kubelet_that_does_not_run(tmp_path, monkeypatch, installed, error, is_broken):
+    monkeypatch.setattr(kubelet, "health_error", lambda _disk: error)
+    host = FakeHost(tmp_path)
+    upgrade_kubelet.save(Disk(str(tmp_path)), "1.36.3", "1.37.1")
+    host.kubelet, command = installed, FakeCommand(host)
+    result = host.run(command, recover=True)
+    assert (result, command.ran) == (
+        {"changed": False, "kubelet_is_broken": is_broken, "previous_kubelet": "1.36.3"},
+        [],
+    )

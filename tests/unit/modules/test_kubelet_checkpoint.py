@@ -39,3 +39,18 @@ def test_the_checkpoint_of_another_upgrade_is_not_used(tmp_path):
     assert upgrade_kubelet.previous_version(disk, "1.37.1") == ""
     upgrade_kubelet.save(disk, "1.37.3", "1.37.1")
     assert upgrade_kubelet.previous_version(disk, "1.37.1") == "1.37.3"
+
+
+def test_a_rollback_marks_the_upgrade_as_failed_until_the_node_is_done(tmp_path):
+    disk = Disk(str(tmp_path))
+    upgrade_kubelet.save(disk, "1.36.3", "1.37.3")
+    assert not upgrade_kubelet.load(disk).failed
+    restore(False, FakeRunner().on("systemctl", Result(0)).on("journalctl", Result(0)), disk)
+    upgrade_kubelet.save(disk, "1.36.3", "1.37.3")
+    assert upgrade_kubelet.load(disk).failed
+
+
+def test_a_checkpoint_of_6b798027_counts_as_failed(tmp_path):
+    disk = Disk(str(tmp_path))
+    Journal(disk).write(upgrade_kubelet.CHECKPOINT, '{"version": "1.36.3", "target": "1.37.3", "files": {}}')
+    assert upgrade_kubelet.load(disk) == ("1.36.3", "1.37.3", {}, True)

@@ -54,8 +54,8 @@ def upgrade(tmp_path):
     for directory in ("lookup", "module_utils", "plugin_utils"):
         (collection / "plugins" / directory).symlink_to(ROOT / "plugins" / directory)
 
-    def run(kind, bad, **more):
-        role = {"name": "quorum.kubernetes.upgrade", "tasks_from": "main" if kind == "worker" else kind}
+    def run(kind, bad, entry="", **more):
+        role = {"name": "quorum.kubernetes.upgrade", "tasks_from": "main" if kind == "worker" else entry or kind}
         play = {"hosts": "all", "gather_facts": False, "serial": 1, "any_errors_fatal": kind != "worker"}
         steps = {name: {"kind": kind, "drain": False} for name in ("a", "b")}
         variables = {
@@ -81,6 +81,13 @@ def upgrade(tmp_path):
 def test_the_first_node_is_rolled_back_with_one_error(upgrade, kind):
     calls, (error,) = upgrade(kind, ["1.37.3"])
     assert re.search("E2566 .* on a: no heartbeat. .*unknown flag.*1.36.3", error)
+    assert calls == FORWARD + BACK + END
+
+
+def test_a_broken_kubelet_of_an_interrupted_run_is_rolled_back_before_any_gate(upgrade):
+    saved = {"previous_kubelet": "1.36.3", "kubelet_is_broken": True}
+    calls, (error,) = upgrade("control_plane", ["1.37.3"], entry="recover", saved=saved)
+    assert "E2566" in error
     assert calls == FORWARD + BACK + END
 
 

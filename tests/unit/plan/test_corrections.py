@@ -1,0 +1,74 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""What an upgrade takes from the inventory after it has failed."""
+
+import pytest
+from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm import drift
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import deployed, world
+
+FLAGS = "kube_apiserver_extra_args"
+NOTHING = {"documents": [], "kubelets": {}, "names": []}
+
+
+def flags(**values):
+    return [{"name": name.replace("_", "-"), "value": value} for name, value in values.items()]
+
+
+def failed(**variables):
+    made = world()
+    for name, value in variables.items():
+        made.set(name, value)
+    made = deployed(made)
+    made.facts["w2"].update(upgrading_to="1.37.3", upgrade_failed=True)
+    return made.set("kube_version", "1.37.3")
+
+
+def test_flags_are_removed_changed_and_added_and_only_their_names_are_shown():
+    made = failed(**{FLAGS: flags(runtime_config="a/v1=true", v="2", cloud_config="/etc/cloud")})
+    found = made.set(FLAGS, flags(v="4", oidc_client_id="secret")).plan()["corrections"]
+    names = {f"kube-apiserver --{name}" for name in ("runtime-config", "v", "cloud-config", "oidc-client-id")}
+    assert set(found["names"]) == names
+    cluster = drift.desired_configuration(found["documents"]).cluster
+    settings = drift.component_settings(cluster, "kube-apiserver")
+    assert [one for one in settings if f"kube-apiserver --{drift.flag_name(one)}" in names] == [
+        "--v=4",
+        "--oidc-client-id=secret",
+    ]
+    assert cluster["kubernetesVersion"] == "v1.37.1"
+
+
+def test_kubelet_settings_of_the_cluster_and_of_a_node_are_corrected():
+    made = failed().set("kube_kubelet_config", {"maxPods": 50}).set("kube_kubelet_extra_args", flags(v="4"), "w1")
+    found = made.plan()["corrections"]
+    assert drift.desired_configuration(found["documents"]).kubelet["maxPods"] == 50
+    assert list(found["kubelets"]) == ["w1"]
+    assert flags(v="4")[0] in found["kubelets"]["w1"]["flags"]
+
+
+@pytest.mark.parametrize(
+    ("name", "before", "after"),
+    [
+        ("kube_encrypt_secrets", True, False),
+        ("kube_encrypt_secrets", False, True),
+        (FLAGS, [], flags(audit_policy_file="/etc/kubernetes/audit.yaml")),
+        (FLAGS, flags(cloud_config="/a"), flags(cloud_config="/b")),
+        (FLAGS, flags(etcd_prefix="old"), []),
+        ("kube_kubelet_config", {}, {"serverTLSBootstrap": True, "evictionHard": {"nodefs.available": "90%"}}),
+        ("kube_proxy_config", {}, {"mode": "nftables"}),
+        ("kube_cert_extra_sans", [], ["api.example.org"]),
+    ],
+)
+def test_what_needs_other_steps_waits_for_cluster_yml(name, before, after):
+    assert failed(**{name: before}).set(name, after).plan()["corrections"] == NOTHING
+
+
+def test_an_interrupted_upgrade_applies_no_setting():
+    made = failed().set(FLAGS, flags(v="4"))
+    made.facts["w2"]["upgrade_failed"] = False
+    assert made.plan()["corrections"] == NOTHING
+
+
+def test_a_cluster_that_was_never_adopted_keeps_its_settings():
+    made = failed(**{FLAGS: flags(oidc_client_id="own")}).unset(FLAGS)
+    made.facts["w1"]["theirs"]["managed"] = False
+    assert made.plan()["corrections"] == NOTHING
