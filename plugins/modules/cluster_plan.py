@@ -86,6 +86,16 @@ plan:
         trial: {type: dict, description: "The record of the trial, empty if there is none."}
         hosts: {type: list, elements: str, description: "The control planes that a trial or a rollback has yet to
           change, broken ones first."}
+        interrupted: {type: list, elements: str, description: "The control planes on which the upgrade to this version
+          has begun, and is not verified."}
+    corrections:
+      type: dict
+      description: "Settings that a failed upgrade takes from the inventory."
+      contains:
+        documents: {type: list, elements: dict, description: "The configuration to store in the cluster, empty if it
+          stays."}
+        kubelets: {type: dict, description: "The C(flags) and the C(patch) of each kubelet whose own settings change."}
+        names: {type: list, elements: str, description: "The settings that change."}
     upgrade_batch: {type: str, description: "C(kube_upgrade_batch), for play keywords."}
     zones: {type: dict, description: "The zone of each host whose Node has one."}
     own_variables: {type: list, elements: str, description: "The names that C(kube_own_variables) lists on any host."}
