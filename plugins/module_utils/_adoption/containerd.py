@@ -94,6 +94,8 @@ class Swap:
             if error.code != "E2416":
                 raise
             fix = f"{error.fix}. The repository needs every step of {text}; kube_containerd_version sets the last"
+            if "2.0.*" in patterns:
+                fix += ". Docker has no package of 2.0: set kube_containerd_version to 2.4.*, which does not need it"
             raise QuorumError(error.code, error.problem, fix) from error
         return text
 

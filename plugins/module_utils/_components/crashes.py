@@ -182,7 +182,7 @@ def _inspect(runner: Runner, runtime: Runtime, ids: Sequence[str]) -> list[_Stat
     result = runner.run([*runtime.crictl, "inspect", "--output", "json", *ids], timeout=10)
     if result.rc == RC_TIMEOUT:
         raise QuorumError("E2541", f"crictl inspect failed: {result.reason()}", static_pods.fix(runtime))
-    if not result.ok:
+    if not result.ok or "\n}\n{" in result.stdout:  # before 1.31, crictl prints one document for each container
         return [status for one in ids for status in _inspect(runner, runtime, [one])] if len(ids) > 1 else []
     parsed = json.loads(result.stdout)
     return [one["status"] for one in (parsed if isinstance(parsed, list) else [parsed])]

@@ -23,7 +23,7 @@ DISABLED = "#quorum.kubernetes has its own entry# "
 """The prefix of each line that was commented out."""
 
 _LINE = re.compile(r"\s*(?P<types>deb|deb-src)\s+(?:\[[^]]*\]\s*)?(?P<uris>\S+)\s+(?P<suites>\S+)(?P<components>[^#]*)")
-_KUBERNETES = re.compile(r"core:?/stable:?/v1\.\d+/deb | kubernetes-xenial$")
+_KUBERNETES = re.compile(r"core:?/stable:?/v1\.\d+/deb |addons:?/cri-o:?/| kubernetes-xenial$")
 _FIELD = re.compile(r"^(Types|URIs|Suites|Components|Enabled):((?:.*\n?)(?:[ \t].*\n?)*)", re.IGNORECASE | re.MULTILINE)
 
 Target = tuple[str, str, str, str]
@@ -62,7 +62,10 @@ def disable_entries(path: str, text: str, repository: Repository) -> str:
 
 
 def without_old_kubernetes(path: str, text: str) -> str:
-    """A sources file without unmanaged Kubernetes entries. Old ones have expired keys, or their server is shut down."""
+    """A sources file without unmanaged entries of Kubernetes' repositories, which had CRI-O too until 2025.
+
+    Old ones have expired keys, or their server is shut down.
+    """
 
     def is_old(entry: str) -> bool:
         targets = _entry_targets(path, entry)

@@ -52,7 +52,7 @@ def due(pods: Sequence[Pod], found: Sequence[Backend]) -> list[Pod]:
 
 
 def _pod_webhooks(kubectl: Kubectl) -> Iterator[Json]:
-    wanted = {"operations": {"CREATE", "*"}, "apiGroups": {"", "*"}, "resources": {"pods", "*", "*/*"}}
+    wanted = {"operations": {"CREATE", "*"}, "apiGroups": {"", "*"}, "resources": {"pods", "pods/*", "*", "*/*"}}
     for kind in ("mutating", "validating"):
         for configuration in kubectl.each(f"/apis/admissionregistration.k8s.io/v1/{kind}webhookconfigurations"):
             for webhook in configuration.get("webhooks") or ():

@@ -48,7 +48,9 @@ apiserver_encryption_config_controller_automatic_reload_last_timestamp_seconds{{
     [
         ("[signed-by=/k.gpg] https://pkgs.k8s.io/core:/stable:/v1.28/deb/ /", True),
         ("https://apt.kubernetes.io/ kubernetes-xenial main", True),
-        ("https://pkgs.k8s.io/addons:/cri-o:/stable:/v1.31/deb/ /", False),
+        ("https://pkgs.k8s.io/addons:/cri-o:/stable:/v1.31/deb/ /", True),
+        ("https://pkgs.k8s.io/addons:/cri-o:/prerelease:/main/deb/ /", True),
+        ("https://download.opensuse.org/repositories/isv:/cri-o:/stable:/v1.33/deb/ /", False),
     ],
 )
 def test_only_old_kubernetes_repositories_are_skipped(entry, is_old):

@@ -83,6 +83,15 @@ def test_all_containers_are_inspected_at_once_and_a_removed_one_is_skipped(tmp_p
     assert crashes.read(runner, Host(tmp_path).disk, NOW)["exited"] == []
 
 
+def test_crictl_before_1_31_prints_one_document_for_each_container(tmp_path: Path) -> None:
+    both = {"containers": [life("etcd", 3, 50), life("web", 9, 50)]}
+    documents = {name: json.dumps({"status": {"id": name, "exitCode": 1}}, indent=2) for name in ("etcd3", "web9")}
+    runner = FakeRunner().on("crictl ps", Result(0, json.dumps(both)))
+    for ids in (["etcd3"], ["web9"], ["etcd3", "web9"]):
+        runner.on(f"crictl inspect --output json {' '.join(ids)}", Result(0, "\n".join(map(documents.get, ids))))
+    assert [one["name"] for one in crashes.read(runner, Host(tmp_path).disk, NOW)["exited"]] == ["etcd", "web"]
+
+
 def test_an_unresponsive_runtime_is_an_error(tmp_path: Path) -> None:
     with pytest.raises(QuorumError, match="E2541"):
         crashes.read(FakeRunner(), Host(tmp_path).disk, NOW)

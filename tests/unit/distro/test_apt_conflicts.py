@@ -8,10 +8,13 @@ import hashlib
 import shutil
 import subprocess
 from pathlib import Path
+from unittest.mock import Mock
 
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils._adoption import containerd
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import SubprocessRunner
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.versions import Version
 from ansible_collections.quorum.kubernetes.plugins.module_utils._distro import apt_locks, apt_sources
 from ansible_collections.quorum.kubernetes.plugins.module_utils._distro.apt_manager import Apt
 from ansible_collections.quorum.kubernetes.plugins.module_utils._distro.package_manager import (
@@ -63,3 +66,14 @@ def test_containerd_io_is_downloaded_beside_held_packages(root: Path, held: str,
     assert (root / "var/lib/dpkg/status").read_text() == status
     assert conflicts(manager, "containerd.io") == [f"containerd{suffix}", f"runc{suffix}"]
     containerd.uninstall(manager, conflicts(manager, "containerd.io"), dry_run=True)
+
+
+@pytest.mark.parametrize(("target", "is_advised"), [("2.2.*", True), ("2.4.*", False)])
+def test_a_route_through_a_line_that_docker_lacks_advises_another_target(monkeypatch, target, is_advised):
+    swap = Mock(_pattern=target, _version=lambda: Version(1, 7, 28))
+    monkeypatch.setattr(containerd, "conflicts", lambda *_args: [])
+    monkeypatch.setattr(containerd, "uninstall", Mock())
+    monkeypatch.setattr(containerd, "install", Mock(side_effect=QuorumError("E2416", "no such version", "check it")))
+    with pytest.raises(QuorumError, match="E2416") as raised:
+        containerd.Swap.prepare(swap)
+    assert ("set kube_containerd_version to 2.4.*" in raised.value.fix) == is_advised

@@ -95,6 +95,13 @@ def test_the_pods_of_a_webhook_go_last_and_one_at_a_time():
     assert cluster.evicted["web-0"] < cluster.evicted["policy-0"] < cluster.evicted["policy-1"]
 
 
+@pytest.mark.parametrize(("resource", "is_last"), [("pods/*", True), ("*/*", True), ("pods/exec", False)])
+def test_a_wildcard_for_subresources_includes_the_pods(resource, is_last):
+    cluster = with_webhook("w1", "w1", rules=[{"operations": ["*"], "apiGroups": [""], "resources": [resource]}])
+    cluster.drainer().drain()
+    assert (cluster.evicted["web-0"] < cluster.evicted["policy-0"]) == is_last
+
+
 def test_the_drains_of_a_batch_take_turns_with_the_pods_of_a_webhook(tmp_path, monkeypatch):
     cluster = with_webhook("w1", "w2")
     del cluster.pods[2:]
