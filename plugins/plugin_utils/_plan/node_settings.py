@@ -85,6 +85,10 @@ def service_route_unit(inventory: Inventory, facts: HostFacts | None) -> str:
         return ""
     routed = {route["family"] for route in facts.default_routes}
     cidrs = [str(network) for network in inventory.service_networks() if network.version not in routed]
+    # Calico answers its pods' ARP requests for their gateway by proxy ARP, which needs a route to that address.
+    may_be_calico = inventory.text("kube_network_plugin") not in ("flannel", "cilium")
+    if may_be_calico and any(network.version == 4 and 4 not in routed for network in inventory.pod_networks()):
+        cidrs.append("169.254.1.1/32")
     return service_route.unit(cidrs) if cidrs else ""
 
 

@@ -68,3 +68,14 @@ def test_a_node_without_a_default_route_gets_a_route_to_the_service_cidr(familie
     hosts = made.plan()["hosts"]
     assert [line.split()[3] for line in hosts["w1"]["service_route"].splitlines() if "ip route" in line] == cidrs
     assert hosts["lb1"]["service_route"] == ""
+
+
+@pytest.mark.parametrize(
+    ("plugin", "families", "is_routed"),
+    [("calico", [6], True), ("none", [], True), ("calico", [4], False), ("flannel", [], False), ("cilium", [], False)],
+)
+def test_without_a_default_route_the_gateway_of_calicos_pods_is_routed(plugin, families, is_routed):
+    made = world().set("kube_network_plugin", plugin)
+    made.facts["w1"]["default_routes"] = [{"interface": "eth0", "family": family} for family in families]
+    route = "ip route replace 169.254.1.1/32 dev kube-services table default"
+    assert (route in made.plan()["hosts"]["w1"]["service_route"]) == is_routed
