@@ -174,6 +174,7 @@ plan:
     calico_autodetection: {type: str, description: "Calico's C(IP_AUTODETECTION_METHOD)."}
     has_pod_network: {type: bool, description: "Whether a CNI plugin runs as a DaemonSet."}
     cni_daemon_set: {type: str, description: "Its namespace/name, whoever installed it."}
+    backup_name: {type: str, description: "The cluster's own name, if backup.yml runs without C(kube_cluster_name)."}
     kubespray:
       type: dict
       description: "Empty unless kubespray manages the first control plane."

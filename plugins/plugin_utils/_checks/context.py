@@ -64,6 +64,11 @@ class Context:
         return self.purpose in (MAINTAIN, RESTORE)
 
     @property
+    def is_unnamed_backup(self) -> bool:
+        """Whether the playbook is backup.yml, and the inventory does not set kube_cluster_name."""
+        return self.operation == "backup" and not self.inventory.deciding_host("kube_cluster_name")
+
+    @property
     def patches(self) -> bool:
         """Whether the playbook is patch.yml. It needs all its hosts: an update may be why one is unreachable."""
         return self.operation == "patch"

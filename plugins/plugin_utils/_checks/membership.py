@@ -40,7 +40,7 @@ def reuse_confirmation(context: Context, hosts: Iterable[str]) -> dict[str, str]
 def check_foreign_hosts(context: Context) -> Iterator[Finding]:
     """Check that no node, etcd host or load balancer belongs to another cluster."""
     membership, inventory = context.membership, context.inventory
-    for host in () if has_other_name(context) else membership.foreign:
+    for host in () if has_other_name(context) and not context.is_unnamed_backup else membership.foreign:
         routes = [Route(HostAction.CORRECT_ADDRESS.of())]
         if servers := membership.other_servers.get(host):
             problem = f"belongs to another cluster, whose API is running at {', '.join(servers)}"

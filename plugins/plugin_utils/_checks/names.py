@@ -13,7 +13,7 @@ from .common import Rule, about, duplicates, is_dns_name, is_host
 from .findings import Finding
 from .proposals import corrected, correction_fix
 
-_CLUSTER_NAME = re.compile(r"[A-Za-z0-9]([A-Za-z0-9._-]{0,61}[A-Za-z0-9])?")
+CLUSTER_NAME = re.compile(r"[A-Za-z0-9]([A-Za-z0-9._-]{0,61}[A-Za-z0-9])?")
 _LABEL_NAME = re.compile(r"[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?")
 _LOOKS_LIKE_ADDRESS = re.compile(r"[0-9.]+|[0-9A-Fa-f:.]*:[0-9A-Fa-f:.]*")
 _HOST_LIST_CHARACTERS = re.compile(r"[{},;]")
@@ -67,13 +67,13 @@ def check_duplicate_names(inventory: Inventory) -> Iterator[Finding]:
 
 def check_cluster_name(inventory: Inventory) -> Iterator[Finding]:
     """Check that the cluster name can be used in file names and kubeconfig contexts."""
-    if not _CLUSTER_NAME.fullmatch(inventory.text("kube_cluster_name")):
+    if not CLUSTER_NAME.fullmatch(inventory.text("kube_cluster_name")):
         problem = (
             "is invalid: a name must have 1-63 letters, digits, '.', "
             "'_' or '-', and start and end with a letter or digit"
         )
         suggestion = re.sub(r"[^A-Za-z0-9._-]+", "-", inventory.text("kube_cluster_name")).strip("._-")
-        fix = f"use a valid name, such as '{suggestion if _CLUSTER_NAME.fullmatch(suggestion) else 'production'}'"
+        fix = f"use a valid name, such as '{suggestion if CLUSTER_NAME.fullmatch(suggestion) else 'production'}'"
         yield about(inventory, "E0206", "kube_cluster_name", problem, fix)
 
 

@@ -383,5 +383,7 @@ def plan(context: Context, accepted: Report) -> Plan:
         result = cluster.make(inventory, context.facts, builds, context.delegates, context.repair_only)
     if context.action:
         result["upgrade"] = upgrade_plan.plan(inventory, context.facts, context.action)
+    if context.is_unnamed_backup and names.CLUSTER_NAME.fullmatch(context.membership.name):
+        result["backup_name"] = context.membership.name  # restore.yml accepts no other name for this cluster
     result["restore_only"] = accepted.restore_only
     return result

@@ -211,6 +211,8 @@ def on_hosts(operation: str, context: Context) -> Scope:
         return _restore_in_place(context) if context.existing() else _REBUILD
     if context.patches and any(is_handed_over(inventory, host, facts) for host, facts in context.facts.items()):
         return replace(SCOPES[operation], used_variables=SCOPES[operation].used_variables | _RUNTIME_VARIABLES)
+    if context.is_unnamed_backup:
+        return replace(SCOPES["backup"], used_variables=SCOPES["backup"].used_variables - {"kube_cluster_name"})
     if context.purpose == MAINTAIN:
         return SCOPES[operation] if operation in SCOPES and SCOPES[operation].purpose == MAINTAIN else Scope(MAINTAIN)
     if context.purpose == BUILD and operation == AFTER_RESTORE:

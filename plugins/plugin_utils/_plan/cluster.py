@@ -388,6 +388,7 @@ class _Planner:
             "calico_autodetection": calico.autodetection(inventory, first),
             "has_pod_network": bool(first and first.pod_network.daemon_set),
             "cni_daemon_set": first.pod_network.daemon_set if first else "",
+            "backup_name": "",
             "kubespray": kubespray.backup(inventory, first, self.etcd["version"]),
             "dns": self.dns,
             "manifests": inventory.strings("kube_manifests"),

@@ -329,6 +329,7 @@ class Plan(TypedDict):
     calico_autodetection: str  # Calico's C(IP_AUTODETECTION_METHOD).
     has_pod_network: bool  # Whether a CNI plugin runs as a DaemonSet.
     cni_daemon_set: str  # Its namespace/name, whoever installed it.
+    backup_name: str  # The cluster's own name, if backup.yml runs without C(kube_cluster_name).
     kubespray: Kubespray  # Empty unless kubespray manages the first control plane.
     dns: Dns  # CoreDNS settings.
     manifests: list[str]  # Paths of the user's manifests on the controller.

@@ -1,6 +1,6 @@
 ---
 # quorum_plan comes from the preflight role, which plans the run (see the cluster_plan module).
-backup_cluster: "{{ quorum_plan.kubespray.cluster_name | default(kube_cluster_name) }}"
+backup_cluster: "{{ quorum_plan.kubespray.cluster_name | default(quorum_plan.backup_name) | default(kube_cluster_name, true) }}"
 backup_directory: "{{ kube_backup_directory }}"
 backup_keep: "{{ kube_backup_keep }}"
 backup_passphrase: "{{ kube_backup_passphrase | default(lookup('ansible.builtin.env', 'KUBE_BACKUP_PASSPHRASE'), true) }}"

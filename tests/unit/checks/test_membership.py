@@ -3,7 +3,7 @@
 """A run touches one cluster."""
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks import reset
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks import report, reset
 from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import external_etcd
 from ansible_collections.quorum.kubernetes.tests.unit.checks.test_scope import errors, run
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import (
@@ -14,6 +14,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.world import (
     deployed,
     world,
 )
+from ansible_collections.quorum.kubernetes.tests.unit.roles.rendering import render
 
 CHANGING = ("build", "upgrade", "restore", "rotate", "patch", "maintenance", "remove_node", "renew_certs")
 
@@ -48,6 +49,35 @@ def test_another_name_stops_every_playbook_even_without_the_api(operation):
         cluster.update(api_ready=False, cluster_configuration=None)
     made.facts["cp2"]["cluster_names"] = ["kubernetes"]
     assert errors(made, operation) == ["E1023"]
+
+
+def named(name):
+    """A cluster with this name, and an inventory without kube_cluster_name."""
+    made = deployed()
+    for cluster in clusters(made):
+        cluster["cluster_configuration"]["clusterName"] = name
+    return made
+
+
+@pytest.mark.parametrize(("name", "used"), [("prod", "prod"), ("not/a file name", "kubernetes")])
+def test_a_backup_without_a_name_warns_and_takes_that_of_the_cluster(name, used):
+    made = named(name)
+    found = run(made, "backup")
+    assert not found.errors
+    assert "E1023" in [one.code for one in found.findings]
+    plan = report.plan(made.context, found)
+    assert render("backup", "backup_cluster", quorum_plan=plan) == used
+
+
+@pytest.mark.parametrize("operation", [*CHANGING, "defrag"])
+def test_only_a_backup_runs_without_the_name(operation):
+    assert errors(named("prod"), operation) == ["E1023"]
+
+
+def test_a_backup_without_a_name_stops_at_a_control_plane_of_another_cluster():
+    made = named("prod")
+    made.facts["cp3"]["kubeadm"]["ca_sha256"] = OTHER_CA
+    assert blamed(made, "backup") == [("E1007", "cp3")]
 
 
 @pytest.mark.parametrize("operation", CHANGING)
