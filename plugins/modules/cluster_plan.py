@@ -171,6 +171,8 @@ plan:
     firewall_sources: {type: dict, description: "The addresses that firewalls allow, by host group."}
     flannel_interface: {type: str, description: "flannel's C(--iface), empty for the interface of the default route."}
     flannel_selector: {type: dict, description: "Selector of the existing flannel DaemonSet."}
+    flannel_legacy_mtu: {type: int, description: "flannel's MTU, if it is not derived from the MTU of pods. Null if
+      unknown."}
     calico_autodetection: {type: str, description: "Calico's C(IP_AUTODETECTION_METHOD)."}
     has_pod_network: {type: bool, description: "Whether a CNI plugin runs as a DaemonSet."}
     cni_daemon_set: {type: str, description: "Its namespace/name, whoever installed it."}

@@ -371,9 +371,9 @@ host:
       description: >-
         Null except on control planes. C(api_ready) of the host's own API server, C(nodes), C(cluster_configuration),
         C(kubelet_configuration), C(proxy_configuration), the C(servers) in stored kubeconfigs, C(addons) of this
-        collection, C(flannel) with its C(namespace), C(arguments), C(selector) and C(backend), C(network) with the
-        Cilium version and an unenforced NetworkPolicy, fingerprints of the C(dns) settings and applied C(manifests),
-        C(etcd) as M(quorum.kubernetes.etcd_info) returns it, the unique C(uid) of the
+        collection, C(flannel) with its C(namespace), C(arguments), C(selector), C(backend) and C(legacy_mtu),
+        C(network) with the Cilium version and an unenforced NetworkPolicy, fingerprints of the C(dns) settings and
+        applied C(manifests), C(etcd) as M(quorum.kubernetes.etcd_info) returns it, the unique C(uid) of the
         cluster, the public IDs of this collection's C(tokens), and C(admin), which identifies the administrator's
         kubeconfig for M(quorum.kubernetes.admin_kubeconfig). If C(api_ready) is false, C(nodes) is empty, and the
         configurations and C(tokens) are null. C(failed) has the reason for each query that failed or timed out,

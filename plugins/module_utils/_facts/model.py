@@ -111,6 +111,7 @@ class Flannel:
     arguments: Sequence[str] = ()
     selector: Mapping[str, str] = field(default_factory=dict)
     backend: str = ""
+    legacy_mtu: int = 0  # Backend.MTU, unless an annotation shows that it was derived from the MTU of pods
 
 
 @dataclass(frozen=True)

@@ -111,11 +111,14 @@ def flannel(kubectl: Kubectl) -> Flannel | None:
     namespace = daemon_set["metadata"]["namespace"]
     config_map = kubectl.config_map("kube-flannel-cfg", namespace) or {}
     try:
-        backend = json.loads(config_map["data"]["net-conf.json"])["Backend"]["Type"]
+        settings = json.loads(config_map["data"]["net-conf.json"])["Backend"]
+        backend, mtu = settings["Type"], int(settings.get("MTU") or 0)
     except (KeyError, TypeError, ValueError):
-        backend = ""
+        backend, mtu = "", 0
+    if "quorum.kubernetes/pod-mtu" in (config_map.get("metadata", {}).get("annotations") or {}):
+        mtu = 0
     selector = daemon_set["spec"]["selector"].get("matchLabels") or {}
-    return Flannel(namespace, _container(daemon_set).get("args") or [], selector, backend)
+    return Flannel(namespace, _container(daemon_set).get("args") or [], selector, backend, mtu)
 
 
 def unmanaged_cni(kubectl: Kubectl, daemon_sets: Sequence[Workload] | None = None) -> UnmanagedCni | None:

@@ -12,7 +12,7 @@ from ...module_utils._core import versions
 from ...module_utils._core.versions import Version
 from ...module_utils._facts.model import PodNetwork
 from ...module_utils._lifecycle.cleanup import IPVS_INTERFACE
-from .._plan import cni_takeover
+from .._plan import cni_takeover, flannel
 from .common import about
 from .context import ALL, BUILD, UPGRADE, Context, HostRule
 from .findings import Finding
@@ -120,6 +120,15 @@ def check_cni_takeover(context: Context) -> Iterator[Finding]:
         yield about(inventory, "W1062", name, f"{installed}, and cluster.yml will manage it from now on", fix)
 
 
+def check_flannel_mtu(context: Context) -> Iterator[Finding]:
+    """Warn if the network role keeps flannel's MTU, because a larger one may not fit the network."""
+    inventory, size = context.inventory, flannel.legacy_mtu(context.first_control_plane())
+    if size and size == inventory.number("kube_network_mtu") and inventory.text("kube_network_plugin") == "flannel":
+        problem = f"is the MTU of pods, but the running flannel gives them {size - 50}, which is kept"
+        fix = f"set it to {size - 50} and run cluster.yml; after that you can raise it"
+        yield about(inventory, "W1025", "kube_network_mtu", problem, fix)
+
+
 def check_existing_calico(context: Context) -> Iterator[Finding]:
     """Check that an existing Calico matches the one that the run would install, which needs an IPv4 pod CIDR."""
     inventory, running = context.inventory, _pod_network(context)
@@ -175,5 +184,6 @@ HOST_RULES = (
     HostRule("E0450", check_existing_calico, runs_for=ALL, in_repair=False),
     HostRule("W1060", check_network_policies, runs_for=ALL, in_repair=False),
     HostRule("E1061", check_cni_takeover, runs_for={BUILD, UPGRADE}, in_repair=False),
+    HostRule("W1025", check_flannel_mtu, runs_for={BUILD}, in_repair=False),
     HostRule("W1290", check_ipvs_leftovers, runs_for=ALL, in_repair=False),
 )

@@ -385,6 +385,7 @@ class _Planner:
             "firewall_sources": self.firewalls.sources,
             "flannel_interface": flannel.interface(inventory, self.addresses, first),
             "flannel_selector": dict(installed.selector) if (installed := flannel.installed(first)) else {},
+            "flannel_legacy_mtu": flannel.legacy_mtu(first),
             "calico_autodetection": calico.autodetection(inventory, first),
             "has_pod_network": bool(first and first.pod_network.daemon_set),
             "cni_daemon_set": first.pod_network.daemon_set if first else "",

@@ -110,8 +110,8 @@ def _as_chart_value(running: str, default: object) -> object:
 
 
 def _mtu_diff(inventory: Inventory, setting: str, running: str, overhead: int = 0) -> Iterator[Change]:
-    """`overhead` is what the CNI plugin subtracts from its setting to get the MTU of pods."""
-    if running.isdigit() and int(running) not in (0, inventory.number("kube_network_mtu") + overhead):
+    """`overhead` is what the CNI plugin subtracts from its setting to get the MTU of pods. An equal setting is kept."""
+    if running.isdigit() and int(running) not in (0, size := inventory.number("kube_network_mtu"), size + overhead):
         yield Change(setting, running, "kube_network_mtu", int(running) - overhead)
 
 

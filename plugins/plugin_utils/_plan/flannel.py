@@ -7,6 +7,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from ...module_utils._facts.model import Flannel, HostFacts
+from ...module_utils._facts.records import NOT_REPORTED, Unknown
 from .._inventory.model import Inventory
 
 NODE_IP = "$(NODE_IP)"
@@ -16,6 +17,12 @@ NODE_IP = "$(NODE_IP)"
 def installed(first_cp: HostFacts | None) -> Flannel | None:
     """The flannel installation that a control plane reports, if any."""
     return (first_cp.cluster.flannel or None) if first_cp and first_cp.cluster else None
+
+
+def legacy_mtu(first_cp: HostFacts | None) -> int | None:
+    """The MTU that an earlier release may have copied from kube_network_mtu. 0 for none, and None if it is unknown."""
+    found = first_cp.cluster.flannel if first_cp and first_cp.cluster else NOT_REPORTED
+    return None if isinstance(found, Unknown) else (found or Flannel()).legacy_mtu
 
 
 def interface(inventory: Inventory, addresses: Mapping[str, str], first_cp: HostFacts | None) -> str:

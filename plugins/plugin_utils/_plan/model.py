@@ -326,6 +326,7 @@ class Plan(TypedDict):
     firewall_sources: dict[str, list[str]]  # The addresses that firewalls allow, by host group.
     flannel_interface: str  # flannel's C(--iface), empty for the interface of the default route.
     flannel_selector: dict[str, str]  # Selector of the existing flannel DaemonSet.
+    flannel_legacy_mtu: int | None  # flannel's MTU, if it is not derived from the MTU of pods. Null if unknown.
     calico_autodetection: str  # Calico's C(IP_AUTODETECTION_METHOD).
     has_pod_network: bool  # Whether a CNI plugin runs as a DaemonSet.
     cni_daemon_set: str  # Its namespace/name, whoever installed it.

@@ -5,8 +5,12 @@ __network_cidrs: "{{ network_pod_subnet | split(',') | map('trim') }}"
 __network_ipv4: "{{ __network_cidrs | reject('search', ':') | first | default('') }}"
 __network_ipv6: "{{ __network_cidrs | select('search', ':') | first | default('') }}"
 # flannel expects the MTU of the node's interface, and subtracts 50 bytes with both IP families.
+# Earlier releases did not add them. Their MTU is kept, because a larger one may not fit the network.
+__network_flannel_legacy_mtu: "{{ __network_info.host.cluster.flannel.legacy_mtu | default(quorum_plan.flannel_legacy_mtu) | default(0) }}"
+__network_flannel_adds_headers: "{{ network_mtu | int not in [0, __network_flannel_legacy_mtu] }}"
 __network_flannel_backend: >-
-  {{ {'Type': 'vxlan'} | combine({'MTU': network_mtu | int + 50} if network_mtu | int > 0 else {}) }}
+  {{ {'Type': 'vxlan'}
+     | combine({'MTU': network_mtu | int + (50 if __network_flannel_adds_headers else 0)} if network_mtu | int > 0 else {}) }}
 __network_flannel_config: >-
   {{ {'Backend': __network_flannel_backend}
      | combine({'Network': __network_ipv4} if __network_ipv4 else {'EnableIPv4': false},
@@ -96,10 +100,9 @@ __network_flannel_objects:
         namespace: kube-flannel
   - apiVersion: v1
     kind: ConfigMap
-    metadata:
-      name: kube-flannel-cfg
-      namespace: kube-flannel
-      labels: "{{ __network_flannel_labels }}"
+    metadata: >-
+      {{ {'name': 'kube-flannel-cfg', 'namespace': 'kube-flannel', 'labels': __network_flannel_labels}
+         | combine({'annotations': {'quorum.kubernetes/pod-mtu': network_mtu | int | string}} if __network_flannel_adds_headers else {}) }}
     data:
       cni-conf.json: "{{ __network_flannel_cni | to_json(sort_keys=true) }}"
       net-conf.json: "{{ __network_flannel_config | to_json(sort_keys=true) }}"

@@ -88,6 +88,15 @@ def test_calico_is_found_with_the_encapsulation_of_its_pool(spec: dict[str, str]
     }
 
 
+@pytest.mark.parametrize(("annotations", "expected"), [({}, 1400), ({"quorum.kubernetes/pod-mtu": "1350"}, 0)])
+def test_the_mtu_of_flannel_is_a_legacy_one_until_it_is_annotated(annotations: dict[str, str], expected: int) -> None:
+    found = {"metadata": {"namespace": "kube-flannel"}, "spec": {"selector": {}}}
+    data = {"net-conf.json": '{"Backend": {"Type": "vxlan", "MTU": 1400}}'}
+    runner = FakeRunner().on("get daemonset kube-flannel-ds", Result(0, json.dumps(found)))
+    runner.on("get configmap", Result(0, json.dumps({"metadata": {"annotations": annotations}, "data": data})))
+    assert pod_network.flannel(kubectl_of(runner)) == Flannel("kube-flannel", [], {}, "vxlan", expected)
+
+
 def test_flannel_is_found_also_where_its_old_manifest_put_it() -> None:
     args, labels = ["--ip-masq", "--iface=eth1"], {"app": "flannel"}
     template = {"spec": {"containers": [{"name": "kube-flannel", "args": args}]}}
