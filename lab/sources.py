@@ -41,7 +41,7 @@ KUBERNETES_BEFORE = "1.36.3"  # the previous minor version, for upgrade tests
 # The definitions in the role addons: images with versions, and the URLs of manifests.
 ADDONS: dict[str, Any] = addons.known()
 ETCD_BEFORE = "3.6.14"  # the previous minor version, for upgrade tests of external etcd
-ETCD_PATCHED = "3.7.3"  # a later patch release than kubeadm's, for tests of stacked etcd; built on demand
+ETCD_PATCHED = "3.7.3"  # the collection's default, which is later than kubeadm's; built on demand
 
 
 @dataclass(frozen=True)

@@ -53,6 +53,10 @@ class ActionModule(ControllerAction):
             delegated = {}
         facts = cluster.correct_states(inventory, gathered | delegated)
         inventory = identity.as_joined(inventory, facts)
+        if inventory.etcd_hosts and inventory.text("kube_bundle") and purpose in (BUILD, RESTORE):
+            from ..plugin_utils._bundle import needs  # other runs need not load it
+
+            inventory = needs.with_bundled_etcd(inventory, facts)
         in_play = set(task_vars["ansible_play_hosts_all"])
         failure_reasons = {
             host: reachability.failure_reason(info)

@@ -219,7 +219,7 @@ host:
       description: C(version), C(status) (C(ii) if installed) and C(hold) of the packages that a cluster uses.
       type: dict
     versions:
-      description: The versions that C(kubeadm), C(kubelet) and C(containerd) print.
+      description: The versions that C(kubeadm), C(kubelet), C(containerd) and, if it is installed, C(etcd) print.
       type: dict
     images:
       description: Tags and digests of the images in the container runtime; null if it does not respond.

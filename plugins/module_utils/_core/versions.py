@@ -128,8 +128,11 @@ ETCD_LINES: tuple[str, ...] = tuple(dict.fromkeys(row.etcd.rpartition(".")[0] fo
 # Oldest etcd that can be upgraded to each release line (etcd.io, upgrade guides 3.6 and 3.7 of August 2026).
 ETCD_UPGRADE_FLOORS: dict[str, Version] = {"3.6": _version("3.5.32"), "3.7": _version("3.6.11")}
 
-# Releases that no kubeadm installs, and whose images are known to be in registry.k8s.io.
-ETCD_PUBLIC_IMAGES = (_version("3.5.32"), _version("3.6.11"), _version("3.7.1"))
+# Releases other than kubeadm's default, whose images are known to be in registry.k8s.io.
+ETCD_PUBLIC_IMAGES = (_version("3.5.32"), _version("3.6.11"), _version("3.7.1"), _version("3.7.3"))
+
+# What new clusters and upgrades get instead of a security floor, which existing clusters, bundles and mirrors may have.
+ETCD_RECOMMENDED: dict[Version, Version] = {_version("3.7.1"): _version("3.7.3")}
 
 # For each minor version, the first patch in which kubeadm rolls back etcd's data correctly (Kubernetes changelog).
 ETCD_ROLLBACK_SINCE: dict[str, Version] = {"1.36": _version("1.36.7"), "1.37": _version("1.37.3")}

@@ -177,8 +177,9 @@ def packages(runner: Runner, disk: Disk) -> dict[str, PackageState]:
 
 
 def versions(runner: Runner, strict: bool = False) -> dict[str, str]:
-    """The versions of kubeadm, the kubelet and containerd, and of CRI-O where it runs."""
+    """The versions of kubeadm, the kubelet and containerd, and of CRI-O and external etcd where they run."""
     names = ("kubeadm", "kubelet", CONTAINERD.name, *([CRIO.name] if Disk().exists(CRIO.socket) else []))
+    names += ("etcd",) if Disk().exists("/usr/local/bin/etcd") else ()
     return {name: version(runner, name, strict) for name in names}
 
 

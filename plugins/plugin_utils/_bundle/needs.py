@@ -7,6 +7,7 @@ from __future__ import annotations
 import os
 import re
 from collections.abc import Collection, Iterator, Mapping
+from contextlib import suppress
 from dataclasses import dataclass
 from functools import cached_property
 from pathlib import Path
@@ -14,6 +15,7 @@ from urllib.parse import urlsplit
 
 from ...module_utils._core import versions
 from ...module_utils._core.errors import QuorumError
+from ...module_utils._etcd.release import KNOWN_DIGESTS
 from ...module_utils._facts.model import HostFacts
 from ...module_utils._host import baseline
 from ...module_utils._host_setup.delivery import BACKUP, EVERYTHING, UPDATES, Needs
@@ -21,10 +23,11 @@ from ...module_utils._kubeadm import defaults, documents
 from ...module_utils._kubeadm.host_state import NONE
 from ...module_utils._runtime.images import Image, parse_reference
 from .._inventory.model import Inventory
+from .._plan import cluster as plan_cluster
 from .._plan import container_runtime, downloads, state
 from .._plan.model import Plan
 from . import systems
-from .manifest import Manifest, step_path
+from .manifest import Manifest, file_path, step_path
 from .reader import Bundle
 
 GROUP = "quorum_bundle"
@@ -205,6 +208,16 @@ class Demand:
         if causes and self.playbook in ("cluster", "upgrade"):
             problem = f"pods with imagePullPolicy Always do not start without a registry. It is {', '.join(causes)}"
             yield str(QuorumError("W2462", problem, "use IfNotPresent"))
+
+
+def with_bundled_etcd(inventory: Inventory, facts: Mapping[str, HostFacts]) -> Inventory:
+    """Select the external etcd that the cluster would get without a bundle, if the bundle has it."""
+    version = plan_cluster.etcd_version(inventory.with_value("kube_bundle", ""), state.external_etcd(inventory, facts))
+    paths = {file_path(digest) for (release, _arch), digest in KNOWN_DIGESTS.items() if release == version}
+    with suppress(QuorumError):  # `Demand.check` reports it
+        if paths.intersection(Bundle(os.path.expanduser(inventory.text("kube_bundle"))).manifest.members):
+            return inventory.with_value("kube_etcd_version", version)
+    return inventory
 
 
 def _for_step(last: Bundle, version: str) -> Bundle:

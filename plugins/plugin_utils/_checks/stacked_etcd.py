@@ -107,6 +107,7 @@ def _check_defects(context: Context, etcd: StackedEtcd) -> Iterator[Finding]:
         return
     default = versions.etcd_version(etcd.default_tag) or floor
     fixed = max(floor, default, versions.ETCD_SECURITY_FLOORS.get(default.line, floor))
+    fixed = versions.ETCD_RECOMMENDED.get(fixed, fixed)
     tag = versions.etcd_tag(fixed)
     setting = SetVariable(VARIABLE, str(fixed)) if etcd.pin.variable == VARIABLE else SetVariable(TAG, tag)
     is_available = fixed == default or (fixed in versions.ETCD_PUBLIC_IMAGES and pulls_directly(context.inventory))

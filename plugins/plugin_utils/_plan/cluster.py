@@ -18,6 +18,7 @@ from ...module_utils._kubeadm.host_state import COMPLETE, CONTROL_PLANE, NONE, P
 from ...module_utils._runtime.images import missing_images
 from .._inventory import cis, hooks
 from .._inventory.model import Inventory
+from .._inventory.variables import default_of
 from . import (
     addons,
     api_server_files,
@@ -83,6 +84,7 @@ _KUBELET_PARTS = {drift.KUBELET, drift.KUBELET_FLAGS, "kubelet.conf"}
 #: Host groups whose plays a repair skips: on all hosts, and on those that are intact.
 _CLUSTER_CHANGES = ("quorum_manifests", "quorum_dns", "quorum_addons", "quorum_pod_security", "quorum_encryption")
 _HOST_CHANGES = ("quorum_baseline", "quorum_trust", "quorum_tools", "quorum_etcd_snapshot", "quorum_renewal_timer")
+_ETCD_SOURCES = ("kube_etcd_archive_url", "kube_etcd_archive_checksum", "kube_bundle")
 
 
 def first_addresses(inventory: Inventory, facts: Mapping[str, HostFacts]) -> dict[str, str]:
@@ -194,10 +196,17 @@ def _original_name(inventory: Inventory, host: str) -> str:
 
 
 def etcd_version(inventory: Inventory, running: str = "") -> str:
-    """The version of external etcd and of the etcd tools. They must not restore data that an older etcd cannot read."""
+    """The version of external etcd and of the etcd tools. They must not restore data that an older etcd cannot read.
+
+    External etcd gets the recommended patch release from the public source, and keeps either default if it runs it.
+    """
     default = default_version(inventory.text("kube_version"))
     pinned = versions.etcd_version(pin(inventory).tag or running)
-    if pinned and pinned.line in versions.ETCD_SECURITY_FLOORS and pinned.line < default.rpartition(".")[0]:
+    if inventory.etcd_hosts and (floor := versions.parse(default)):
+        recommended = floor if pinned == floor else versions.ETCD_RECOMMENDED.get(floor, floor)
+        is_public = all(inventory.text(name) == default_of(name) for name in _ETCD_SOURCES)
+        default = str(recommended if is_public or pinned == recommended else floor)
+    elif pinned and pinned.line in versions.ETCD_SECURITY_FLOORS and pinned.line < default.rpartition(".")[0]:
         default = str(versions.ETCD_SECURITY_FLOORS[pinned.line])
     return inventory.text("kube_etcd_version") or default
 
@@ -214,7 +223,7 @@ def _etcd_plan(
     urls = [member["client_url"] for member in members]
     return {
         "external": is_unmanaged or bool(members),
-        "version": etcd_version(inventory, running_tag(inventory, facts)),
+        "version": etcd_version(inventory, running_tag(inventory, facts) or state.external_etcd(inventory, facts)),
         "members": members,
         "endpoints": plan_changes.etcd_servers(inventory, [], stored) if is_unmanaged else urls,
         "quota_bytes": etcd_settings.desired_quota(inventory)[1],

@@ -115,7 +115,13 @@ def _tool_files(inventory: Inventory, tool: str, architectures: Sequence[str]) -
 
 
 def etcd_archives(inventory: Inventory, architectures: Sequence[str]) -> list[File]:
-    version = cluster.etcd_version(inventory)
+    """The archive for a new cluster, and that of external etcd which keeps running an earlier default."""
+    inventory, earlier = inventory.with_value("kube_bundle", ""), release.default_version(inventory.text("kube_version"))
+    wanted = dict.fromkeys(cluster.etcd_version(inventory, running) for running in ("", earlier))
+    return [file for version in wanted for file in _etcd_archives(inventory, version, architectures)]
+
+
+def _etcd_archives(inventory: Inventory, version: str, architectures: Sequence[str]) -> list[File]:
     url = release.archive_url(inventory.text("kube_etcd_archive_url"), version, "{arch}")
     checksum = inventory.text("kube_etcd_archive_checksum")
     return _archives_per_architecture(

@@ -102,7 +102,7 @@ def without_running(missing: Sequence[str], present: Sequence[str], keeps_sandbo
 
 def upgrade_images(inventory: Inventory) -> list[str]:
     """The etcd images that only an existing cluster needs from a mirror: for its upgrade, or because it runs one."""
-    tags = (stacked_etcd.intermediate_tag(inventory), stacked_etcd.security_tag(inventory))
+    tags = (stacked_etcd.intermediate_tag(inventory), *stacked_etcd.security_tags(inventory))
     return [etcd_image(inventory, tag) for tag in tags if tag]
 
 

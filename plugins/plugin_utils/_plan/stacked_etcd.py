@@ -63,13 +63,14 @@ def running_tag(inventory: Inventory, facts: Mapping[str, HostFacts]) -> str:
     return versions.etcd_tag(newest) if newest else ""
 
 
-def security_tag(inventory: Inventory) -> str:
-    """The public release that fixes a vulnerability of kubeadm's etcd. "" if there is none, or another etcd is used."""
+def security_tags(inventory: Inventory) -> list[str]:
+    """The public releases that fix a vulnerability of kubeadm's etcd, if that is used. The recommended one is last."""
     default = versions.etcd_version(default_tag(inventory))
     fixed = versions.ETCD_SECURITY_FLOORS.get(default.line) if default else None
-    if not (default and fixed) or inventory.etcd_hosts or pin(inventory).tag:
-        return ""
-    return versions.etcd_tag(fixed) if default < fixed and fixed in versions.ETCD_PUBLIC_IMAGES else ""
+    if not (default and fixed and default < fixed) or inventory.etcd_hosts or pin(inventory).tag:
+        return []
+    public = versions.ETCD_PUBLIC_IMAGES
+    return [versions.etcd_tag(one) for one in (fixed, versions.ETCD_RECOMMENDED.get(fixed)) if one and one in public]
 
 
 def pulls_directly(inventory: Inventory) -> bool:
@@ -83,8 +84,8 @@ def pulls_directly(inventory: Inventory) -> bool:
 
 
 def patched_tag(inventory: Inventory) -> str:
-    """The `security_tag`, if its image is known to be available."""
-    return security_tag(inventory) if pulls_directly(inventory) else ""
+    """The last of the `security_tags`, if its image is known to be available."""
+    return tags[-1] if (tags := security_tags(inventory)) and pulls_directly(inventory) else ""
 
 
 def cluster_configuration(inventory: Inventory, is_new: bool) -> object:

@@ -218,15 +218,20 @@ def at_version(inventory: Inventory, kubernetes: str) -> Inventory:
     return inventory.with_value("kube_version", kubernetes)
 
 
+def external_etcd(inventory: Inventory, facts: Facts) -> str:
+    """The version of the newest external member, or the installed one if none responds. "" without a member."""
+    running = [member["version"] for one in facts.values() for member in one.etcd_members if member["version"]]
+    installed = [(one.versions or {}).get("etcd", "") for one in facts.values() if one.etcd_member]
+    return str(max(filter(None, map(versions.parse, running or installed)), default="")) if inventory.etcd_hosts else ""
+
+
 def for_repair(inventory: Inventory, facts: Facts) -> Inventory:
     """The inventory for a repair: with the cluster's versions of Kubernetes and external etcd, and no new key."""
     if not any(one.encryption for one in facts.values()):
         inventory = inventory.with_value("kube_encrypt_secrets", False)
-    members = (member for server in facts.values() for member in server.etcd_members if inventory.etcd_hosts)
-    running = max(filter(None, (versions.parse(member["version"] or "") for member in members)), default="")
     desired = inventory.text("kube_etcd_version") or default_version(inventory.text("kube_version"))
     # A checksum in the inventory verifies only the inventory's version.
-    etcd = desired if inventory.text("kube_etcd_archive_checksum") else str(running) or desired
+    etcd = desired if inventory.text("kube_etcd_archive_checksum") else external_etcd(inventory, facts) or desired
     return inventory.with_value("kube_version", str(version(inventory, facts))).with_value("kube_etcd_version", etcd)
 
 

@@ -114,6 +114,13 @@ def test_a_wrapper_playbook_builds_the_cluster(reader: Reader, inventory: Invent
         reader.run(f"ssh-keygen -F {host.address} -f ~/known_hosts")
 
 
+def test_the_cluster_runs_the_default_versions(reader: Reader) -> None:
+    nodes = reader.run(f"{GET_NODES} -o wide")
+    assert nodes.count(f"v{RELEASE.kubernetes} ") == nodes.count(f"containerd://{sources.CONTAINERD}") == 3, nodes
+    pods = reader.run(GET_NODES.replace("nodes", "pods -A -o 'jsonpath={.items[*].spec.containers[*].image}'"))
+    assert pods.count(f"/etcd:{stand_in.ETCD}-0") == pods.count(f"/flannel:v{sources.FLANNEL}") == 3, pods
+
+
 def test_a_second_run_changes_nothing_and_downloads_no_key(reader: Reader) -> None:
     log = reader.served / "stand-in.log"
     log.write_text("", encoding="utf-8")

@@ -52,7 +52,7 @@ def test_only_its_own_variable_selects_the_image_of_a_new_cluster(name, tag):
 
 def test_a_new_cluster_gets_the_security_release_without_a_warning():
     (cluster,) = (one for one in plan(world())["hosts"]["cp1"]["documents"] if one["kind"] == "ClusterConfiguration")
-    assert (cluster["etcd"]["local"]["imageTag"], pulled(world()), findings(world())) == ("3.7.1-0", ["3.7.1-0"], ())
+    assert (cluster["etcd"]["local"]["imageTag"], pulled(world()), findings(world())) == ("3.7.3-0", ["3.7.3-0"], ())
     installed = stored(deployed(etcd="3.7.1"), imageTag="3.7.1-0")
     assert (plan(installed)["changes"], pulled(installed), findings(installed)) == ({}, ["3.7.1-0"], ())
 
@@ -73,7 +73,14 @@ def test_the_security_release_is_not_used_where_it_may_be_missing(setting):
 
 @pytest.mark.parametrize(
     ("kubernetes", "running", "expected"),
-    [("1.36.4", "3.6.8", "3.7.1-0"), ("1.37.1", "3.7.0", "3.7.1-0"), ("1.37.1", "3.7.3", ""), ("1.37.3", "3.7.0", "")],
+    [
+        ("1.36.4", "3.6.8", "3.7.3-0"),
+        ("1.37.1", "3.7.0", "3.7.3-0"),
+        ("1.37.1", "3.7.1", "3.7.3-0"),
+        ("1.37.1", "3.7.4", ""),
+        ("1.37.3", "3.7.0", ""),
+        ("1.37.3", "3.7.1", ""),
+    ],
 )
 def test_a_running_cluster_gets_the_security_release_with_its_next_upgrade(kubernetes, running, expected):
     steps = plan(upgrading("1.37.3", kubernetes, running))["etcd_upgrade"]
@@ -184,6 +191,8 @@ def test_the_warning_says_if_the_version_is_not_running_yet(make, is_future):
 
 
 def test_the_intermediate_image_is_listed_only_where_it_is_used():
-    assert images.upgrade_images(world().inventory) == ["registry.k8s.io/etcd:3.6.11-0", "registry.k8s.io/etcd:3.7.1-0"]
+    assert images.upgrade_images(world().inventory) == [
+        f"registry.k8s.io/etcd:{version}-0" for version in ("3.6.11", "3.7.1", "3.7.3")
+    ]
     for made in (external_etcd(), *(world().set("kube_version", one) for one in ("1.33.4", "1.36.3", "1.38.0"))):
         assert images.upgrade_images(made.inventory) == []

@@ -15,7 +15,7 @@ def test_images_of_a_control_plane() -> None:
         "registry.k8s.io/kube-apiserver:v1.37.1",
         "registry.k8s.io/kube-controller-manager:v1.37.1",
         "registry.k8s.io/kube-scheduler:v1.37.1",
-        "registry.k8s.io/etcd:3.7.1-0",
+        "registry.k8s.io/etcd:3.7.3-0",
         *plan["images"]["worker"],
     ]
 
