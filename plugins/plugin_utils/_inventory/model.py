@@ -123,6 +123,7 @@ class Deferred(TypedDict, total=False):
     findings: list[Json]  # each Finding that did not stop the run, as a dict
     postponed: list[Json]  # the unprinted findings about a kubespray inventory
     invalid: dict[str, list[str]]  # the hosts on which each variable is invalid
+    time: float  # when the inventory was validated
 
 
 @dataclass

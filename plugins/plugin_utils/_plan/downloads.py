@@ -116,7 +116,10 @@ def _tool_files(inventory: Inventory, tool: str, architectures: Sequence[str]) -
 
 def etcd_archives(inventory: Inventory, architectures: Sequence[str]) -> list[File]:
     """The archive for a new cluster, and that of external etcd which keeps running an earlier default."""
-    inventory, earlier = inventory.with_value("kube_bundle", ""), release.default_version(inventory.text("kube_version"))
+    inventory, earlier = (
+        inventory.with_value("kube_bundle", ""),
+        release.default_version(inventory.text("kube_version")),
+    )
     wanted = dict.fromkeys(cluster.etcd_version(inventory, running) for running in ("", earlier))
     return [file for version in wanted for file in _etcd_archives(inventory, version, architectures)]
 

@@ -89,10 +89,10 @@ def read(
     own_variables.remove_listed(raw)
     # Play variables belong to no host. A playbook that imports this collection's playbooks may set them.
     raw.stored_confirmations[""] = _defining_files(confirmations_not_passed, task_vars, origins)
-    # restore.yml validates twice, and an unreachable host keeps the first result.
-    reached_first = (*raw.groups.get("quorum_planned", ()), *by_host)
-    results = (by_host[host].get(_VALIDATION_RESULT, {}) for host in reached_first)
-    raw.deferred = next((result["deferred"] for result in results if "deferred" in result), Deferred())
+    # A run can validate several times, and an unreachable host keeps an earlier result.
+    results = (variables.get(_VALIDATION_RESULT, {}) for variables in by_host.values())
+    deferred = (result["deferred"] for result in results if "deferred" in result)
+    raw.deferred = max(deferred, key=lambda one: one.get("time", 0), default=Deferred())
     raw.missing_files = _missing_files(raw)
     raw.sources = file_sources.read((values.get("kube_control_plane_files") for values in raw.values.values()), loader)
     raw.sources.update(manifest_files.read(raw, loader))

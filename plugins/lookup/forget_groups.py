@@ -1,0 +1,51 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+name: forget_groups
+short_description: Remove the groups that an earlier playbook of this collection has created (internal)
+version_added: 1.2.0
+author: quorum.kubernetes contributors (@quorum-kubernetes)
+description:
+  - No task can remove a host from a group. This lookup can in the C(hosts) of a play, which the main process evaluates.
+  - It is internal, and not part of the stable interface.
+"""
+
+EXAMPLES = r"""
+- name: Start an operation
+  hosts: "{{ query('quorum.kubernetes.forget_groups') + ['all'] }}"
+"""
+
+RETURN = r"""
+_raw:
+  description: An empty list.
+  type: list
+"""
+
+import re
+
+from ansible.plugins.lookup import LookupBase
+
+from ..plugin_utils._sources.ansible_types import TaskVars
+
+# The prefix alone is not enough: a user's group may have it too.
+is_own = re.compile(
+    r"quorum_((adopt|change|join|patch|remove|renew|restore|rollout|rotation|upgrade)_\w+"
+    r"|addons|baseline|bundle|control_plane_files|copy_files|dns|encryption(_key)?|firewall(_prune)?|first|init"
+    r"|etcd_(ca_archived|join|restart|settled|snapshot)|keepalived|kubelet_certificates|load_balancer|manifests"
+    r"|move_control_plane|needs_upgrade|none|old_endpoint|planned|pod_security|pull|(rejoin|restart)_disturbs_pods"
+    r"|remaining_control_plane|renewal_timer|repair|replaced|reset|restored|tools|trust|unreachable)"
+).fullmatch
+
+
+class LookupModule(LookupBase):
+    def run(self, _terms: list[str], variables: TaskVars | None = None, **_options: object) -> list[str]:
+        # Before the first play there is no hostvars. W0128 reports an ansible-core without this attribute.
+        if (inventory := getattr(variables and variables.get("hostvars"), "_inventory", None)) is not None:
+            for group in map(inventory.groups.pop, list(filter(is_own, inventory.groups))):
+                for host in list(group.hosts):
+                    group.remove_host(host)
+            inventory.reconcile_inventory()
+        return []
