@@ -9,6 +9,7 @@ import contextlib
 import json
 import re
 from collections.abc import Iterator, Sequence
+from datetime import datetime
 from typing import TypedDict
 
 from .._core import log_lines
@@ -24,6 +25,9 @@ from .static_pods import CriContainer
 # containers exit once or twice until the API server is up.
 CRASH_LOOP_RESTARTS = 4
 JUST_STARTED_SECONDS = 60.0
+# The restart count includes reboots and planned restarts. The kubelet's back-off tells of recent exits: it is 0, 10, 20
+# and then 40 seconds.
+CRASH_LOOP_BACKOFF_SECONDS = 30.0
 # The kubelet's restart back-off is at most five minutes. A container that is down for longer has completed.
 MAX_BACKOFF_SECONDS = 360.0
 MAX_INSPECTED = 12
@@ -48,6 +52,7 @@ class Exited(TypedDict):
     namespace: str
     restarts: int
     crash_loop: bool  # whether the container is in a crash loop
+    replaced_at: float  # when its running successor was created; 0 if it is down
 
 
 class Crash(Exited):
@@ -69,6 +74,7 @@ class _Status(TypedDict, total=False):
     id: str
     exitCode: int
     reason: str
+    finishedAt: str
     logPath: str
     mounts: list[dict[str, str]]
 
@@ -91,15 +97,30 @@ def read(runner: Runner, disk: Disk, now: float) -> Containers:
         "exited": [
             {**one, "exit_code": status.get("exitCode", 0), "message": _last_log(disk, status)}
             for one in exited
-            if (status := statuses.get(one["id"])) and (status.get("exitCode") or one["crash_loop"])
+            if (status := statuses.get(one["id"])) and _has_crashed(one, status)
         ],
     }
+
+
+def _has_crashed(exited: Exited, status: _Status) -> bool:
+    """Whether a container is down after a failure, or keeps crashing although it runs at the moment."""
+    if not exited["replaced_at"]:
+        return bool(status.get("exitCode") or exited["crash_loop"])
+    if status.get("exitCode", 0) in (0, *_SIGNAL_EXIT_CODES) and status.get("reason") != "OOMKilled":
+        return False  # it was stopped
+    try:
+        finished = datetime.strptime(re.sub(r"\.\d+", "", status.get("finishedAt", "")), "%Y-%m-%dT%H:%M:%S%z")
+    except ValueError:
+        return True
+    return exited["replaced_at"] - finished.timestamp() >= CRASH_LOOP_BACKOFF_SECONDS
 
 
 def last_exits(containers: Sequence[CriContainer], now: float) -> Iterator[Exited]:
     """The last exited instance of each container that is down or in a crash loop, system pods first."""
     instances: dict[tuple[str, str], list[CriContainer]] = {}
+    last_of_pod: dict[str, CriContainer] = {}
     for one in sorted(containers, key=lambda one: int(one.get("createdAt") or 0), reverse=True):
+        last_of_pod.setdefault(_pod_label(one, "uid"), one)
         instances.setdefault((_pod_label(one, "uid"), _name(one)), []).append(one)
     for newest, *older in sorted(instances.values(), key=lambda group: _pod_label(group[0], "namespace") != SYSTEM):
         attempt = (newest.get("metadata") or {}).get("attempt") or 0
@@ -107,8 +128,12 @@ def last_exits(containers: Sequence[CriContainer], now: float) -> Iterator[Exite
         is_looping = attempt >= CRASH_LOOP_RESTARTS and age < MAX_BACKOFF_SECONDS
         if newest.get("state") == "CONTAINER_EXITED":
             exited = newest
+            # An init container runs again after each reboot, and is followed by the pod's other containers.
+            is_looping = is_looping and newest is last_of_pod[_pod_label(newest, "uid")]
         elif newest.get("state") == "CONTAINER_RUNNING" and older and is_looping and age < JUST_STARTED_SECONDS:
             exited = older[0]
+            if exited.get("podSandboxId") != newest.get("podSandboxId"):  # as after a reboot
+                continue
         else:
             continue
         yield Exited(
@@ -118,6 +143,7 @@ def last_exits(containers: Sequence[CriContainer], now: float) -> Iterator[Exite
             namespace=_pod_label(exited, "namespace"),
             restarts=attempt,
             crash_loop=is_looping,
+            replaced_at=0 if exited is newest else now - age,
         )
 
 

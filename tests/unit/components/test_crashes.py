@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+from datetime import datetime, timedelta, timezone
 from pathlib import Path
 from typing import Any
 
@@ -128,3 +129,36 @@ def test_a_container_that_was_killed_because_its_pod_was_deleted_did_not_crash(t
 )
 def test_a_crash_loop(restarts: int, exit_code: int, reason: str, expected: bool) -> None:
     assert crashes.is_crash_loop(restarts, exit_code, reason) is expected
+
+
+def restarted(delay: float, sandbox: str = "s1", **status: object) -> FakeRunner:
+    """Return a runtime whose container has started 5 seconds ago, `delay` seconds after its fourth exit."""
+    old = {**life("etcd", 3, 200), "podSandboxId": "s1"}
+    new = {**life("etcd", 4, 5, running=True), "podSandboxId": sandbox}
+    finished = datetime.fromtimestamp(NOW - 5 - delay, timezone(timedelta(hours=1)))
+    status = {"id": "etcd3", "finishedAt": finished.strftime("%Y-%m-%dT%H:%M:%S.123456789+01:00"), **status}
+    runner = FakeRunner().on("crictl ps", Result(0, json.dumps({"containers": [old, new]})))
+    return runner.on("crictl inspect", Result(0, json.dumps({"status": status})))
+
+
+@pytest.mark.parametrize(
+    ("runner", "is_reported"),
+    [
+        pytest.param(restarted(40, exitCode=137, reason="Error"), False, id="stopped by a rotation"),
+        pytest.param(restarted(40, exitCode=0, reason="Completed"), False, id="stopped gracefully"),
+        pytest.param(restarted(90, "s2", exitCode=255, reason="Unknown"), False, id="power cycle"),
+        pytest.param(restarted(1, exitCode=1, reason="Error"), False, id="one crash"),
+        pytest.param(restarted(40, exitCode=1, reason="Error"), True, id="CrashLoopBackOff"),
+        pytest.param(restarted(40, exitCode=137, reason="OOMKilled"), True, id="OOM-killed repeatedly"),
+    ],
+)
+def test_a_running_container_is_reported_only_if_it_keeps_crashing(tmp_path, runner, is_reported):
+    assert bool(crashes.read(runner, Host(tmp_path).disk, NOW)["exited"]) == is_reported
+
+
+def test_an_init_container_is_not_in_a_crash_loop_after_the_fourth_reboot(tmp_path):
+    init, main = life("install-cni", 4, 100), life("kube-flannel", 4, 90, running=True)
+    init["labels"] = main["labels"]
+    runner = FakeRunner().on("crictl ps", Result(0, json.dumps({"containers": [init, main]})))
+    runner.on("crictl inspect", Result(0, json.dumps({"status": {"id": init["id"], "exitCode": 0}})))
+    assert crashes.read(runner, Host(tmp_path).disk, NOW)["exited"] == []
