@@ -911,10 +911,14 @@ The existing cluster:
     explanation: Changing the other nodes now would reduce the cluster's capacity further. Repair or remove the node first.
   W1011:
     title: A host is unreachable or excluded by --limit
-    explanation: The run continues and leaves this host unchanged.
+    explanation: >-
+      The run continues and leaves this host unchanged. If the message names a
+      [problem with SSH, sudo or Python](troubleshooting.md#ssh-sudo-or-python-fails), the host is not lost.
   E1012:
     title: A control plane node is unreachable, so a cluster may already exist
-    explanation: The run does not initialize a new cluster until it has seen every control plane node.
+    explanation: >-
+      The run does not initialize a new cluster until it has seen every control plane node. For a
+      [problem with SSH, sudo or Python](troubleshooting.md#ssh-sudo-or-python-fails), the message lists all hosts that have it.
   E1013:
     title: No API server of the existing cluster responds
     explanation: Check the kubelet and the control plane containers on those hosts, or restore the cluster with restore.yml.
@@ -925,7 +929,9 @@ The existing cluster:
       cluster.
   E1015:
     title: A control plane, load balancer or etcd host is unreachable
-    explanation: The cluster's fault tolerance is already reduced. Bring the host back, or exclude it with `--limit`.
+    explanation: >-
+      If the host is down, the cluster's fault tolerance is already reduced. Bring it back, correct its
+      [problem with SSH, sudo or Python](troubleshooting.md#ssh-sudo-or-python-fails), or exclude it with `--limit`.
   W1016:
     title: Cluster-wide settings are not applied
     explanation: They are applied from a control plane node, and `--limit` excludes all of them.
@@ -2622,6 +2628,11 @@ Corrupt and surviving etcd members:
   E2984:
     title: The data of the surviving member cannot be backed up
     explanation: The member's own data was not modified. Use another member or an earlier backup if the cause cannot be removed.
+
+Transfers of backups:
+  E2985:
+    title: A backup could not be copied to or from a host
+    explanation: sftp failed, and so did the transfer through the shell that replaces it. The backup itself is unchanged.
 
 Restores of a cluster that has changed since the backup:
   E2987:

@@ -20,8 +20,14 @@ from ..module_utils._core.addresses import etcd_client_url
 from ..module_utils._core.module import Result
 from ..module_utils._facts import records
 from ..module_utils._facts.model import HostFacts
-from ..plugin_utils._actions.controller_action import ControllerAction, read_inventory, read_raw_inventory, registered
-from ..plugin_utils._checks import report
+from ..plugin_utils._actions.controller_action import (
+    ControllerAction,
+    read_inventory,
+    read_raw_inventory,
+    registered,
+    unusable_hosts,
+)
+from ..plugin_utils._checks import reachability, report
 from ..plugin_utils._checks.findings import Finding, in_order
 from ..plugin_utils._inventory.model import Inventory
 from ..plugin_utils._inventory.reading import inventory_of
@@ -35,6 +41,7 @@ from ..plugin_utils._plan.sans import api_server_sans
 from ..plugin_utils._sources.ansible_types import TaskVars
 
 _REGISTERED, _FACTS = "__adopt_survey", "__preflight_info"
+_CONNECTION = "__adopt_connection"
 _CENSORED = "censored due to no log"  # what the ssh connection plugin puts in place of its error
 _GROUPS = ("kube_control_plane", "kube_node", "etcd")
 
@@ -51,8 +58,10 @@ class ActionModule(ControllerAction):
         surveys = dict(registered(task_vars, _REGISTERED, "survey"))
         groups = _GROUPS if task_vars["groups"].get(_GROUPS[0]) else ("all",)
         names = dict.fromkeys(str(host) for group in groups for host in task_vars["groups"].get(group, ()))
-        if missing := [_not_surveyed(task_vars, name) for name in names if name not in surveys]:
-            return _failure(missing)
+        if missing := [name for name in names if name not in surveys]:
+            unusable = unusable_hosts(task_vars, _REGISTERED, missing) | unusable_hosts(task_vars, _CONNECTION, missing)
+            others = [_not_surveyed(task_vars, name) for name in missing if name not in unusable]
+            return _failure([*reachability.by_cause(unusable, dict.fromkeys(unusable, "E1320")), *others])
         cluster = Cluster({name: parsed(records.from_json(Survey, surveys[name])) for name in names})
         if self.arguments["preflight"]:
             return self._check(cluster, task_vars)
@@ -161,7 +170,7 @@ def _not_surveyed(task_vars: TaskVars, host: str) -> Finding:
     if not reason:
         return Finding("E1320", "", "", "is not part of this run", "omit --limit", host)
     if _CENSORED in reason:
-        fix = "check ansible_host, ansible_user and the SSH key"
+        fix = "check the network, ansible_host and ansible_port"
         return Finding("E1320", "", "", "is unreachable; the SSH error is printed above", fix, host)
     return Finding("E1320", "", "", f"was not inspected: {reason}", "make all hosts reachable", host)
 

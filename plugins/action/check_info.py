@@ -16,7 +16,7 @@ from ..module_utils._core import log_lines
 from ..module_utils._core.errors import QuorumError
 from ..module_utils._core.module import Json, Result
 from ..module_utils._facts.health_model import TIMEOUT_SECONDS
-from ..plugin_utils._actions import deadline
+from ..plugin_utils._actions import connections, deadline
 from ..plugin_utils._output import support_bundle
 from ..plugin_utils._sources.ansible_types import TaskVars
 
@@ -64,11 +64,14 @@ class ActionModule(ActionBase):
         except deadline.Expired:
             return {"late": True, "silent": f"no result after {timeout} s"}
         except AnsibleError as error:  # the connection or privilege escalation failed
-            return {"silent": log_lines.sanitized(_ERROR_PREFIX.sub("", str(error)))}
-        if key not in result:  # the module could not start, for example on a full disk
-            output = "\n".join(str(result.get(name) or "") for name in ("module_stdout", "module_stderr", "msg"))
-            return {"silent": log_lines.exit_reason(output.splitlines())}
-        return {key: result[key]}
+            failure, reason = connections.cause_of_error(self, error), _ERROR_PREFIX.sub("", str(error))
+        else:
+            if key in result:
+                return {key: result[key]}
+            failure, reason = connections.cause_of_result(result), f"{module} was killed (status {result.get('rc')})"
+        return (
+            {"silent": failure.evidence, "cause": failure.cause} if failure else {"silent": log_lines.sanitized(reason)}
+        )
 
     def _configure_module(self, *args: object, **options: object) -> object:
         """A busy controller takes seconds to build the module's payload. That time is not the host's."""

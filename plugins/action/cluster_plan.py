@@ -6,15 +6,17 @@ from __future__ import annotations
 
 import time
 from collections.abc import Sequence
+from dataclasses import replace
 from typing import ClassVar, cast
 
 from ..module_utils._core.errors import QuorumError
 from ..module_utils._core.module import Json, Result
 from ..module_utils._facts.model import HostFacts
 from ..plugin_utils._actions import run_record, upgrade_route
-from ..plugin_utils._actions.controller_action import ControllerAction, read_inventory
+from ..plugin_utils._actions.controller_action import ControllerAction, read_inventory, unusable_hosts
 from ..plugin_utils._checks import reachability, report, route, scope
 from ..plugin_utils._checks.context import BUILD, MAINTAIN, RESTORE, UPGRADE, Context
+from ..plugin_utils._checks.findings import in_order
 from ..plugin_utils._output import output
 from ..plugin_utils._plan import cluster, identity, restore
 from ..plugin_utils._sources import manifest_files
@@ -66,12 +68,16 @@ class ActionModule(ControllerAction):
         # Hosts that are missing from the play count as skipped, unless --limit may have excluded them.
         skipped = frozenset(() if task_vars.get("ansible_limit") else inventory.hosts) - in_play
         context = Context(inventory, facts, purpose, time.time(), skipped, failure_reasons, frozenset(delegated))
+        context = replace(context, unusable=unusable_hosts(task_vars, INFO_VARIABLE, failure_reasons))
         number = cast(int, task_vars.get(upgrade_route.ROUND, 0))
         if upgrade_route.is_wanted(inventory, task_vars):
             decision = route.decide(context, is_first=not number)
         else:
             decision = route.Decision(context, report.check_hosts(context))
         context, check_report = decision.context, decision.report
+        lacks_control_plane = is_own_play and not any(host in facts for host in inventory.control_planes)
+        if lacks_control_plane and (refusals := reachability.without_control_plane(context, check_report.errors)):
+            check_report = replace(check_report, findings=tuple(in_order(refusals)))
         result = output.report_findings(
             check_report,
             "the preflight checks",
@@ -80,7 +86,7 @@ class ActionModule(ControllerAction):
             is_new=run_record.is_new_message,  # adopt.yml and restore.yml plan twice
         )
         if not result["failed"]:
-            if is_own_play and not any(host in facts for host in inventory.control_planes):
+            if lacks_control_plane:
                 problem = "no control plane is available: each is unreachable or excluded by --limit"
                 raise QuorumError(
                     "E2650", problem, "include one that is reachable; or, to see their state, run check.yml"

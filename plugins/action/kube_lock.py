@@ -18,7 +18,7 @@ from ansible.utils.vars import load_extra_vars
 
 from ..module_utils._core import run_lock
 from ..module_utils._core.module import Json, Result
-from ..plugin_utils._actions import forks, remote_action, run_identity
+from ..plugin_utils._actions import forks, remote_action, run_identity, transfers
 from ..plugin_utils._actions.lock_keepers import Keepers
 from ..plugin_utils._sources.ansible_types import TaskVars
 
@@ -49,6 +49,8 @@ class ActionModule(remote_action.RemoteAction):
             return super().perform(task_vars)
         remote_action.keepers().confirm()
         with self.watched(task_vars):
+            if self.module in remote_action.TRANSFERS:
+                transfers.add_fallbacks(self)
             return self.run_action(name, self._task.args, task_vars)
 
     def _lock(self, keepers: Keepers, task_vars: TaskVars) -> Result:

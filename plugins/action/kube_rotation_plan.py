@@ -7,6 +7,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import ClassVar
 
+from ..module_utils._core.errors import QuorumError
 from ..module_utils._core.module import Result
 from ..module_utils._facts import records
 from ..module_utils._facts.model import HostFacts
@@ -15,7 +16,8 @@ from ..module_utils._pki import authority
 from ..module_utils._rotation import planner
 from ..module_utils._rotation.host import Inspection, fingerprint
 from ..module_utils._rotation.stages import ETCD
-from ..plugin_utils._actions.controller_action import ControllerAction, planned_inventory, registered
+from ..plugin_utils._actions.controller_action import ControllerAction, planned_inventory, registered, unusable_hosts
+from ..plugin_utils._inventory import access
 from ..plugin_utils._inventory.model import Inventory, split_list
 from ..plugin_utils._plan import predicates, rotation, unmanaged
 from ..plugin_utils._sources.ansible_types import TaskVars
@@ -55,7 +57,11 @@ class ActionModule(ControllerAction):
             arguments["jwks_pause"],
             inventory.text("kube_backup_repository"),
         )
-        plan = planner.next_step(cluster, order)
+        try:
+            plan = planner.next_step(cluster, order)
+        except QuorumError as error:
+            fix = access.corrected_fix(error.routes, unusable_hosts(task_vars, "__preflight_info", inventory.hosts))
+            raise (QuorumError(error.code, error.problem, fix) if fix else error) from None
         lines = planner.describe(cluster, order, plan)
         return {
             "changed": self._task.check_mode and plan.stage not in planner.PAUSES,

@@ -9,8 +9,8 @@ from typing import ClassVar, cast
 
 from ..module_utils._core.module import Json, Result
 from ..module_utils._facts.model import HostFacts
-from ..plugin_utils._actions.controller_action import ControllerAction, read_inventory, registered
-from ..plugin_utils._checks import report, reset
+from ..plugin_utils._actions.controller_action import ControllerAction, read_inventory, registered, unusable_hosts
+from ..plugin_utils._checks import reachability, report, reset
 from ..plugin_utils._checks.context import MAINTAIN, Context
 from ..plugin_utils._checks.findings import in_order
 from ..plugin_utils._output import output
@@ -31,8 +31,12 @@ class ActionModule(ControllerAction):
         unreachable = dict(registered(task_vars, INFO_VARIABLE, "unreachable"))
         hosts = [host for host in task_vars["ansible_play_hosts"] if host not in unreachable]
         lost = {host: "is unreachable" for host in task_vars["ansible_play_hosts_all"] if host not in hosts}
+        unusable = unusable_hosts(task_vars, INFO_VARIABLE, lost)
         context = Context(read_inventory(self, task_vars), facts, MAINTAIN, time.time(), lost=lost)
-        findings = in_order(reset.refusals(context, hosts, self.arguments["confirmation"]))
-        if findings:
-            return output.report_findings(report.Report(tuple(findings), ()), "the preflight checks")
+        findings = list(reachability.by_cause(unusable, {} if hosts else dict.fromkeys(unusable, "E1015")))
+        if hosts or not unusable:
+            findings += reset.refusals(context, hosts, self.arguments["confirmation"])
+        result = output.report_findings(report.Report(tuple(in_order(findings)), ()), "the preflight checks")
+        if result["failed"]:
+            return result
         return {"changed": False, "hosts": hosts, "summary": reset.summary(context, hosts)}

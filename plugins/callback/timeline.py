@@ -99,6 +99,7 @@ class CallbackModule(CallbackBase):
         self._timeline = Timeline(time.monotonic)
         self._status = StatusLine(self._timeline.status)
         self._quiet = False
+        self._causes: set[str] = set()
         self._layout = Layout()
         self._timer: threading.Timer | None = None
         # The timer prints from a thread. Ansible holds this lock while it forks, so no worker inherits a locked stream.
@@ -256,6 +257,13 @@ class CallbackModule(CallbackBase):
         lines = text.failure_lines(result.result, self._layout.playbook)
         title = f"{text.task_title(result.task_name)}{item}"
         host = "" if _concerns_cluster(result) else self.host_label(result)
+        if (failure := text.access_failure(result.result)) and not self._display.verbosity:
+            # After a failed task, the plan runs only if a host is left. Without --limit, the validation has found one.
+            continues = is_skipped or (self._layout.playbook and not (item or context.CLIARGS.get("subset")))
+            is_repeated = is_skipped and failure.cause in self._causes
+            if is_repeated or (continues and result.task.register in text.REPORTED_LATER):
+                return
+            self._causes.add(failure.cause)
         if is_skipped:
             lines = [line for line in lines if not line.startswith((text.UNREACHABLE, text.CENSORED))]
         else:

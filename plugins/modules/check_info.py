@@ -83,6 +83,11 @@ silent:
   description: The error that explains why the host returned no facts.
   returned: when the host did not respond
   type: str
+cause:
+  description: What is wrong with the login, sudo or Python. The values can change in any release.
+  returned: when the host is not down, but cannot run the module
+  type: str
+  version_added: 1.2.0
 late:
   description: Whether gathering facts timed out on a reachable host. The host may still be healthy.
   returned: when the host timed out

@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 from abc import abstractmethod
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from datetime import date
 from typing import ClassVar, cast
 
@@ -13,7 +13,7 @@ from ansible.plugins.action import ActionBase
 
 from ...module_utils._core.errors import QuorumError
 from ...module_utils._core.module import Json, Result
-from .._inventory import reading
+from .._inventory import access, reading
 from .._inventory.model import Inventory, Joined, RawInventory
 from .._sources import inventory_reader, play_variables
 from .._sources.ansible_types import TaskVars
@@ -61,3 +61,9 @@ def registered(task_vars: TaskVars, variable: str, key: str) -> Iterator[tuple[s
         result = task_vars["hostvars"].raw_get(host).get(variable)
         if isinstance(result, dict) and result.get(key):
             yield host, result[key]
+
+
+def unusable_hosts(task_vars: TaskVars, variable: str, hosts: Iterable[str]) -> dict[str, access.Failure]:
+    """Those of the hosts whose registered result shows a problem with the login, sudo or Python."""
+    results = {host: task_vars["hostvars"].raw_get(host).get(variable) for host in hosts}
+    return {host: found for host, one in results.items() if isinstance(one, dict) and (found := access.of_result(one))}

@@ -23,15 +23,16 @@ from ansible.plugins.action import normal
 from ...module_utils._core import log_lines
 from ...module_utils._core.errors import QuorumError
 from ...module_utils._core.module import Json, Result
+from .._inventory import access
 from .._sources.ansible_types import TaskVars
-from . import deadline, run_record, slow_tasks
+from . import connections, deadline, run_record, slow_tasks
 from .lock_keepers import Keepers
 
 #: Seconds without progress after which a host counts as hung: in most calls, in quick ones, and where the progress
 #: cannot be observed.
 SILENCE_SECONDS, QUICK_SECONDS, UNOBSERVED_SECONDS = 600, 120, 4 * 3600
 _QUICK_MODULES = ("kubeadm_info", "kube_lock", "load_balancer_server", "etcd_info", "user_kubeconfig")
-_TRANSFERS = ("builtin_copy", "builtin_fetch")
+TRANSFERS = ("builtin_copy", "builtin_fetch")
 
 
 def keepers() -> Keepers:
@@ -111,18 +112,18 @@ class RemoteAction(normal.ActionModule):  # type: ignore[misc]  # its base is un
             return skipped
         try:
             result = self.perform(task_vars)
-        except AnsibleConnectionFailure as error:
+        except AnsibleError as error:
+            failure = connections.cause_of_error(self, error)
+            if not (failure or isinstance(error, AnsibleConnectionFailure)):
+                raise
             if was_lost:
                 return skipped
             if self._task.ignore_unreachable:
+                if failure:
+                    raise connections.Unusable(failure) from None
                 raise
             run_record.add(run_record.LOST, host)
-            fix = "run the playbook again; if the host stays unreachable, repair or replace it first"
-            if task_vars.get("__is_restored"):
-                fix = "reconnect or replace it, then run cluster.yml, which says whether the restore must be repeated"
-            raise _failure(
-                QuorumError("E2981", f"{host} is unreachable: {str(error).strip().rstrip(':')}", fix)
-            ) from None
+            raise _failure(_loss(host, error, failure, bool(task_vars.get("__is_restored")))) from None
         if result.get("changed") and not self._task.check_mode:
             run_record.add(run_record.CHANGED)
         return result
@@ -136,22 +137,34 @@ class RemoteAction(normal.ActionModule):  # type: ignore[misc]  # its base is un
         except AnsibleError as error:  # for example from sudo
             if isinstance(error, AnsibleConnectionFailure) or not gathers_facts:
                 raise
-            result = {"failed": True, "msg": str(error)}
-        if is_own_play and result.get("failed") and "module_stdout" in result:  # it returned no JSON
+            raise AnsibleConnectionFailure(f"it cannot report its facts: {error}") from None
+        has_no_json = "module_stdout" in result
+        if is_own_play and result.get("failed") and (has_no_json or gathers_facts):
+            if failure := connections.cause_of_result(result):
+                raise connections.Unusable(failure)
             reason = log_lines.exit_reason(result.get("module_stderr", "").splitlines())
             problem = f"it cannot run {self.module} (exit status {result.get('rc')})"
             raise AnsibleConnectionFailure(f"{problem}: {reason}" if reason else problem)
-        if gathers_facts and result.get("failed"):
-            raise AnsibleConnectionFailure(f"it cannot report its facts: {result.get('msg')}")
         return result
 
     def _silence_limit(self) -> int:
         """The module's own timeouts are added, because it may wait that long."""
         waits = (str(value) for name, value in self._task.args.items() if name.endswith("timeout"))
         seconds = QUICK_SECONDS if self.module in _QUICK_MODULES else SILENCE_SECONDS
-        if self.module in _TRANSFERS or self._connection.transport not in slow_tasks.TRANSPORTS:
+        if self.module in TRANSFERS or self._connection.transport not in slow_tasks.TRANSPORTS:
             seconds = UNOBSERVED_SECONDS
-        return seconds + sum(int(wait) for wait in waits if wait.isdecimal())
+        return seconds + connections.extra_seconds(self) + sum(int(wait) for wait in waits if wait.isdecimal())
+
+
+def _loss(host: str, error: AnsibleError, failure: access.Failure | None, is_restored: bool) -> QuorumError:
+    resume = "run cluster.yml, which says whether the restore must be repeated"
+    if failure:
+        fix = f"{failure.fix}. Then {resume if is_restored else 'run the playbook again'}"
+        return QuorumError("E2981", f"{host} {failure.problem} ({failure.evidence})", fix)
+    fix = "run the playbook again; if the host stays unreachable, repair or replace it first"
+    if is_restored:
+        fix = f"reconnect or replace it, then {resume}"
+    return QuorumError("E2981", f"{host} is unreachable: {str(error).strip().rstrip(':')}", fix)
 
 
 def _failure(error: QuorumError) -> AnsibleActionFail:

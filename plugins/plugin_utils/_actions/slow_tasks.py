@@ -28,7 +28,7 @@ from ...module_utils._core import progress
 from .._output.layout import Layout
 from .._output.status_line import StatusLine
 from .._sources.ansible_types import TaskVars
-from . import forks
+from . import connections, forks
 
 INTERVAL_SECONDS, READ_SECONDS = 30.0, 10.0
 #: These start a process for each command. Others may have a socket, which two processes cannot share.
@@ -103,7 +103,7 @@ def _read(action: ActionBase, path: str) -> re.Match[str] | None:
                     result = action._low_level_execute_command(f"cat {files} 2>/dev/null")
                 return bool(output.write(result["stdout"].encode(errors="replace")))
 
-            forks.run_with_timeout(copy, READ_SECONDS)
+            forks.run_with_timeout(copy, READ_SECONDS + connections.timeout(action))
             output.seek(0)
             return _REPORT.search(output.read().decode())
     except OSError:

@@ -13,6 +13,7 @@ from ...module_utils._core.versions import Version
 from ...module_utils._facts.model import HostFacts
 from ...module_utils._kubeadm.host_state import COMPLETE
 from ...module_utils._kubeadm.trial import Trial
+from .._inventory.access import Failure
 from .._inventory.model import Inventory
 from .._plan import cluster, node_addresses, upgrade
 from .._plan import state as cluster_state
@@ -47,6 +48,7 @@ class Context:
     delegates: frozenset[str] = frozenset()
     repair_only: bool = False
     in_route: bool = False  # kube_version is one step of an upgrade across several minor versions
+    unusable: Mapping[str, Failure] = field(default_factory=dict)  # the hosts in `lost` that are not down
 
     @property
     def operation(self) -> str:

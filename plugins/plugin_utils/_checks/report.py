@@ -353,11 +353,16 @@ def _check_all(context: Context) -> Report:
     conflicts = run_rules([rule for rule in HOST_RULES if rule in identity.HOST_RULES], context)
     if (mistaken := report(inventory, conflicts, run_scope, operation)).errors:
         return mistaken
+    # The other checks would take a server whose login fails for lost.
+    if context.unusable and context.action != upgrade_plan.Action.ROLLBACK:
+        missing = report(inventory, reachability.check_missing_hosts(context), run_scope, operation)
+        if missing.errors:
+            return missing
     # The keys and flags of an unfinished operation would be mistaken for manual changes.
     first = run_rules([rule for rule in HOST_RULES if rule.code in ("E1222", stale_keys.STALE)], context)
     if refusal := tuple(one for one in first if one.code in unfinished.CODES.values()):
         stale = tuple(one for one in first if one not in refusal and context.state == State.ROTATING)
-        return Report(stale or refusal, (), operation)
+        return Report(tuple(reachability.with_cause(context, one) for one in stale or refusal), (), operation)
     if refusal := tuple(run_rules([rule for rule in HOST_RULES if rule in trial.STEP_RULES], context)):
         return Report(refusal, (), operation)
     rules = trial.ROLLBACK_RULES if context.action == upgrade_plan.Action.ROLLBACK else HOST_RULES
@@ -366,6 +371,7 @@ def _check_all(context: Context) -> Report:
     )
     # An invalid variable falls back to its default, so findings about it would be misleading.
     found = [one for one in run_rules(rules, context) if one.subject not in inventory.invalid]
+    found = [reachability.with_cause(context, one) for one in found]
     result = report(inventory, [*(one for one in deferred if not one.downgrade_reason), *found], run_scope, operation)
     is_after_restore = operation == scope.AFTER_RESTORE and context.purpose == BUILD
     return replace(

@@ -8,6 +8,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from ...module_utils._core.advice import HostAction, Route, Run, advise
+from .._inventory.access import CHECK_CONTROLLER
 from .._inventory.model import split_list
 from .._plan.membership import NAME
 from . import membership
@@ -25,7 +26,7 @@ def unverified(context: Context, hosts: Sequence[str]) -> list[str]:
 def refusals(context: Context, hosts: Sequence[str], confirmation: str) -> Iterator[Finding]:
     """`hosts` are the reachable hosts of the run. Their health does not matter, only whose they are."""
     if not hosts:
-        yield Finding("E1015", "hosts", "", "are all unreachable", advise(HostAction.START.of("them")))
+        yield Finding("E1015", "hosts", "", "are all unreachable", CHECK_CONTROLLER)
         return
     if membership.has_other_name(context):
         yield from membership.check_name(context)

@@ -14,6 +14,7 @@ from ...module_utils._facts.health_model import HealthFacts
 from ...module_utils._facts.records import Unknown
 from ...module_utils._host import runtime
 from ...module_utils._kubeadm import disk_limits
+from .._inventory import access
 from .._plan import predicates
 from .model import WARNING, Cluster, Condition, Fault
 
@@ -25,7 +26,6 @@ MIN_INODES_PERCENT = 5
 MIN_MEMORY_PERCENT = 5
 MAX_CONNTRACK_USAGE = 0.95
 
-_CHECK_SSH = "check that the controller can reach the hosts, and that the SSH user and key are correct"
 _CHECK_LOAD = "find the cause of the load (uptime, dmesg, iostat -x 1), or raise kube_check_timeout"
 _ROTATE_CA = "run rotate.yml; if the CA has expired, follow 'Manual Rotation of CA Certificates' on kubernetes.io"
 #: Fixes for the certificates that renew_certs.yml does not renew before they expire, by name prefix.
@@ -40,9 +40,13 @@ _RENEWAL_FIXES = {
 
 def unreachable_hosts(cluster: Cluster) -> Iterator[Fault]:
     """Hosts that are unreachable, cannot run the module, or are too slow to return all facts."""
+    has_response = cluster.facts or cluster.causes
     for host, error in cluster.errors.items():
         if cluster.is_down(host):
-            yield Fault("unreachable", (host,), detail=error, fix="" if cluster.facts else _CHECK_SSH)
+            yield Fault("unreachable", (host,), detail=error, fix="" if has_response else access.CHECK_CONTROLLER)
+        elif name := cluster.causes.get(host):
+            cause = access.CAUSES[name]
+            yield Fault(cause.problem, (host,), detail=error, fix=cause.fix, harmless=name != access.OTHER)
         else:
             yield Fault(
                 "gathering facts timed out, so the host's state is unknown", (host,), detail=error, fix=_CHECK_LOAD

@@ -31,6 +31,7 @@ class CheckInfo(TypedDict, total=False):
     host: Mapping[str, object]
     silent: str
     late: bool
+    cause: str  # a key of access.CAUSES
 
 
 @dataclass(frozen=True)
@@ -40,6 +41,7 @@ class Cluster:
     facts: Mapping[str, HealthFacts]
     errors: Mapping[str, str] = field(default_factory=dict)  # why a host returned no facts
     timed_out: frozenset[str] = frozenset()  # the hosts in `errors` that were only too slow, and may be healthy
+    causes: Mapping[str, str] = field(default_factory=dict)  # for those with a problem of login, sudo or Python
     control_planes: tuple[str, ...] = ()
     nodes: tuple[str, ...] = ()
     load_balancers: tuple[str, ...] = ()
@@ -95,8 +97,8 @@ class Cluster:
         return ((host, self.facts[host]) for host in hosts if host in self.facts)
 
     def is_down(self, host: str) -> bool:
-        """Whether a host is unreachable, as opposed to slow."""
-        return host in self.errors and host not in self.timed_out
+        """Whether a host is unreachable, as opposed to slow or unusable."""
+        return host in self.errors and host not in self.timed_out and host not in self.causes
 
     def knows_state_of(self, hosts: Iterable[str]) -> bool:
         """Whether all these hosts returned facts or are down. Hosts outside --limit and slow hosts are unknown."""
@@ -160,6 +162,7 @@ def cluster_of(inventory: Inventory, results: Mapping[str, CheckInfo], now: floa
         facts=facts,
         errors={host: str(result["silent"]) for host, result in results.items() if result.get("silent")},
         timed_out=frozenset(host for host, result in results.items() if result.get("late")),
+        causes={host: result["cause"] for host, result in results.items() if result.get("cause")},
         control_planes=inventory.control_planes,
         nodes=inventory.nodes,
         load_balancers=inventory.load_balancers,

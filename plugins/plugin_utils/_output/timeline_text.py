@@ -8,15 +8,19 @@ import re
 from collections.abc import Iterable, Mapping, Sequence
 from typing import TypedDict
 
+from .._inventory import access
+
 NAMESPACE = "quorum.kubernetes."
 MANY_HOSTS = 8
 FAILURE_LINES = 40
 STDERR_LINES = 5
 # The password prompt of Ubuntu's new sudo: https://github.com/ansible/ansible/issues/86441
 SUDO_TIMEOUT = re.compile("waiting for (privilege escalation|become success)")
-SUDO_FIX = "Fix: on Ubuntu 25.10 and later, set ansible_become_exe: sudo.ws. Otherwise check sudo on the host."
+SUDO_FIX = "Fix: on Ubuntu 25.10 and later, set ansible_become_exe: sudo.ws. If sudo is slow, raise ansible_timeout."
 UNREACHABLE = "E2981 the host is unreachable. Fix: reconnect or replace it, then run the playbook again"
 AFTER_RESTORE = "; but do not repeat a restore that has finished: run cluster.yml"
+# The next task reports the causes in these registered results, each once for all its hosts.
+REPORTED_LATER = ("__preflight_info", "__reset_info", "__adopt_connection", "__kubeconfig_attempt")
 # Ansible runs these for some host, but what they report concerns the inventory or the cluster.
 CLUSTER_ACTIONS = re.compile(r"validate_inventory|check_report|cluster_bundle|cluster_downloads|\w+_plan")
 RUN_ONCE_CLUSTER_ACTIONS = ("assert", "debug", "fail", "kube_health")
@@ -100,6 +104,12 @@ def concerns_cluster(action: str, run_once: bool, result: Mapping[str, object]) 
     return run_once and name in RUN_ONCE_CLUSTER_ACTIONS
 
 
+def access_failure(result: Mapping[str, object]) -> access.Failure | None:
+    """Why Ansible could not use the host. The same words in the output of a command say nothing about that."""
+    is_connection = result.get("unreachable") or "Error processing keyword" in str(result.get("msg"))
+    return access.of_result(result) if is_connection else None
+
+
 def failure_lines(result: Mapping[str, object], playbook: str = "") -> list[str]:
     """Return the message of a failed result, and the last lines of a command's standard error.
 
@@ -111,7 +121,9 @@ def failure_lines(result: Mapping[str, object], playbook: str = "") -> list[str]
         "the task returned no error message"
     ]
     lines[0] = lines[0].removeprefix("Task failed: ")
-    if SUDO_TIMEOUT.search(lines[0]):
+    if failure := access_failure(result):
+        lines += [] if "cause" in result else [f"Fix: {failure.fix}"]
+    elif SUDO_TIMEOUT.search(lines[0]):
         lines.append(SUDO_FIX)
     elif result.get("unreachable"):
         lines.append(UNREACHABLE + (AFTER_RESTORE if playbook in ("restore", "") else ""))

@@ -33,7 +33,12 @@ def find(task_vars: TaskVars, loader: DataLoader) -> Iterator[SkippedSource]:
                 cause = lookalikes.cause_of_syntax_error(text)
                 yield _typo(name, text, cause) or inventory_parser.describe(name, error)
             else:
-                yield SkippedSource(name, 0, "cannot be opened", "make it readable, or provide the vault password")
+                yield SkippedSource(
+                    name,
+                    0,
+                    "cannot be opened",
+                    "make it readable, or pass the right vault password with --ask-vault-pass",
+                )
         else:
             if content and not isinstance(content, Mapping):
                 # Without a single valid key, the file is one string.

@@ -133,7 +133,12 @@ class _Checker:
             text = self._text(path, kind)
         except (OSError, AnsibleError) as error:
             return [
-                SkippedSource(path, 0, f"cannot be opened: {error}", "make it readable, or provide the vault password")
+                SkippedSource(
+                    path,
+                    0,
+                    f"cannot be opened: {error}",
+                    "make it readable, or pass the right vault password with --ask-vault-pass",
+                )
             ]
         if path != source and kind != SCRIPT and not self._looks_like_inventory(path, text, source):
             return []

@@ -15,6 +15,7 @@
 - name: Connect to the host
   quorum.kubernetes.builtin_stat:
     path: /
+  register: __adopt_connection
   when: "'censored due to no log' in __adopt_survey.msg | default('')"  # this task shows the SSH error
   ignore_unreachable: true
   any_errors_fatal: false

@@ -23,7 +23,10 @@
 
 - name: Fail if no control plane is available
   ansible.builtin.fail:
-    msg: "E2650 no control plane is available; the last one tried, {{ __kubeconfig_result.item }}, is unreachable. Fix: run check.yml"
+    msg: >-
+      E2650 no control plane is available; the last one tried is {{ __kubeconfig_result.item }}:
+      {{ __kubeconfig_result.msg | regex_replace('^Task failed: ') if 'cause' in __kubeconfig_result
+         else 'it is unreachable. Fix: run check.yml' }}
   when: __kubeconfig_result is unreachable
 
 - name: Fail if the last attempt failed

@@ -26,7 +26,12 @@ from ansible.playbook.play import Play
 from ansible.plugins.action import ActionBase
 from ansible.plugins.loader import action_loader
 from ansible.utils.context_objects import CLIArgs
-from ansible_collections.quorum.kubernetes.plugins.plugin_utils._actions import forks, lock_keepers, slow_tasks
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._actions import (
+    forks,
+    lock_keepers,
+    slow_tasks,
+    transfers,
+)
 
 from tests.support.faults import inline
 from tests.support.faults.hosts import Hosts, KubesprayHosts
@@ -251,6 +256,7 @@ class Search:
         for name in ("copy", "fetch", "reboot"):  # these use the connection themselves
             plugin = action_loader.get(f"ansible.builtin.{name}", class_only=True)
             plugin.run = lambda action, tmp=None, task_vars=None: self._execute(action, task_vars=task_vars)
+        transfers.add_fallbacks = lambda _action: None
         # Background processes and threads would not survive a fork.
         lock_keepers.Keepers.start = lambda _, host, call, _sent: self.keepers.setdefault(host, call)
         lock_keepers.Keepers.hosts = lambda _: sorted(self.keepers)

@@ -62,6 +62,7 @@ def test_progress_is_live_and_never_fails_a_task(collections: Path, tmp_path: Pa
     task = {"name": "Slow", f"quorum.kubernetes.{module}": {}, "no_log": "{{ inventory_hostname == 'secret' }}"}
     play = {"hosts": "all", "gather_facts": False, "tasks": [task], "environment": {"SEEN": f"{tmp_path}/seen"}}
     variables = {"ansible_python_interpreter": sys.executable, "ansible_ssh_executable": f"{collections}/ssh"}
+    variables["ansible_timeout"] = 1
     files = write_plays([play], {"all": {"hosts": dict.fromkeys(EXPECTED), "vars": variables}}, tmp_path)
     environment = ENVIRONMENT | {"ANSIBLE_COLLECTIONS_PATH": str(collections), "HOME": str(tmp_path)}
     environment |= {"ANSIBLE_PIPELINING": "true", "ANSIBLE_STDOUT_CALLBACK": callback}

@@ -438,7 +438,7 @@ def test_a_stored_confirmation_stops_the_playbook_that_asks_for_it_and_no_other(
 def test_a_custom_playbook_may_name_the_hosts_to_remove(site: Site) -> None:
     site.playbook.write_text("- import_playbook: quorum.kubernetes.remove_node\n  vars: {kube_remove_hosts: w2}\n")
     site.run()
-    assert [line.split()[0] for line in site.lines] == ["W1011"], "no host answers, and nothing else is wrong"
+    assert [line.split()[0] for line in site.lines] == ["E2650"], "no host answers, and nothing else is wrong"
     assert site.trace.exists()
 
 

@@ -196,7 +196,7 @@ def test_an_adoption_shows_once_why_ssh_has_failed(run, tmp_path):
     counts = [
         output.count(text) for text in ("Permission denied", "UNREACHABLE", "E1320", "no log", "no_log", "--limit")
     ]
-    assert (finished.returncode, counts) == (2, [1, 1, 1, 0, 0, 0]), output
+    assert (finished.returncode, counts) == (2, [1, 0, 1, 0, 0, 0]), output
 
 
 @pytest.mark.parametrize(("error", "is_login"), [("Permission denied (publickey).", True), ("No route to host", False)])

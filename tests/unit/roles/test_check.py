@@ -69,7 +69,7 @@ def test_unreachable_hosts_are_a_finding_and_not_an_ansible_failure(tmp_path: Pa
     first, _why, fix = done.stdout.splitlines()[:3]
     # etcd's state is unknown: it may be healthy behind a broken network.
     assert first == "error    HostsAnswer  cp1, cp2, cp3, w1, lb1: unreachable: No route to host."
-    assert "SSH user" in fix
+    assert "ansible_host" in fix
     assert json.loads(report.read_text())["troubles"][0]["condition"] == "HostsAnswer"
     assert "kubernetes: 1 error" in page.read_text()
 

@@ -26,6 +26,9 @@ if module.params["node"] == "commanding":
 for second in range({SILENCE + 2} * (module.params["node"] == "reporting")):
     progress.report("Waiting")
     time.sleep(1)
+for second in range(25 * (module.params["node"] == "slow")):
+    progress.report("Waiting")
+    time.sleep(1)
 if module.params["node"] == "stalling":
     progress.report("Waiting")
     time.sleep(600)
@@ -37,11 +40,14 @@ case "$*" in
   *" lost "*) echo Connection refused >&2; exit 255;;
   *" flaky "*python*) mkdir dropped 2>/dev/null && exit 255;;
   *" sick "*) cat >/dev/null; echo Input/output error >&2; exit 1;;
+  *" slow "*"cat "*) sleep 11;;
+  *" late "*python*) sleep 10;;
+  *" locked "*) echo 'good@locked: Permission denied (publickey).' >&2; exit 255;;
   *" hanging "*python*) echo $$ >ssh.pid; exec sleep 600;;
 esac
 exec sh -c "$command"
 """
-HOSTS = ("a", "b", "lost", "flaky", "sick", "hanging", "stalling", "reporting", "commanding")
+HOSTS = ("a", "b", "lost", "flaky", "sick", "hanging", "stalling", "reporting", "commanding", "slow", "late", "locked")
 CALL = {"quorum.kubernetes.kube_drain": {"node": "{{ inventory_hostname }}"}}
 
 
@@ -105,6 +111,19 @@ def test_a_hung_host_does_not_prevent_the_cleanup_of_another(run):
     hang = {"hosts": "hanging", "tasks": [{**CALL, "ignore_unreachable": True}]}
     status, output, marks = run(hang, {"hosts": "flaky", "tasks": [block]})
     assert (status, marks) == (2, {"flaky cleanup"}), output
+
+
+def test_a_login_that_fails_during_a_run_gets_its_own_fix(run):
+    status, output, _marks = run({"hosts": "locked", "tasks": [mark("first")]})
+    assert (status, "E2981 locked " in output, "ansible_user" in output, "replace" in output) == (2, True, True, False)
+
+
+def test_deadlines_follow_the_timeout_of_the_connection(run):
+    """Each read of the progress takes 11 s on `slow`, and the module starts after 10 s on `late`."""
+    warm_up = {"hosts": "a", "tasks": [{**CALL, "timeout": 300}]}
+    play = {"hosts": "slow,late", "vars": {"ansible_timeout": 12}, "tasks": [CALL, mark("done")]}
+    status, output, marks = run(warm_up, play)
+    assert (status, marks) == (0, {"slow done", "late done"}), output
 
 
 def test_a_lost_delegate_is_named(run):
