@@ -153,9 +153,11 @@ def test_10_all_machines_are_replaced(site):
 def test_11_a_removed_node_keeps_no_address(site):
     if not site.kube_vip:
         pytest.skip("LAB_ARTEFACTS has no kube-vip")
+    for name in (REPLICATED, SINGLE):  # their volumes were on the replaced machines
+        site.api.delete(f"/apis/postgresql.cnpg.io/v1/namespaces/databases/clusters/{name}")
     [holder] = site.holders()
     stranded = f"-ekube_confirm_stranded_data={holder}"
-    arguments = f"-ekube_remove_hosts={holder}", stranded, "-ekube_allow_workload_downtime=true", ACCEPTED
+    arguments = f"-ekube_remove_hosts={holder}", stranded, "-ekube_allow_workload_downtime=true"
     assert site.run("remove_node.yml", *arguments)[1] == ""
     assert len(site.holders()) == 1
     assert holder not in site.holders()
