@@ -57,6 +57,8 @@ def build(site):
 @pytest.fixture(scope="module")
 def original(lab, inventory):
     lab, directory = replace(lab, pod_network="cilium"), inventory.path.parent
+    if not (directory / "machines").exists():
+        lab.down()  # the scenario's machines were created for flannel
     lab.offer(VERSION)
     site = AdoptedSite(lab, read_inventory(inventory.path), ROOT / "build" / "helm_cilium")
     site.folder.mkdir(parents=True, exist_ok=True)
