@@ -101,6 +101,9 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
         "module_utils/_rotation/store.py Store.write: os.remove, os.replace",
         "module_utils/_rotation/store.py _write_like: open, os.fchmod",
     ),
+    "The destination of a fetch, which Ansible's own transfer would replace too.": (
+        "plugin_utils/_actions/transfers.py _download: open, unlink",
+    ),
     "The file on the controller that the user names for it.": (
         "plugin_utils/_output/output.py write: open, os.chmod",
         "plugin_utils/_output/support_bundle.py write: os.chmod",
