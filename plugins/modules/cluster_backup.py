@@ -145,7 +145,7 @@ def check_etcd_ca(module: AnsibleModule, client_certificate: str) -> list[str]:
 
 def run(module: AnsibleModule, runner: Runner) -> Result:
     """Create the backup and return the module's result."""
-    params, others = module.params, module.params["exports"]
+    params, others = module.params, module.params.get("exports", {})
     sealed.validate_passphrase(params["passphrase"])
     encryption_path = backup_secrets.encryption_config_path(runner, params["api_server_manifest"])
     endpoints, gateway = etcd_options.connection_of(params)

@@ -34,6 +34,7 @@ def read(disk: Disk) -> Json:
         "dnsDomain": kubelet_config.read(disk).cluster_domain,
     }
     masks = [{"name": name, "value": value} for name, value in controller.items() if name.startswith(_MASK)]
+    etcd = disk.read(paths.manifest("etcd"))
     return _without_empty(
         {
             "imageRepository": image and image[1],
@@ -43,7 +44,7 @@ def read(disk: Disk) -> Json:
             kubeconfigs.ENDPOINT: kubeconfigs.server(disk.read(paths.ADMIN_CONF)).partition("://")[2],
             "networking": _without_empty(networking),
             "controllerManager": masks and {"extraArgs": masks},
-            "etcd": _local_etcd(etcd) if (etcd := disk.read(paths.manifest("etcd"))) else _external_etcd(manifest),
+            "etcd": _local_etcd(etcd) if etcd else _external_etcd(manifest),
         }
     )
 

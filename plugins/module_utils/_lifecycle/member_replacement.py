@@ -19,7 +19,7 @@ from .._components import crashes, kubelet, static_pods
 from .._core import paths
 from .._core.disk import Disk
 from .._core.errors import QuorumError
-from .._core.runner import Runner
+from .._core.runner import Runner, run_checked
 from .._core.waiter import wait_until
 from .._etcd import data_directory, data_guard
 from .._kubeadm import cluster_facts, disk_facts, host_state
@@ -28,6 +28,7 @@ from .._kubeadm.drift import ETCD
 #: The other phases add the member. Which of them does depends on kubeadm's version and feature gates.
 SKIPPED_PHASES = "preflight,control-plane-prepare,kubelet-start,kubelet-wait-bootstrap,wait-control-plane"
 STOP_SECONDS = 60.0
+_KUBELET_FIX = "check the kubelet's log: journalctl -u kubelet"
 
 
 def is_sufficient(runner: Runner, on_disk: disk_facts.OnDisk) -> bool:
@@ -41,6 +42,9 @@ def retire(runner: Runner, disk: Disk) -> str:
     directory = data_guard.wal_directory(disk.read(data_guard.MANIFEST) or disk.read(data_guard.RETIRED_MANIFEST))
     if disk.exists(data_guard.MANIFEST):
         os.replace(disk.path(data_guard.MANIFEST), disk.path(data_guard.RETIRED_MANIFEST))
+    # A kubelet that has not reached the API since its start ignores the removal. It would start the old pod as soon as
+    # the data directory is prepared, and with the manifest from kubeadm init, that pod bootstraps an empty cluster.
+    run_checked(runner, ["systemctl", "restart", "kubelet.service"], "E2318", _KUBELET_FIX, timeout=120)
     containers = static_pods.Containers(runner)
 
     def still_running() -> list[str]:
@@ -49,7 +53,7 @@ def retire(runner: Runner, disk: Disk) -> str:
         containers.stop([paths.API_SERVER, ETCD], 1)
         return ["the old etcd member is still running"] * was_running
 
-    wait_until(still_running, list, STOP_SECONDS, "E2318", "check the kubelet's log: journalctl -u kubelet", 2.0)
+    wait_until(still_running, list, STOP_SECONDS, "E2318", _KUBELET_FIX, 2.0)
     data_directory.require_not_in_use(disk.path(paths.ETCD_DATA))
     kept = data_directory.set_aside(disk, paths.ETCD_DATA)
     if data_guard.has_wal(disk, directory):

@@ -53,7 +53,7 @@ def read(runner: Runner, disk: Disk, manifest: str) -> StaticPod:
     """The kubelet reads only the first document."""
     kubectl = Kubectl(runner, os.devnull, retry_seconds=0)
     try:
-        [pod] = cast("list[Pod]", kubectl.yaml_to_json(_DOCUMENT.findall(disk.read(manifest))[:1]))
+        [pod] = cast(list[Pod], kubectl.yaml_to_json(_DOCUMENT.findall(disk.read(manifest))[:1]))
     except (QuorumError, ValueError):
         return StaticPod(manifest)
     spec = pod.get("spec") or {}
