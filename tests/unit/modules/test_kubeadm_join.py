@@ -317,8 +317,9 @@ def without_etcd_data(root):
     return host
 
 
-def replace_member(host, command, is_kubelet_active=True):
+def replace_member(host, command, is_kubelet_active=True, on_restart=lambda *_call: Result(0)):
     runner = FakeRunner().on("kubeadm version").on("ps", Result(0, '{"containers": []}'))
+    runner.on("systemctl restart", on_restart)
     runner.on("systemctl is-active", Result(int(not is_kubelet_active)))
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(cluster_facts, "readyz", lambda *_arguments: "")
@@ -332,6 +333,17 @@ def test_a_member_without_data_is_replaced_while_the_kubelet_runs(tmp_path):
     assert not [line for line in replace_member(host, command) if "systemctl stop" in line or "--all" in line]
     assert before - host.files() == {data_guard.MANIFEST}
     assert "--skip-phases=preflight,control-plane-prepare,kubelet-start" in command.started[0][-1]
+
+
+def test_the_kubelet_forgets_the_old_member_before_it_could_start_without_data(tmp_path):
+    host, seen = without_etcd_data(tmp_path), []
+
+    def on_restart(*_call):
+        seen.append([host.disk.exists(path) for path in (data_guard.MANIFEST, f"{paths.ETCD_DATA}/member")])
+        return Result(0)
+
+    replace_member(host, FakeLongCommand(), on_restart=on_restart)
+    assert seen[0] == [False, False]
 
 
 def test_an_interrupted_replacement_is_repeated(tmp_path):
