@@ -53,4 +53,4 @@
   loop: "{{ __adopt_plan.probes | default({}) | dict2items }}"
   loop_control:
     label: "{{ item.key }}"
-  changed_when: false
+  changed_when: false  # only changes the in-memory inventory
