@@ -308,6 +308,7 @@ def run(
         Journal(disk).write(paths.KUBELET_FLAGS, drift.flags_text(disk.read(paths.KUBELET_FLAGS), corrected["flags"]))
         kubelet_patch.write(disk, corrected["patch"])
     upgrade_kubelet.remove_obsolete_flags(disk, version)
+    upgrade_kubelet.annotate_cri_socket(runner, disk)
     journal = Journal(disk)
     for part in set(journal.unverified()) - {drift.PROXY_MAP}:
         journal.end(part)  # a later rollback must not restore a file of the old version

@@ -9,9 +9,12 @@ import json
 import re
 from typing import NamedTuple
 
+from .._api.kubectl import Kubectl
 from .._core import paths, versions
 from .._core.disk import Disk
 from .._core.errors import QuorumError
+from .._core.runner import Runner
+from .._kubeadm import disk_facts
 from .._kubeadm.journal import Journal
 
 CHECKPOINT = paths.KUBELET_CHECKPOINT
@@ -22,6 +25,7 @@ _STATE = tuple(
 )
 # Only the kubeadm of that minor version deletes the flag (cmd/kubeadm/app/cmd/phases/upgrade/postupgrade.go).
 REMOVED_FLAGS = {"pod-infra-container-image": versions.Version(1, 35, 0)}
+_CRI_SOCKET_ANNOTATION = "kubeadm.alpha.kubernetes.io/cri-socket"
 
 
 class Checkpoint(NamedTuple):
@@ -70,6 +74,16 @@ def restore(disk: Disk, saved: Checkpoint) -> None:
         else:
             Journal(disk).write(path, text)
     record_failure(disk)
+
+
+def annotate_cri_socket(runner: Runner, disk: Disk) -> None:
+    """Give kubeadm the socket, which it requires in the instance configuration or in the Node's annotation.
+
+    kubeadm 1.34 moves it to the file, which a rollback removes. A Node that registered again has no annotation either.
+    """
+    if not disk.exists(paths.KUBELET_INSTANCE_CONFIG) and (socket := disk_facts.cri_socket(disk)):
+        patch = {"metadata": {"annotations": {_CRI_SOCKET_ANNOTATION: socket}}}
+        Kubectl(runner, paths.KUBELET_CONF).patch("node", disk_facts.read(disk).node_name, patch)
 
 
 def remove_obsolete_flags(disk: Disk, target: str) -> None:

@@ -485,3 +485,16 @@ def test_a_recovery_reports_a_new_kubelet_that_does_not_run(tmp_path, monkeypatc
         {"changed": False, "kubelet_is_broken": is_broken, "previous_kubelet": "1.36.3"},
         [],
     )
+
+
+@pytest.mark.parametrize("has_instance_config", [True, False])
+def test_kubeadm_finds_the_cri_socket_after_a_rollback(tmp_path, has_instance_config):
+    host, disk = FakeHost(tmp_path, control_plane=False), Disk(str(tmp_path))
+    Journal(disk).write(paths.KUBELET_FLAGS, 'KUBELET_KUBEADM_ARGS="--container-runtime-endpoint=unix:///a.sock"\n')
+    if has_instance_config:
+        Journal(disk).write(paths.KUBELET_INSTANCE_CONFIG, "containerRuntimeEndpoint: unix:///a.sock\n")
+    host.runner.on(f"{paths.KUBELET_CONF} patch node")
+    host.run(FakeCommand(host))
+    patches = [json.loads(call.stdin)["metadata"] for call in host.runner.calls if "patch node" in call.line]
+    annotated = [{"annotations": {"kubeadm.alpha.kubernetes.io/cri-socket": "unix:///a.sock"}}]
+    assert patches == ([] if has_instance_config else annotated)
