@@ -305,7 +305,6 @@ def run(
     node_name.pin(disk)  # the kubelet restarts after the upgrade
     upgrade_kubelet.save(disk, versions.kubelet, version)
     if corrected := params.get("kubelet"):
-        Journal(disk).write(paths.KUBELET_FLAGS, drift.flags_text(disk.read(paths.KUBELET_FLAGS), corrected["flags"]))
         kubelet_patch.write(disk, corrected["patch"])
     upgrade_kubelet.remove_obsolete_flags(disk, version)
     upgrade_kubelet.annotate_cri_socket(runner, disk)
@@ -343,6 +342,8 @@ def run(
     if restarts_etcd and params["drained"] and len(versions.control_planes) > 1:  # kubeadm needs an API server
         Containers(runner).drain_api_server()
     kubeadm()
+    if corrected:  # only the kubelet's next restart has a rollback, and the static pods have needed it until now
+        journal.write(paths.KUBELET_FLAGS, drift.flags_text(disk.read(paths.KUBELET_FLAGS), corrected["flags"]))
     upgrade_pods.discard(disk)
     remove_copies(disk, connect)
 

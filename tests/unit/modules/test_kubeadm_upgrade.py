@@ -498,3 +498,15 @@ def test_kubeadm_finds_the_cri_socket_after_a_rollback(tmp_path, has_instance_co
     patches = [json.loads(call.stdin)["metadata"] for call in host.runner.calls if "patch node" in call.line]
     annotated = [{"annotations": {"kubeadm.alpha.kubernetes.io/cri-socket": "unix:///a.sock"}}]
     assert patches == ([] if has_instance_config else annotated)
+
+
+def test_a_wrong_correction_cannot_stop_the_kubelet_while_static_pods_are_replaced(tmp_path):
+    host, disk = FakeHost(tmp_path), Disk(str(tmp_path))
+    old = 'KUBELET_KUBEADM_ARGS="--v=2"\n'
+    Journal(disk).write(paths.KUBELET_FLAGS, old)
+    with pytest.raises(QuorumError):
+        host.run(
+            FakeCommand(host, Outcome("exit-code", "error: invalid")),
+            kubelet={"flags": [{"name": "v", "value": "high"}], "patch": {}},
+        )
+    assert disk.read(paths.KUBELET_FLAGS) == old
