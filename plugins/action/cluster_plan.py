@@ -17,6 +17,7 @@ from ..plugin_utils._actions.controller_action import ControllerAction, read_inv
 from ..plugin_utils._checks import reachability, report, route, scope
 from ..plugin_utils._checks.context import BUILD, MAINTAIN, RESTORE, UPGRADE, Context
 from ..plugin_utils._checks.findings import in_order
+from ..plugin_utils._inventory import access
 from ..plugin_utils._output import output
 from ..plugin_utils._plan import cluster, identity, restore
 from ..plugin_utils._sources import manifest_files
@@ -68,7 +69,8 @@ class ActionModule(ControllerAction):
         # Hosts that are missing from the play count as skipped, unless --limit may have excluded them.
         skipped = frozenset(() if task_vars.get("ansible_limit") else inventory.hosts) - in_play
         context = Context(inventory, facts, purpose, time.time(), skipped, failure_reasons, frozenset(delegated))
-        context = replace(context, unusable=unusable_hosts(task_vars, INFO_VARIABLE, failure_reasons))
+        unusable = {str(info["item"]): failure for info in items if (failure := access.of_result(info))}
+        context = replace(context, unusable=unusable_hosts(task_vars, INFO_VARIABLE, failure_reasons) | unusable)
         number = cast(int, task_vars.get(upgrade_route.ROUND, 0))
         if upgrade_route.is_wanted(inventory, task_vars):
             decision = route.decide(context, is_first=not number)

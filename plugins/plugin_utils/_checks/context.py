@@ -48,7 +48,7 @@ class Context:
     delegates: frozenset[str] = frozenset()
     repair_only: bool = False
     in_route: bool = False  # kube_version is one step of an upgrade across several minor versions
-    unusable: Mapping[str, Failure] = field(default_factory=dict)  # the hosts in `lost` that are not down
+    unusable: Mapping[str, Failure] = field(default_factory=dict)  # queried in vain, but not down
 
     @property
     def operation(self) -> str:

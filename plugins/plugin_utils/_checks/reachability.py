@@ -94,7 +94,8 @@ def _missing_hosts(context: Context) -> Iterator[Finding]:
                     HostAction.REPLACE.of(), *rebuild(context).steps, when="if it had a cluster and is lost for good"
                 )
                 reason = context.lost.get(host, "is excluded by --limit")
-                fix = advise(_START, lost, HostAction.REMOVE_FROM_INVENTORY.of())
+                routes = (_START, lost, HostAction.REMOVE_FROM_INVENTORY.of())
+                fix = advise(*routes) if host in context.lost else "include it in the run"
                 yield Finding("E1012", "", "", f"{reason}, and may already belong to a cluster", fix, host)
         elif host not in context.lost:
             yield Finding(

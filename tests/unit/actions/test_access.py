@@ -154,6 +154,16 @@ def test_a_playbook_prints_one_message(play, playbook, script, code, fix):
     assert not DESTRUCTIVE.search(output)
 
 
+def test_a_control_plane_that_limit_excludes_has_its_cause_too(play):
+    output = play("cluster", SUDO, "--limit=w1")
+    assert [output.count(text) for text in ("E1012", "-K", "UNREACHABLE")] == [1, 1, 0], output
+    assert not DESTRUCTIVE.search(output)
+
+
+def test_a_control_plane_that_was_not_contacted_is_not_given_up(play):
+    assert not DESTRUCTIVE.search(play("upgrade", SUDO, "--limit=w1"))
+
+
 def test_the_controller_is_suspected_first_if_no_host_responds(play):
     output = play("cluster", DOWN)
     assert (f"Fix: {access.CHECK_CONTROLLER}" in output, "W1011" in output) == (True, False), output

@@ -24,7 +24,8 @@ def limited_to_workers(made: World) -> None:
 WRONG = [
     Case("W1011", unreachable("w2"), "w2", "is unreachable", deployed, fix=repaired),
     Case("W1011", lambda w: w.facts.pop("w2"), "w2", "--limit", fix=repaired),
-    Case("E1012", lambda w: w.facts.pop("cp2"), "cp2", "from the inventory", fix=repaired),
+    Case("E1012", unreachable("cp2"), "cp2", "from the inventory", fix=repaired),
+    Case("E1012", lambda w: w.facts.pop("cp2"), "cp2", "include it", fix=repaired),
     Case("E1015", unreachable("cp2"), "cp2", "--limit '!cp2'", deployed, fix=repaired),
     Case("E1015", unreachable("lb2"), "lb2", "--limit '!lb2'", deployed, fix=repaired),
     Case(
