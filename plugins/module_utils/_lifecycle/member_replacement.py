@@ -16,6 +16,7 @@ from collections.abc import Callable, Sequence
 from urllib.parse import urlsplit
 
 from .._components import crashes, kubelet, static_pods
+from .._components.restart import KUBELET_FIX
 from .._core import paths
 from .._core.disk import Disk
 from .._core.errors import QuorumError
@@ -28,7 +29,6 @@ from .._kubeadm.drift import ETCD
 #: The other phases add the member. Which of them does depends on kubeadm's version and feature gates.
 SKIPPED_PHASES = "preflight,control-plane-prepare,kubelet-start,kubelet-wait-bootstrap,wait-control-plane"
 STOP_SECONDS = 60.0
-_KUBELET_FIX = "check the kubelet's log: journalctl -u kubelet"
 
 
 def is_sufficient(runner: Runner, on_disk: disk_facts.OnDisk) -> bool:
@@ -44,7 +44,7 @@ def retire(runner: Runner, disk: Disk) -> str:
         os.replace(disk.path(data_guard.MANIFEST), disk.path(data_guard.RETIRED_MANIFEST))
     # A kubelet that has not reached the API since its start ignores the removal. It would start the old pod as soon as
     # the data directory is prepared, and with the manifest from kubeadm init, that pod bootstraps an empty cluster.
-    run_checked(runner, ["systemctl", "restart", "kubelet.service"], "E2318", _KUBELET_FIX, timeout=120)
+    run_checked(runner, ["systemctl", "restart", "kubelet.service"], "E2318", KUBELET_FIX, timeout=120)
     containers = static_pods.Containers(runner)
 
     def still_running() -> list[str]:
@@ -53,7 +53,7 @@ def retire(runner: Runner, disk: Disk) -> str:
         containers.stop([paths.API_SERVER, ETCD], 1)
         return ["the old etcd member is still running"] * was_running
 
-    wait_until(still_running, list, STOP_SECONDS, "E2318", _KUBELET_FIX, 2.0)
+    wait_until(still_running, list, STOP_SECONDS, "E2318", KUBELET_FIX, 2.0)
     data_directory.require_not_in_use(disk.path(paths.ETCD_DATA))
     kept = data_directory.set_aside(disk, paths.ETCD_DATA)
     if data_guard.has_wal(disk, directory):

@@ -78,13 +78,15 @@ def image_errors(
     if not (references and (before := ids())):  # an interrupted hand-over may have left the runtime down
         return []
     options: ImageOptions = {"images": references, "parallel": 1, "attempts": 2, "timeout": 600, "cri_socket": socket}
-    fix = "add the images to your mirror, or check this host's network"
     try:
-        pulls.pull_missing(runner, options, check_mode=False)
-        fix = ""
+        try:
+            pulls.pull_missing(runner, options, check_mode=False)
+        except QuorumError as error:
+            fix = "add the images to your mirror, or check this host's network"
+            return [QuorumError(error.code, error.problem, fix)]
         validate(references)
     except QuorumError as error:
-        return [QuorumError(error.code, error.problem, fix or error.fix)]
+        return [error]
     finally:
         # The CRI removes an image with all its tags, and a new tag may belong to an image that is in use.
         if added := {one for reference in references for one in ids(reference)} - before:
