@@ -281,9 +281,7 @@ def _with_kept_fields(stored: Json, desired: Json) -> Json:
     """The desired ClusterConfiguration, with the stored value of each omitted field in KEPT_IF_OMITTED."""
     for path in KEPT_IF_OMITTED:
         if value_at(desired, path) in (None, "") and (value := value_at(stored, path)):
-            for key in reversed(path):
-                value = {key: value}
-            desired = merge(desired, value)
+            desired = with_value(desired, path, value)
     return desired
 
 
@@ -481,6 +479,13 @@ def value_at(data: object, path: Sequence[str]) -> Any:
     for key in path:
         data = data.get(key) if isinstance(data, Mapping) else None
     return data
+
+
+def with_value(data: object, path: Sequence[str], value: object) -> Any:
+    """A copy of `data` into which the value is merged at a path of keys."""
+    for key in reversed(path):
+        value = {key: value}
+    return merge(data, value)
 
 
 def with_etcd_tag(config: Configuration, tag: str) -> Configuration:

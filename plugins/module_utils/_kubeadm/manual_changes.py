@@ -25,7 +25,7 @@ from .._core.errors import QuorumError
 from .._core.module import Json
 from .._etcd import data_guard
 from . import drift
-from .documents import ETCD_CLIENT_PKI, Document, Settings, merge
+from .documents import ETCD_CLIENT_PKI, Document, Settings
 from .drift import ETCD, Configuration, Running
 
 API_SERVER, CONTROLLER_MANAGER, SCHEDULER = paths.COMPONENTS
@@ -251,10 +251,8 @@ def inventory_lines(
             if key == drift.ARGUMENTS and name in FLAG_VARIABLES and current_list is None:
                 values[FLAG_VARIABLES[name]] = _merge_entries(variables.get(FLAG_VARIABLES[name]), entries, id_field)
             else:
-                nested: object = _merge_entries(current_list, entries, id_field)
-                for part in reversed(path):
-                    nested = {part: nested}
-                values[CLUSTER_VARIABLE] = merge(cluster, nested)
+                merged = _merge_entries(current_list, entries, id_field)
+                values[CLUSTER_VARIABLE] = drift.with_value(cluster, path, merged)
     return [f"{name}: {json.dumps(value)}" for name, value in values.items()]
 
 
