@@ -222,9 +222,10 @@ def check_stored_settings(context: Context) -> Iterator[Finding]:
     if first is None:
         return
     stored, current = first.stored_config.cluster, repair.refreshed(first, context.plan["configuration"])
+    corrected = drift.desired_configuration(context.plan["corrections"]["documents"]).cluster
     for name, applied in first.running_config.applied.items():
         missing = set(drift.component_settings(current, name)).difference(drift.component_settings(stored, name))
-        if missing.intersection(applied):
+        if missing.intersection(applied).difference(drift.component_settings(corrected, name)):
             problem = f"lacks settings that {name} runs with, as after a restore; the upgrade would remove them"
             yield Finding("E1081", "kubeadm-config", "", problem, unfinished.repair_first(context))
 

@@ -15,7 +15,6 @@ from dataclasses import replace
 from ...module_utils._core.module import Json
 from ...module_utils._facts.model import HostFacts
 from ...module_utils._kubeadm import drift
-from ...module_utils._kubeadm.documents import merge
 from ...module_utils._kubeadm.host_state import COMPLETE
 from .._inventory.model import Inventory
 from . import bootstrap, node_settings
@@ -63,13 +62,13 @@ def _corrected(stored: drift.Configuration, desired: drift.Configuration) -> dri
             one for one in new if one["name"] not in postponed
         ]
         if flags or old:
-            section: Json = {drift.ARGUMENTS: flags}
-            for key in reversed(path):
-                section = {key: section}
-            cluster = merge(cluster, section)
-    kubelet = {key: value for key, value in desired.kubelet.items() if key not in _POSTPONED_KUBELET}
-    kubelet |= {key: value for key, value in stored.kubelet.items() if key in _POSTPONED_KUBELET}
-    return replace(stored, cluster=cluster, kubelet=kubelet)
+            cluster = drift.with_value(cluster, (*path, drift.ARGUMENTS), flags)
+    return replace(stored, cluster=cluster, kubelet=_corrected_kubelet(stored.kubelet, desired.kubelet))
+
+
+def _corrected_kubelet(current: Json, desired: Json) -> Json:
+    postponed = {key: value for key, value in current.items() if key in _POSTPONED_KUBELET}
+    return {key: value for key, value in desired.items() if key not in _POSTPONED_KUBELET} | postponed
 
 
 def _is_postponed(flag: Mapping[str, object], desired: Sequence[Mapping[str, object]]) -> bool:
@@ -81,9 +80,7 @@ def _is_postponed(flag: Mapping[str, object], desired: Sequence[Mapping[str, obj
 def _kubelet(inventory: Inventory, host: str, facts: Facts) -> Json:
     """The kubelet settings that only this node stores, if they differ from the inventory."""
     running = facts[host].running_config
-    flags, patch = (
-        bootstrap.kubelet_args(inventory, host, facts[host]),
-        node_settings.patch(inventory, host, facts[host]),
-    )
+    flags = bootstrap.kubelet_args(inventory, host, facts[host])
+    patch = _corrected_kubelet(running.kubelet_patch, node_settings.patch(inventory, host, facts[host]))
     old, new = (set(drift.changeable_flags(one)) for one in (running.kubelet_flags, drift.flag_lines(flags)))
     return {"flags": flags, "patch": patch} if running.kubelet and (old, running.kubelet_patch) != (new, patch) else {}

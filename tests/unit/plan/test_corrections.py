@@ -4,6 +4,8 @@
 
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm import drift
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks import report
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks.context import UPGRADE
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import deployed, world
 
 FLAGS = "kube_apiserver_extra_args"
@@ -72,3 +74,26 @@ def test_a_cluster_that_was_never_adopted_keeps_its_settings():
     made = failed(**{FLAGS: flags(oidc_client_id="own")}).unset(FLAGS)
     made.facts["w1"]["theirs"]["managed"] = False
     assert made.plan()["corrections"] == NOTHING
+
+
+def test_a_node_keeps_its_own_settings_that_wait_for_cluster_yml():
+    made = failed().set("kube_node_kubelet_config", {"clusterDNS": ["10.0.0.53"]}, "w1")
+    assert made.plan()["corrections"] == NOTHING
+    made.facts["w1"]["configuration"]["kubelet_patch"] = {"clusterDNS": ["10.96.0.11"], "maxPods": 5}
+    assert made.plan()["corrections"]["kubelets"]["w1"]["patch"] == {"clusterDNS": ["10.96.0.11"]}
+
+
+@pytest.mark.parametrize(("flag", "value", "is_refused"), [("v", "2", False), ("cloud_config", "/a", True)])
+def test_a_flag_that_an_earlier_correction_removed_can_be_put_back(flag, value, is_refused):
+    made = failed().set(FLAGS, flags(**{flag: value}))
+    made.purpose = UPGRADE
+    running, (setting,) = made.facts["cp1"]["configuration"], drift.flag_lines(flags(**{flag: value}))
+    running["components"]["kube-apiserver"].append(setting)
+    running["applied"] = {"kube-apiserver": [setting]}
+    assert ("E1081" in {one.code for one in report.check_hosts(made.context).findings}) == is_refused
+
+
+def test_a_flag_that_cluster_yml_applied_can_be_removed():
+    made = failed(**{FLAGS: flags(v="2")}).unset(FLAGS)
+    made.purpose, made.facts["cp1"]["configuration"]["applied"] = UPGRADE, {"kube-apiserver": ["--v=2"]}
+    assert not report.check_hosts(made.context).errors
