@@ -22,9 +22,14 @@ from .model import Corrections
 from .state import Facts
 
 # A change of these needs other steps or checks of cluster.yml, and could do harm without making a component fail.
-_POSTPONED_FLAGS = re.compile(
-    "encryption-provider-config.*|etcd-(servers|prefix|cafile|certfile|keyfile)|quota-backend-bytes"
-)
+_POSTPONED_FLAGS = "encryption-provider-config.*|etcd-(servers|prefix|cafile|certfile|keyfile)|quota-backend-bytes"
+# The flags that need a file, or that it replaces. They wait as long as it does.
+_FLAGS_OF_FILE = {
+    "admission-control-config-file": "enable-admission-plugins",
+    "authentication-config": "oidc-.*|anonymous-auth",
+    **dict.fromkeys(("authorization-config", "authorization-webhook-config-file"), "authorization-.*"),
+    "authorization-policy-file": "authorization-mode",
+}
 _POSTPONED_KUBELET = ("clusterDNS", "evictionHard", "serverTLSBootstrap")
 
 
@@ -57,7 +62,7 @@ def _corrected(stored: drift.Configuration, desired: drift.Configuration) -> dri
     cluster = stored.cluster
     for path in drift.COMPONENTS.values():
         old, new = (drift.mappings_at(one.cluster, (*path, drift.ARGUMENTS)) for one in (stored, desired))
-        postponed = {one.get("name") for one in (*old, *new) if _is_postponed(one, new)}
+        postponed = _postponed(old, new)
         flags = [one for one in old if one.get("name") in postponed] + [
             one for one in new if one["name"] not in postponed
         ]
@@ -71,10 +76,12 @@ def _corrected_kubelet(current: Json, desired: Json) -> Json:
     return {key: value for key, value in desired.items() if key not in _POSTPONED_KUBELET} | postponed
 
 
-def _is_postponed(flag: Mapping[str, object], desired: Sequence[Mapping[str, object]]) -> bool:
+def _postponed(old: Sequence[Mapping[str, object]], new: Sequence[Mapping[str, object]]) -> set[str]:
     """Only cluster.yml writes and mounts the file that a new path names."""
-    names_file = flag in desired and str(flag.get("value")).startswith("/")
-    return names_file or bool(_POSTPONED_FLAGS.fullmatch(str(flag.get("name"))))
+    files = {str(one["name"]) for one in new if str(one.get("value")).startswith("/")}
+    added = files.difference(one.get("name") for one in old)
+    pattern = "|".join([_POSTPONED_FLAGS, *(flags for name, flags in _FLAGS_OF_FILE.items() if name in added)])
+    return files | {name for one in (*old, *new) if re.fullmatch(pattern, name := str(one.get("name")))}
 
 
 def _kubelet(inventory: Inventory, host: str, facts: Facts) -> Json:

@@ -55,6 +55,10 @@ def test_kubelet_settings_of_the_cluster_and_of_a_node_are_corrected():
         (FLAGS, [], flags(audit_policy_file="/etc/kubernetes/audit.yaml")),
         (FLAGS, flags(cloud_config="/a"), flags(cloud_config="/b")),
         (FLAGS, flags(etcd_prefix="old"), []),
+        (FLAGS, [], flags(enable_admission_plugins="EventRateLimit", admission_control_config_file="/a")),
+        (FLAGS, [], flags(authorization_mode="Node,RBAC,Webhook", authorization_webhook_config_file="/a")),
+        (FLAGS, flags(authorization_mode="Node,RBAC,Webhook"), flags(authorization_config="/a")),
+        (FLAGS, flags(oidc_client_id="id", anonymous_auth="false"), flags(authentication_config="/a")),
         ("kube_kubelet_config", {}, {"serverTLSBootstrap": True, "evictionHard": {"nodefs.available": "90%"}}),
         ("kube_proxy_config", {}, {"mode": "nftables"}),
         ("kube_cert_extra_sans", [], ["api.example.org"]),
@@ -97,3 +101,9 @@ def test_a_flag_that_cluster_yml_applied_can_be_removed():
     made = failed(**{FLAGS: flags(v="2")}).unset(FLAGS)
     made.purpose, made.facts["cp1"]["configuration"]["applied"] = UPGRADE, {"kube-apiserver": ["--v=2"]}
     assert not report.check_hosts(made.context).errors
+
+
+def test_a_flag_whose_file_is_in_use_is_corrected():
+    old, new = (flags(enable_admission_plugins=one, admission_control_config_file="/a") for one in ("A,B", "A"))
+    names = failed(**{FLAGS: old}).set(FLAGS, new).plan()["corrections"]["names"]
+    assert names == ["kube-apiserver --enable-admission-plugins"]
