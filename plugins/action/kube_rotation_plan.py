@@ -60,8 +60,9 @@ class ActionModule(ControllerAction):
         try:
             plan = planner.next_step(cluster, order)
         except QuorumError as error:
-            fix = access.corrected_fix(error.routes, unusable_hosts(task_vars, "__preflight_info", inventory.hosts))
-            raise (QuorumError(error.code, error.problem, fix) if fix else error) from None
+            if access.corrected_fix(error.routes, unusable_hosts(task_vars, "__preflight_info", inventory.hosts)):
+                raise QuorumError(error.code, error.problem, "resolve W1011 above, then run again") from None
+            raise
         lines = planner.describe(cluster, order, plan)
         return {
             "changed": self._task.check_mode and plan.stage not in planner.PAUSES,
