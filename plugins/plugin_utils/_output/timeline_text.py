@@ -20,7 +20,13 @@ SUDO_FIX = "Fix: on Ubuntu 25.10 and later, set ansible_become_exe: sudo.ws. If 
 UNREACHABLE = "E2981 the host is unreachable. Fix: reconnect or replace it, then run the playbook again"
 AFTER_RESTORE = "; but do not repeat a restore that has finished: run cluster.yml"
 # The next task reports the causes in these registered results, each once for all its hosts.
-REPORTED_LATER = ("__preflight_info", "__preflight_delegated", "__reset_info", "__adopt_connection", "__kubeconfig_attempt")
+REPORTED_LATER = (
+    "__preflight_info",
+    "__preflight_delegated",
+    "__reset_info",
+    "__adopt_connection",
+    "__kubeconfig_attempt",
+)
 # Ansible runs these for some host, but what they report concerns the inventory or the cluster.
 CLUSTER_ACTIONS = re.compile(r"validate_inventory|check_report|cluster_bundle|cluster_downloads|\w+_plan")
 RUN_ONCE_CLUSTER_ACTIONS = ("assert", "debug", "fail", "kube_health")
