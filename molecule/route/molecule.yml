@@ -1,4 +1,4 @@
-# A manually built cluster is adopted, and crosses two minor versions with one command, which is killed three times.
+# A manually built cluster is adopted, and crosses two minor versions with one command, which is killed four times.
 # For the whole route on an HA cluster, set ROUTE_TOPOLOGY=ha ROUTE_FROM=1.31.4 ROUTE_TO=1.37.3.
 ---
 ansible:

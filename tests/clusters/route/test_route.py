@@ -5,6 +5,7 @@
 import json
 import os
 import re
+import signal
 from collections import Counter
 from dataclasses import replace
 
@@ -17,6 +18,7 @@ from tests.support.runs.killing import kill_at, kill_before
 from tests.support.runs.resume import Moment
 from tests.support.sites.outdated import OutdatedSite
 from tests.support.sites.restoring import passphrase
+from tests.support.waiting import wait_until
 
 START, GOAL = os.environ.get("LAB_KUBERNETES", ""), os.environ.get("ROUTE_TO", "1.34.3")
 VIA = sorted(version for version in sources.RELEASES if START[:4] < version[:4] < GOAL[:4])
@@ -32,6 +34,7 @@ echo "KUBELET_EXTRA_ARGS=$flags" >/etc/default/kubelet
 mkdir -p /etc/kubernetes/manifests
 printf 'kind: Draft\nspec:\n  serviceAccountName: agent\n' >/etc/kubernetes/manifests/agent.yaml
 """
+HAS_NO_CONTAINERD = "[ ! -e /usr/bin/containerd ]"
 CLEAR = "mv /root/kubelet /etc/default/kubelet; rm /etc/kubernetes/manifests/agent.yaml"
 
 
@@ -57,6 +60,18 @@ def adopt(site):
         remote.forget(host)
         site.lab.node("replace", host.name)
         site.succeed("cluster.yml")
+
+
+def interrupt_swap_without_pipelining(site, host):
+    """After Ctrl-C, the module gets SIGHUP. It must finish without another run, which would need the API."""
+    moment = Moment(host, HAS_NO_CONTAINERD, every=0.2, timeout=3000)
+    with site.start(*UPGRADE, "--extra-vars=ansible_pipelining=false") as run:
+        seconds = moment.wait(run)
+        run.end(signal.SIGINT)
+    assert " -tt " in site.last_log()
+    stopped = "curl -fsko /dev/null https://localhost:6443/readyz && systemctl -q is-active kubelet || echo stopped"
+    wait_until(lambda: remote.output(host, stopped).strip(), timeout=300, what="the end of the swap")
+    return seconds
 
 
 def test_1_the_route_needs_a_confirmation(site):
@@ -91,7 +106,8 @@ def test_3_the_route_is_killed_and_resumed(site, figure):
         )
         has_etcd_3_6 = Moment(server, "grep etcd:3.6 /etc/kubernetes/manifests/etcd.yaml", every=0.5, timeout=3000)
         seconds += kill_at(has_etcd_3_6, site, *UPGRADE)
-        has_no_containerd = Moment(worker, "[ ! -e /usr/bin/containerd ]", every=0.2, timeout=3000)
+        seconds += interrupt_swap_without_pipelining(site, server)
+        has_no_containerd = Moment(worker, HAS_NO_CONTAINERD, every=0.2, timeout=3000)
         seconds += kill_at(has_no_containerd, site, *UPGRADE, modules_on=worker)
         seconds += site.succeed(*UPGRADE, minutes=60).seconds
         seen = watch.seen()
