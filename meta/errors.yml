@@ -428,6 +428,9 @@ Versions:
     explanation: >-
       An upgrade across several minor versions does not start while a later step would fail. If only the CNI plugin or the container
       runtime is too old for a step, it stops before that one, with all nodes at the same version. Upgrade them, and run again.
+  E0536:
+    title: The time in kube_stop_after has passed
+    explanation: The run has finished the hosts that it had started, and returned them to service. The same command resumes it.
 
 etcd settings:
   E0601:

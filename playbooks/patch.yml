@@ -36,6 +36,14 @@
   gather_facts: false
   become: true
   serial: 1
+  pre_tasks:
+    - name: Check the deadline
+      ansible.builtin.include_role:
+        name: quorum.kubernetes.maintenance
+        tasks_from: deadline
+      vars:
+        __later_hosts: "{{ __patch_plan.batches | flatten }}"
+      when: quorum_plan.stop | length > 0 and inventory_hostname not in __patch_plan.steps | selectattr('resumed') | map(attribute='host')
   roles:
     - role: quorum.kubernetes.patch
 
@@ -46,11 +54,14 @@
   become: true
   serial: "{{ __batches | map('length') }}"
   vars:
-    __plan: "{{ hostvars[(groups['quorum_planned'] | default(['localhost']))[0]].quorum_plan | default({}) }}"
-    __apart: "{{ hostvars[(groups['quorum_planned'] | default(['localhost']))[0]].__patch_plan.apart | default([]) }}"
-    __batches: "{{ groups['quorum_patch_in_batches'] | default([]) | quorum.kubernetes.worker_batches(__plan, apart=__apart) }}"
-  roles:
-    - role: quorum.kubernetes.patch
+    __batches: "{{ hostvars[(groups['quorum_planned'] | default(['localhost']))[0]].__patch_plan.batches | default([]) }}"
+  tasks:
+    - name: Patch this batch
+      ansible.builtin.import_role:
+        name: quorum.kubernetes.maintenance
+        tasks_from: batch
+      vars:
+        __maintenance_role: quorum.kubernetes.patch
 
 - name: Re-enable API servers in the load balancers
   ansible.builtin.import_playbook: steps/enable_api_servers.yml

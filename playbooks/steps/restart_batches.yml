@@ -9,7 +9,7 @@
     __plan: "{{ hostvars[(groups['quorum_planned'] | default(['localhost']))[0]].quorum_plan | default({}) }}"
     __maintenance_restarted: >-
       {{ __restarting | select('in', groups['quorum_restart_disturbs_pods'] | default([])) | reject('in', groups['kube_control_plane'])
-         | list if __plan.upgrade_batch | default('1') != '1' else [] }}
+         | list if __plan.upgrade_batch | default('1') not in ['1', 'auto'] else [] }}
   tasks:
     - name: Find the workers that must not restart together
       ansible.builtin.include_role:

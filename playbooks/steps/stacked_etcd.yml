@@ -40,6 +40,12 @@
   serial: 1
   vars: *plan
   tasks:
+    - name: Check the deadline
+      ansible.builtin.include_role:
+        name: quorum.kubernetes.maintenance
+        tasks_from: deadline
+      when: quorum_plan.stop | length > 0 and 'unverified' not in quorum_plan.changes[inventory_hostname] | default([])
+
     - name: Upgrade this member
       ansible.builtin.import_role:
         name: quorum.kubernetes.upgrade
@@ -54,6 +60,12 @@
   serial: 1
   vars: *plan
   tasks:
+    - name: Check the deadline
+      ansible.builtin.include_role:
+        name: quorum.kubernetes.maintenance
+        tasks_from: deadline
+      when: quorum_plan.stop | length > 0 and 'unverified' not in quorum_plan.changes[inventory_hostname] | default([])
+
     - name: Upgrade this member
       ansible.builtin.import_role:
         name: quorum.kubernetes.upgrade

@@ -31,6 +31,12 @@
   become: true
   serial: 1
   tasks:
+    - name: Check the deadline
+      ansible.builtin.include_role:
+        name: quorum.kubernetes.maintenance
+        tasks_from: deadline
+      when: quorum_plan.stop | length > 0 and __upgrade.action == 'trial'
+
     - name: Switch this control plane
       ansible.builtin.import_role:
         name: quorum.kubernetes.upgrade

@@ -16,6 +16,12 @@
     __control_planes: "{{ __plan.restart_order | default([]) | select('in', __pending) }}"
     __workers: "{{ groups['kube_node'] | default([]) | select('in', __pending) | reject('in', __control_planes) }}"
   tasks:
+    - name: Check the deadline
+      ansible.builtin.include_role:
+        name: quorum.kubernetes.maintenance
+        tasks_from: deadline
+      when: quorum_plan.stop | length > 0 and __upgrade_round | default(0) > 0 and inventory_hostname == ansible_play_hosts_all[0]
+
     - name: Download the packages and images of the new version
       ansible.builtin.import_role:
         name: quorum.kubernetes.upgrade
@@ -43,6 +49,14 @@
   become: true
   serial: 1
   tasks:
+    - name: Check the deadline
+      ansible.builtin.include_role:
+        name: quorum.kubernetes.maintenance
+        tasks_from: deadline
+      vars:
+        __later_hosts: "{{ __workers }}"
+      when: quorum_plan.stop | length > 0 and inventory_hostname not in quorum_plan.upgrade.interrupted and 'uncordon' not in __steps[inventory_hostname].changes
+
     - name: Upgrade this control plane
       ansible.builtin.import_role:
         name: quorum.kubernetes.upgrade
@@ -68,10 +82,13 @@
   serial: "{{ __batches | map('length') }}"
   vars:
     <<: *pending
-    __resumed: "{{ __workers | select('in', groups['quorum_upgrade_resumed'] | default([])) }}"
-    __apart: "{{ hostvars[__plan.first_control_plane].__upgrade_plan.apart | default([]) if __workers else [] }}"
-    __batches: >-
-      {{ (__resumed + __workers) | unique(case_sensitive=true)
-         | quorum.kubernetes.worker_batches(__plan, __resumed | length, apart=__apart) }}
-  roles:
-    - role: quorum.kubernetes.upgrade
+    __steps_of_run: "{{ hostvars[__plan.first_control_plane].__upgrade_plan }}"
+    __batches: "{{ __steps_of_run.batches | map('select', 'in', __workers) | map('list') | select if __workers else [] }}"
+  tasks:
+    - name: Upgrade this batch
+      ansible.builtin.import_role:
+        name: quorum.kubernetes.maintenance
+        tasks_from: batch
+      vars:
+        __maintenance_role: quorum.kubernetes.upgrade
+        __maintenance_resumed: "{{ [inventory_hostname] if __steps[inventory_hostname].resumed else [] }}"

@@ -19,7 +19,7 @@ from ..plugin_utils._checks.context import BUILD, MAINTAIN, RESTORE, UPGRADE, Co
 from ..plugin_utils._checks.findings import in_order
 from ..plugin_utils._inventory import access
 from ..plugin_utils._output import output
-from ..plugin_utils._plan import cluster, identity, restore
+from ..plugin_utils._plan import cluster, deadline, identity, restore
 from ..plugin_utils._sources import manifest_files
 from ..plugin_utils._sources.ansible_types import HostVars, TaskVars
 
@@ -96,6 +96,8 @@ class ActionModule(ControllerAction):
             unreachable = [*context.lost, *(str(info["item"]) for info in items if not info.get("host"))]
             result["plan"] = plan = report.plan(context, check_report)
             plan["unreachable"] = unreachable
+            earlier = cast("Json", task_vars.get("quorum_plan") or {}).get("stop", {})
+            plan["stop"] = deadline.plan(inventory.text(deadline.VARIABLE), context.now, earlier)
             if purpose == RESTORE:
                 result["restore"] = phases = restore.make(inventory, facts, plan)
                 result["plan"] = restore.with_groups(plan, phases)

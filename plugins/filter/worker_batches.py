@@ -10,6 +10,7 @@ version_added: 1.1.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - A batch has at most C(kube_upgrade_batch) hosts, whose Nodes have the same label C(topology.kubernetes.io/zone).
+  - With V(auto), each host is a batch.
   - Nodes without that label count as one zone.
 positional: plan, one_by_one
 options:

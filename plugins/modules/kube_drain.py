@@ -39,15 +39,21 @@ options:
         as ready pods, DaemonSets and budgets that allow a disruption. Added in version 1.1.0.
       - V(admitted) and V(recorded) are internal. They precede a step that disturbs the node, and the latter replaces
         the drain of a node that keeps its pods.
+      - V(steered) is internal. It only applies O(pending).
       - V(absent) deletes its Node object. The control plane then deletes the node's pods.
     type: str
-    choices: [cordoned, drained, schedulable, recovered, admitted, recorded, absent]
+    choices: [cordoned, drained, schedulable, recovered, admitted, recorded, steered, absent]
     required: true
   batch:
     description: Internal. Other nodes that the same step disturbs.
     type: list
     elements: str
     default: []
+    version_added: 1.2.0
+  pending:
+    description: Internal. The nodes that later steps drain. Only they get a taint, which makes new pods prefer others.
+    type: list
+    elements: str
     version_added: 1.2.0
   purpose:
     description:
@@ -133,8 +139,9 @@ from ..module_utils._core.disk import Disk
 from ..module_utils._core.errors import QuorumError
 from ..module_utils._core.module import Result, changed, finish
 from ..module_utils._core.runner import SubprocessRunner
+from ..module_utils._drain import pending_taint
 from ..module_utils._drain.drainer import Drainer
-from ..module_utils._drain.eviction import MAINTENANCE, Policy
+from ..module_utils._drain.eviction import MAINTENANCE, RUN, Policy
 from ..module_utils._drain.workload_gate import RECOVERY_SECONDS
 from ..module_utils._kubeadm import cluster_facts
 
@@ -142,7 +149,12 @@ GATE_STATES = ("admitted", "recorded", "recovered")
 
 
 def run(
-    drainer: Drainer, state: str, own_only: bool, wait_for_workloads: bool = False, batch: Sequence[str] = ()
+    drainer: Drainer,
+    state: str,
+    own_only: bool,
+    wait_for_workloads: bool = False,
+    batch: Sequence[str] = (),
+    pending: Sequence[str] | None = None,
 ) -> Result:
     pods: list[str] = []
     blockers: list[str] = []
@@ -161,12 +173,16 @@ def run(
             drainer.gate.admit(batch, wait=not drainer.check_mode)
         if state == "recorded" and not drainer.check_mode:
             drainer.gate.record(batch)
+        for node in batch if state == "admitted" and drainer.purpose == RUN and len(batch) > 1 else ():
+            replace(drainer, node=node).cordon_with_batch()
     elif state == "absent":
         drainer.delete_node()
-    else:
+    elif state == "drained":
         pods = drainer.drain(wait_for_workloads)
         if drainer.check_mode:
             blockers = [str(blocker) for blocker in drainer.preview()[2]]
+    if pending is not None and not drainer.check_mode:
+        pending_taint.set_only(drainer.kubectl, pending)
     result = {"steps": drainer.steps, "pods": pods, "blockers": blockers, "warnings": drainer.warnings}
     return {**changed(drainer.steps), **result}
 
@@ -187,10 +203,20 @@ def main() -> None:
             "node": {"type": "str", "required": True},
             "state": {
                 "type": "str",
-                "choices": ["cordoned", "drained", "schedulable", "recovered", "admitted", "recorded", "absent"],
+                "choices": [
+                    "cordoned",
+                    "drained",
+                    "schedulable",
+                    "recovered",
+                    "admitted",
+                    "recorded",
+                    "steered",
+                    "absent",
+                ],
                 "required": True,
             },
             "batch": {"type": "list", "elements": "str", "default": []},
+            "pending": {"type": "list", "elements": "str"},
             "purpose": {"type": "str", "choices": ["run", "maintenance"], "default": "run"},
             "own_only": {"type": "bool", "default": False, "aliases": ["own_cordon_only"]},
             "empty_dir": {"type": "bool", "default": True},
@@ -215,9 +241,8 @@ def main() -> None:
         purpose=params["purpose"],
         lock_path=params["kubeconfig"],
     )
-    finish(
-        module, lambda: run(drainer, params["state"], params["own_only"], params["wait_for_workloads"], params["batch"])
-    )
+    options = (params[name] for name in ("state", "own_only", "wait_for_workloads", "batch", "pending"))
+    finish(module, lambda: run(drainer, *options))
 
 
 if __name__ == "__main__":

@@ -26,6 +26,11 @@ options:
     type: str
     default: ''
     version_added: 1.2.0
+  recheck:
+    description: Internal. Only checks that these nodes can still be a batch, and returns RV(obstacle).
+    type: bool
+    default: false
+    version_added: 1.2.0
 seealso:
   - module: quorum.kubernetes.kube_drain
 attributes:
@@ -50,6 +55,11 @@ apart:
   type: list
   elements: list
   version_added: 1.2.0
+obstacle:
+  description: What forbids draining the nodes together. Empty if nothing does.
+  returned: with O(recheck)
+  type: str
+  version_added: 1.2.0
 lines:
   description: The plan as lines of text. Empty if there is nothing to report.
   returned: success
@@ -61,10 +71,11 @@ from collections.abc import Sequence
 
 from ansible.module_utils.basic import AnsibleModule
 
+from ..module_utils._api.direct import DirectKubectl
 from ..module_utils._api.kubectl import Kubectl
 from ..module_utils._core.module import Result, finish
 from ..module_utils._core.runner import SubprocessRunner
-from ..module_utils._drain import separation
+from ..module_utils._drain import batch_plan, separation
 from ..module_utils._drain.drain_preview import preview_drains
 from ..module_utils._drain.eviction import Policy
 
@@ -90,14 +101,20 @@ def main() -> None:
         argument_spec={
             "nodes": {"type": "list", "elements": "str", "required": True},
             "restart_batch": {"type": "str", "default": ""},
+            "recheck": {"type": "bool", "default": False},
             "ignore_budgets": {"type": "list", "elements": "str", "default": []},
             "kubeconfig": {"type": "path", "default": "/etc/kubernetes/admin.conf"},
         },
         supports_check_mode=True,
     )
     params = module.params
-    kubectl = Kubectl(SubprocessRunner(), params["kubeconfig"])
-    finish(module, lambda: plan(params["nodes"], kubectl, params["ignore_budgets"], params["restart_batch"]))
+    kubectl = DirectKubectl(SubprocessRunner(), params["kubeconfig"])
+    if params["recheck"]:
+        finish(
+            module, lambda: {"changed": False, "lines": [], "obstacle": batch_plan.obstacle(kubectl, params["nodes"])}
+        )
+    else:
+        finish(module, lambda: plan(params["nodes"], kubectl, params["ignore_budgets"], params["restart_batch"]))
 
 
 if __name__ == "__main__":

@@ -70,6 +70,11 @@ options:
     description: Whether the rollout of kube-proxy must be complete. A DaemonSet without pods is accepted.
     type: bool
     default: false
+  advance_kube_proxy:
+    description: Internal to C(upgrade.yml). Whether to replace the outdated kube-proxy pods in growing waves.
+    type: bool
+    default: false
+    version_added: 1.2.0
   etcd:
     description: Whether all etcd members must be healthy and consistent with each other.
     type: bool
@@ -151,7 +156,16 @@ from functools import partial
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils._api import collection_version, health, heartbeats, nodes, pods, replacements, rollout
+from ..module_utils._api import (
+    collection_version,
+    health,
+    heartbeats,
+    nodes,
+    pods,
+    proxy_rollout,
+    replacements,
+    rollout,
+)
 from ..module_utils._api.admission import RejectedError
 from ..module_utils._api.direct import DirectKubectl
 from ..module_utils._api.health import Observation, Requirements
@@ -406,6 +420,12 @@ class Poller:
         return [*unmet, "a CoreDNS replica is moving to another node"] if self._required.coredns and outdated else unmet
 
 
+def advancing_proxy(kubectl: Kubectl, observe_once: Callable[[], Observation]) -> Observation:
+    with contextlib.suppress(QuorumError):  # the DaemonSet controller finishes the rollout in any case
+        proxy_rollout.advance(kubectl)
+    return observe_once()
+
+
 def check_health(module: AnsibleModule, kubectl: Kubectl, disk: Disk, containers: static_pods.Containers) -> Result:
     """Wait for the conditions. In check mode, observe only once."""
     started = time.monotonic()
@@ -421,7 +441,10 @@ def check_health(module: AnsibleModule, kubectl: Kubectl, disk: Disk, containers
         result["missing"] = health.missing(required, state)
         moved = health.pod_to_move(state) if required.spread else None
     else:
-        poller = Poller(kubectl, required, observe_once)
+        advances = module.params.get("advance_kube_proxy")
+        poller = Poller(
+            kubectl, required, partial(advancing_proxy, kubectl, observe_once) if advances else observe_once
+        )
         state = poller.wait(module.params["timeout"])
         moved = poller.moved
     if moved:
@@ -460,6 +483,7 @@ def main() -> None:
             "cloud_timeout": {"type": "int", "default": 0},
             "daemon_set": {"type": "str", "default": ""},
             "kube_proxy": {"type": "bool", "default": False},
+            "advance_kube_proxy": {"type": "bool", "default": False},
             "etcd": {"type": "bool", "default": False},
             "static_pods": {"type": "bool", "default": False},
             "record_version": {"type": "bool", "default": False},

@@ -28,7 +28,7 @@ options:
     elements: dict
     required: true
   batch:
-    description: How many workers are patched at once, as a number or a percentage. Affects the predicted downtime.
+    description: How many workers are patched at once, as a number, a percentage or V(auto).
     type: str
     default: '1'
     version_added: 1.1.0
@@ -58,8 +58,8 @@ steps:
   returned: success
   type: list
   elements: dict
-apart:
-  description: Groups of hosts of which no two may be in one batch, because their pods belong together and cannot move.
+batches:
+  description: The workers that have work left, in batches.
   returned: success
   type: list
   elements: list
@@ -79,7 +79,7 @@ from ..module_utils._api.direct import DirectKubectl
 from ..module_utils._api.kubectl import Kubectl
 from ..module_utils._core.module import Result, finish
 from ..module_utils._core.runner import SubprocessRunner
-from ..module_utils._drain import batches, separation
+from ..module_utils._drain import batch_plan
 from ..module_utils._drain.drain_preview import preview_drains
 from ..module_utils._drain.eviction import Policy
 from ..module_utils._lifecycle import patch_plan
@@ -90,18 +90,28 @@ def plan(hosts: Sequence[patch_plan.Host], policy: Policy, kubectl: Kubectl, bat
     steps = patch_plan.steps(hosts, nodes)
     stopping = [step for step in steps if step.drain or (step.host.node and step.host.reboots)]
     together = [[step.host.node] for step in stopping if not step.in_batch]
-    workers = {step.host.node: step.host.name for step in stopping if step.in_batch}
-    apart = separation.groups(kubectl, nodes, workers, batch)
-    together += batches.split(list(workers), batches.zones_of(nodes), batch, apart=apart)
+    workers, stopped = (
+        {step.host.node: step.host.name for step in steps if step.in_batch},
+        {step.host.node for step in stopping},
+    )
+    batches = batch_plan.make(kubectl, nodes, list(workers), batch)
+    together += [one for one in batches.batches if stopped.issuperset(one)]
     drained = {step.host.name: step.host.node for step in steps if step.drain}
     preview = preview_drains(
         kubectl, drained, policy, nodes, together, {step.host.node for step in steps if step.host.reboots}
     )
+    batches = batches.of_hosts(workers)
+    turns = [[step.host.name] for step in steps if not step.in_batch] + batches.batches
+    rebooted = {step.host.name for step in steps if step.host.reboots}
+    reboots = sum(not rebooted.isdisjoint(turn) for turn in turns)
+    seconds = batch_plan.seconds(turns, preview.pods, patch_plan.UPDATE_SECONDS) + reboots * patch_plan.REBOOT_SECONDS
+    condition = f", if each of {reboots} successive reboots takes {patch_plan.REBOOT_SECONDS} s" * bool(reboots)
+    schedule = batch_plan.lines(batches, batch, seconds, condition) if steps else []
     return {
         "changed": False,
         "steps": [{**step._asdict(), "host": step.host.name, "in_batch": step.in_batch} for step in steps],
-        "apart": [[workers[node] for node in group] for group in apart],
-        "lines": [*patch_plan.lines(hosts, steps, preview.blocked), *preview.lines],
+        "batches": batches.batches,
+        "lines": [*patch_plan.lines(hosts, steps, preview.blocked), *schedule, *preview.lines],
         "warnings": preview.warnings,
     }
 

@@ -35,7 +35,7 @@ options:
     type: dict
     required: true
   batch:
-    description: How many workers are upgraded at once, as a number or a percentage. Only affects the predictions.
+    description: How many workers are upgraded at once, as a number, a percentage or V(auto).
     type: str
     default: '1'
   disabled_addons:
@@ -102,8 +102,8 @@ disabled_addons:
   type: list
   elements: str
   version_added: 1.1.0
-apart:
-  description: Groups of hosts of which no two may be in one batch, because their pods belong together and cannot move.
+batches:
+  description: The workers that have work left, in batches.
   returned: unless O(trial=true)
   type: list
   elements: list
@@ -130,7 +130,7 @@ from ..module_utils._core.disk import Disk
 from ..module_utils._core.errors import QuorumError
 from ..module_utils._core.module import Result, finish
 from ..module_utils._core.runner import SubprocessRunner
-from ..module_utils._drain import batches, separation
+from ..module_utils._drain import batch_plan
 from ..module_utils._drain.drain_preview import preview_drains
 from ..module_utils._drain.eviction import Policy
 from ..module_utils._kubeadm import cluster_facts
@@ -195,12 +195,19 @@ def plan(params: Params, kubectl: Kubectl, disk: Disk, more_lines: Sequence[str]
         params["empty_dir"], params["unmanaged"], params["allow_downtime"], params.get("ignore_budgets", ())
     )
     drained = {step.host: step.node for step in overall if step.drain}
-    workers = [step.node for step in overall if step.drain and step.kind == WORKER and not step.resumed]
-    together = [[node] for node in drained.values() if node not in workers]
-    hosts = {step.node: step.host for step in overall if step.kind == WORKER}
-    apart = separation.groups(kubectl, nodes, hosts, params["batch"])
-    together += batches.split(workers, batches.zones_of(nodes), params["batch"], apart=apart)
+    # A step of a route that drains no worker shows the batches of the later ones.
+    workers = [step for step in planned if step.kind == WORKER] or [step for step in overall if step.kind == WORKER]
+    resumed = sum(step.resumed for step in workers)
+    batches = batch_plan.make(kubectl, nodes, [step.node for step in workers], params["batch"], resumed)
+    shared = [batch for batch in batches.batches if len(batch) > 1]
+    alone = set(drained.values()).difference(*shared)
+    together = [[node] for node in drained.values() if node in alone] + shared
     preview = preview_drains(kubectl, drained, policy, nodes, together)
+    batches = batches.of_hosts({step.node: step.host for step in workers})
+    seconds = upgrade_plan.seconds(overall) + batch_plan.seconds(
+        batches.batches, preview.pods, upgrade_plan.BATCH_SECONDS
+    )
+    schedule = batch_plan.lines(batches, params["batch"], seconds, " for each step that drains the nodes" * bool(route))
     skipped: dict[str, str] = {}
     if any(step.kind == CONTROL_PLANE for step in planned):
         ignored = params["ignore_preflight_errors"]
@@ -211,14 +218,15 @@ def plan(params: Params, kubectl: Kubectl, disk: Disk, more_lines: Sequence[str]
     notes = [f"{name} is not upgraded, because {reason}" for name, reason in skipped.items()]
     if route:
         lines = [*upgrade_plan.blocker_lines(preview.blocked), *notes, *upgrade_plan.readiness_downtime(planned, nodes)]
+        lines += schedule
     else:
         notes += [*upgrade_plan.api_downtime(planned, nodes), *upgrade_plan.addon_changes(workloads, target)]
-        lines = upgrade_plan.lines(planned, preview.pods, preview.blocked, notes, params["batch"])
+        lines = upgrade_plan.lines(planned, preview.pods, preview.blocked, [*notes, *schedule])
     return {
         "changed": False,
         "hosts": {step.host: {**asdict(step), "changes": list(step.changes)} for step in planned},
         "disabled_addons": disabled,
-        "apart": [[hosts[node] for node in group] for group in apart],
+        "batches": batches.batches if any(step.kind == WORKER for step in planned) else [],
         "lines": [*lines, *preview.lines, *more_lines],
         "warnings": preview.warnings,
     }

@@ -12,7 +12,7 @@ from collections.abc import Mapping, Sequence
 from typing import TypedDict
 
 from .._core.errors import QuorumError
-from .nodes import CONTROL_PLANE_LABELS, CONTROL_PLANE_TAINT
+from .nodes import CONTROL_PLANE_LABELS, CONTROL_PLANE_TAINT, PENDING_TAINT
 from .schema import Labels, Node, Taint
 
 
@@ -107,6 +107,7 @@ def _merged_taints(node: Node, desired: NodeSettings) -> list[Taint]:
     if desired.get("control_plane_taint"):
         requested.append(CONTROL_PLANE_TAINT)
     removed = [_taint_id(CONTROL_PLANE_TAINT)] if desired.get("control_plane_taint") is False else []
+    removed.append(_taint_id(PENDING_TAINT))  # a killed run has left it
     merged = _taints(node)
     for taint in requested:
         matching = [index for index, existing in enumerate(merged) if _taint_id(existing) == _taint_id(taint)]

@@ -17,6 +17,7 @@ CONTROL_PLANE_LABEL = ROLE_LABEL + CONTROL_PLANE_ROLE
 # kubeadm's mark-control-plane phase sets both labels.
 CONTROL_PLANE_LABELS = {CONTROL_PLANE_LABEL: "", "node.kubernetes.io/exclude-from-external-load-balancers": ""}
 CONTROL_PLANE_TAINT: Taint = {"key": CONTROL_PLANE_LABEL, "effect": "NoSchedule"}
+PENDING_TAINT: Taint = {"key": "quorum.kubernetes/pending-drain", "effect": "PreferNoSchedule"}
 LIFECYCLE_TAINTS = ("node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable")
 #: The annotation in which flannel records the address at which other nodes reach this one.
 FLANNEL_IP = "flannel.alpha.coreos.com/public-ip"

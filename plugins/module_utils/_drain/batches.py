@@ -10,6 +10,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from .._api.schema import Node
 
 ZONE = "topology.kubernetes.io/zone"
+AUTO = "auto"
 
 
 def split(
@@ -40,7 +41,8 @@ def split(
 
 
 def limit(size: str, hosts: int) -> int:
-    number = int(size.strip(" %"))
+    """Only the playbooks that drain choose batches for AUTO. All others go one host at a time."""
+    number = 1 if size == AUTO else int(size.strip(" %"))
     return max(1, number * hosts // 100) if "%" in size else number if number > 0 else hosts
 
 

@@ -90,6 +90,13 @@ class Drainer:
         if provided and not self.check_mode:
             self.gate.store(node, provided, without=self._rejected)
 
+    def cordon_with_batch(self) -> None:
+        """Cordon the node ahead of its drain, so that it gets no pods from the others. The drain reports a refusal."""
+        with contextlib.suppress(QuorumError):
+            self._enforce_policy(eviction.to_evict(self._pods()))
+            self.require_budgets_can_open()  # a cordon starts switchovers
+            self.cordon(record=True)
+
     def _take_cordon(self, ahead_of_drain: bool) -> None:
         self._expected_cordon = self._read_cordon()
         if self._expected_cordon.unschedulable and self._expected_cordon.purpose not in (self.purpose, eviction.RUN):

@@ -44,17 +44,19 @@ class Placement:
     def is_pinned(self, pod: Pod) -> bool:
         """Whether only one node can run the pod, even if all nodes are in service."""
         constraints = Constraints.of(pod)
-        required = [self._volume_affinity.get((constraints.namespace, claim), {}) for claim in constraints.claims]
-        key = json.dumps([constraints.spec, required])
+        key = self.key(constraints)
         if key not in self._is_pinned:
             self._nodes = self._nodes or self._kubectl.nodes()
-            eligible = (
-                node
-                for node in self._nodes
-                if admits(node, constraints.spec) and all(can_mount(node, one) for one in required)
-            )
+            eligible = (node for node in self._nodes if self.allows(constraints, node))
             self._is_pinned[key] = len(list(islice(eligible, 2))) < 2
         return self._is_pinned[key]
+
+    def key(self, constraints: Constraints) -> str:
+        """Equal for pods that can run on the same nodes."""
+        return json.dumps([constraints.spec, self._required(constraints)])
+
+    def allows(self, constraints: Constraints, node: Node) -> bool:
+        return admits(node, constraints.spec) and all(can_mount(node, one) for one in self._required(constraints))
 
     def obstacle(self, constraints: Constraints, others: Sequence[Node]) -> str:
         """Why the pod cannot move to any of these nodes, "" if it can."""
@@ -65,6 +67,9 @@ class Placement:
         if any(admits(node, constraints.spec) for node in others):
             return ""
         return "no other available node matches its node selection and tolerations"
+
+    def _required(self, constraints: Constraints) -> list[NodeSelector]:
+        return [self._volume_affinity.get((constraints.namespace, claim), {}) for claim in constraints.claims]
 
     @cached_property
     def _volume_affinity(self) -> dict[tuple[str, str], NodeSelector]:

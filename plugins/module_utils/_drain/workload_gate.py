@@ -29,6 +29,8 @@ from .shortfalls import Shortfall
 #: Storage may take this long to rebuild a replica without a visible sign of progress.
 RECOVERY_SECONDS = 3600
 LONGEST_PAUSE = 8.0
+#: Each pause is this share of the time waited so far, so that a short wait ends promptly.
+PAUSE_SHARE = 0.1
 #: The time that a restarted kubelet gets to report that its pods are no longer ready.
 REPORT_SECONDS = 5.0
 #: After an uncordon, the time that the scheduler and operators get to bring a node's pods back.
@@ -119,7 +121,7 @@ class WorkloadGate:
             self.sleep(REPORT_SECONDS)
         # Without a controller manager, a workload's status still counts the evicted pods.
         trust_status = controller_manager.wait_for_leader(self.kubectl, self.timeout, self.clock, self.sleep)
-        needs, deadline, pause, fewest, excused = total.needs, 0.0, 1.0, math.inf, set()
+        needs, deadline, fewest, excused = total.needs, 0.0, math.inf, set()
         while True:
             missing = []
             for one in shortfalls.of_workloads(self.kubectl, needs, trust_status):
@@ -139,8 +141,7 @@ class WorkloadGate:
             if not missing or self.clock() >= deadline:
                 return missing, excused
             progress.report(f"Waiting: {'; '.join([self._explain(missing[0]), *(one.text for one in missing[1:])])}")
-            self.sleep(pause)
-            pause = min(pause * 1.5, LONGEST_PAUSE)
+            self.sleep(min(max(1.0, PAUSE_SHARE * (self.clock() - started)), LONGEST_PAUSE))
 
     def _needs_its_node(self, shortfall: Shortfall, needs_capacity: bool) -> bool:
         """Whether the scheduler finds no other node, or an operator without a replica count creates no other pod."""

@@ -16,6 +16,7 @@ from .._host_setup.patching import Pending
 from .._kubeadm.host_state import CONTROL_PLANE, WORKER
 
 SERVER_ROLES = ("load_balancer", "etcd", CONTROL_PLANE)
+UPDATE_SECONDS, REBOOT_SECONDS = 60, 120  # for the estimate
 
 
 class Host(NamedTuple):

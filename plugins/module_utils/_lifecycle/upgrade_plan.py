@@ -9,7 +9,6 @@ pods and its kubelet have the new version. That also holds after an interruption
 
 from __future__ import annotations
 
-import math
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 
@@ -23,7 +22,8 @@ from .._kubeadm.host_state import CONTROL_PLANE, WORKER
 
 ETCD = "etcd"
 DONE = "done"
-CONTROL_PLANE_MINUTES, BATCH_MINUTES = 2.5, 1.5
+#: From the figures in docs/measurements.md.
+DOWNLOAD_SECONDS, CONTROL_PLANE_SECONDS, BATCH_SECONDS = 60, 90, 15
 API_DOWNTIME = "downtime: the API, whenever the only control plane restarts"
 #: More hosts than this share one line of the plan if their changes are identical.
 MAX_LISTED = 5
@@ -207,13 +207,9 @@ def readiness_downtime(planned: Sequence[HostStep], node_objects: Sequence[Node]
     return [f"downtime: on {host_list(hosts)}, {why}"] if hosts else []
 
 
-def estimated_minutes(pending: Sequence[HostStep], batch: str) -> int:
-    """Estimate the duration of the upgrade if drains are quick, from the figures in docs/measurements.md."""
-    workers = sum(step.kind == WORKER for step in pending)
-    batch_size = int(batch.strip(" %")) * (workers / 100 if "%" in batch else 1)
-    return round(
-        (len(pending) - workers) * CONTROL_PLANE_MINUTES + math.ceil(workers / max(1, int(batch_size))) * BATCH_MINUTES
-    )
+def seconds(planned: Sequence[HostStep]) -> float:
+    """The time until the first worker."""
+    return DOWNLOAD_SECONDS + CONTROL_PLANE_SECONDS * sum(step.kind == CONTROL_PLANE for step in planned)
 
 
 def lines(
@@ -221,12 +217,10 @@ def lines(
     pods: Mapping[str, Sequence[str]],
     blockers: Mapping[str, Sequence[Blocker]],
     cluster_changes: Sequence[str],
-    batch: str = "1",
 ) -> list[str]:
     """Format the plan: whether the upgrade can start, each host's changes and drain, and the `cluster_changes`.
 
-    `pods` has the pods that each drain would evict, and `blockers` those that cannot be evicted now. `batch` is the
-    number or percentage of workers that are upgraded at once.
+    `pods` has the pods that each drain would evict, and `blockers` those that cannot be evicted now.
     """
     pending = [step for step in planned if step.kind != DONE]
     done = [step.host for step in planned if step.kind == DONE]
@@ -242,8 +236,7 @@ def lines(
             output.append(f"{name:<{width}}  will not be drained: no other node is schedulable")
     output += blocker_lines({host: blockers[host] for host in blocked}, width)
     if pending:
-        duration = f"estimated duration: {estimated_minutes(pending, batch)} minutes"
-        output += [f"{'cluster':<{width}}  {one}" for one in (*cluster_changes, duration)]
+        output += [f"{'cluster':<{width}}  {one}" for one in cluster_changes]
     if done:
         output.append(f"Kubernetes already matches kube_version on {host_list(done)}")
     return output

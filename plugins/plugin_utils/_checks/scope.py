@@ -180,9 +180,13 @@ SCOPES: dict[str, Scope] = {
             _DRAIN_VARIABLES,
             "version containerd_version upgrade_batch http_proxy https_proxy no_proxy service_subnet network_plugin",
             "cluster_name cluster_configuration kubeconfig_path api_vip node_labels node_taints runtimes",
-            "kubeconfig_endpoint adopt_containerd",
+            "kubeconfig_endpoint adopt_containerd stop_after",
         ),
-        used_prefixes=("kube_reb", "kube_hook"),  # a misspelt kube_reboot: never must not result in reboots
+        used_prefixes=(
+            "kube_reb",
+            "kube_hook",
+            "kube_stop",
+        ),  # a misspelt kube_reboot: never must not result in reboots
     ),
     "remove_node": Scope(
         MAINTAIN,

@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import posixpath
 import re
+import time
 from collections.abc import Iterator
 from functools import cache
 
@@ -17,7 +18,7 @@ from .._inventory.reading import own_groups, strings
 from .._inventory.spelling import closest, is_about_kubernetes
 from .._inventory.values import WrongType, invalid_choice, misread, show, typed
 from .._inventory.variables import CIDR_VARIABLES, CLUSTER, GROUPS, VARIABLES, VERSIONS, Variable
-from .._plan import endpoint
+from .._plan import deadline, endpoint
 from .common import Rule, about
 from .etcd import for_stacked
 from .findings import Finding
@@ -38,7 +39,7 @@ _ADVICE_IF_DIFFERENT = {
     ),
 }
 _BUDGET = re.compile(r"[a-z0-9-]+/[^/\s]+")
-_BATCH = re.compile(r"[1-9]\d{0,3}|([1-9]\d?|100)%")
+_BATCH = re.compile(r"auto|[1-9]\d{0,3}|([1-9]\d?|100)%")
 _UNDEFINED = re.compile(r"'(\w+)' is undefined")
 _YAML_TEXT = re.compile(r':\s|":')
 _URL = re.compile(r"(?!file:)[a-z][a-z0-9+:]*://")
@@ -306,9 +307,17 @@ def check_minimums(inventory: Inventory) -> Iterator[Finding]:
             yield about(inventory, "E0912", name, f"is below the minimum of {minimum}", f"set it to {minimum} or more")
     batch = inventory.text("kube_upgrade_batch")
     if not _BATCH.fullmatch(batch):
-        problem = "is not a positive number or percentage of hosts"
-        fix = correction_fix(batch, lambda text: bool(_BATCH.fullmatch(text)), "set it to '1' or '25%'")
+        problem = "is not 'auto', or a positive number or percentage of hosts"
+        fix = correction_fix(batch, lambda text: bool(_BATCH.fullmatch(text)), "set it to 'auto', '1' or '25%'")
         yield about(inventory, "E0912", "kube_upgrade_batch", problem, fix)
+
+
+def check_deadline(inventory: Inventory) -> Iterator[Finding]:
+    text = inventory.text(deadline.VARIABLE)
+    if text and deadline.epoch(text, time.time()) is None:
+        problem = "has no unit" if text.isdecimal() else "is neither a duration of up to 720h nor a time of day"
+        fix = "use a duration such as 90m, or a time in quotes such as '22:30', which YAML otherwise reads as 1350"
+        yield about(inventory, "E0912", deadline.VARIABLE, problem, fix)
 
 
 def check_ignored_budgets(inventory: Inventory) -> Iterator[Finding]:
@@ -411,6 +420,7 @@ INVENTORY_RULES = (
     Rule("E0905", check_required_variables),
     Rule("E0909", check_cluster_wide_values),
     Rule("E0912", check_minimums),
+    Rule("E0912", check_deadline),
     Rule("E0902", check_ignored_budgets),
     Rule("W0940", check_unused_variables),
     Rule("E0910", check_paths),

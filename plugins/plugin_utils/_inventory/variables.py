@@ -783,7 +783,16 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             choices=("stop", "continue"),
         ),
         Variable(
-            "kube_upgrade_batch", "str", "1", "Number or percentage of workers upgraded, patched or changed at a time."
+            "kube_upgrade_batch",
+            "str",
+            "1",
+            "Number or percentage of workers upgraded, patched or changed at a time, or `auto`.",
+        ),
+        Variable(
+            "kube_stop_after",
+            "str",
+            "",
+            "Duration (`90m`) or time of day (`'22:30'`) after which an upgrade or patch run starts no further host.",
         ),
         Variable("kube_upgrade_snapshot", "bool", True, "Take and verify an etcd snapshot before an upgrade."),
         Variable(

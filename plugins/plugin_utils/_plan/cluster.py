@@ -368,6 +368,7 @@ class _Planner:
             "unreachable": [],  # only the action plugin can tell them from the hosts that were not queried
             "upgrade": upgrade.plan(inventory, facts),  # `report.plan` sets the action
             "corrections": corrections.plan(inventory, facts, first, self.configuration),
+            "stop": {},  # only the action plugin knows when the run began
             "upgrade_batch": inventory.text("kube_upgrade_batch"),
             "zones": {host: zone for host in inventory.nodes if (zone := zones.get(inventory.node_name(host)))},
             "own_variables": sorted(

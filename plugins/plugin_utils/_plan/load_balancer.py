@@ -24,9 +24,20 @@ _MANAGED_SECTIONS = (
 )
 
 
+MAX_DRAINED_WORKERS = 3
+
+
 def hosts(inventory: Inventory, kind: str) -> list[str]:
     """Hosts with haproxy: the load balancers, or all nodes with a node-local endpoint."""
     return list(inventory.nodes if kind == endpoint.LOCAL else inventory.load_balancers)
+
+
+def drained_on(inventory: Inventory, kind: str) -> list[str]:
+    """Each costs two serial calls per restart. A worker's haproxy only serves its own components, which retry."""
+    found = hosts(inventory, kind)
+    workers = [host for host in found if kind == endpoint.LOCAL and not inventory.is_control_plane(host)]
+    skipped = set(workers[MAX_DRAINED_WORKERS:])
+    return [host for host in found if host not in skipped]
 
 
 def localhost_port(inventory: Inventory, host: str, facts: HostFacts | None) -> int:
@@ -90,6 +101,7 @@ def settings(
     kind, vip = endpoint.kind_of(inventory), inventory.text("kube_api_vip")
     return {
         "hosts": hosts(inventory, kind),
+        "drained_on": drained_on(inventory, kind),
         "backends": _backends(inventory, facts, addresses),
         "bind_address": "127.0.0.1" if kind == endpoint.LOCAL else "",
         "bind_port": endpoint.haproxy_port(inventory, kind),

@@ -73,6 +73,7 @@ class LoadBalancer(TypedDict):
     """The haproxy and keepalived settings."""
 
     hosts: list[str]  # Hosts that run haproxy.
+    drained_on: list[str]  # Those on which an API server is drained before it restarts.
     backends: list[Backend]  # The API servers.
     bind_address: str  # Address that haproxy listens on. If empty, it listens on all addresses.
     bind_port: int  # Port that haproxy listens on.
@@ -306,6 +307,7 @@ class Plan(TypedDict):
     unreachable: list[str]  # Hosts that were queried, but reported no facts. No task is delegated to them.
     upgrade: Upgrade  # The kind of upgrade, and the state of a trial.
     corrections: Corrections  # Settings that a failed upgrade takes from the inventory.
+    stop: dict[str, object]  # The C(epoch) and the local C(time) of C(kube_stop_after), empty without it.
     upgrade_batch: str  # C(kube_upgrade_batch), for play keywords.
     zones: dict[str, str]  # The zone of each host whose Node has one.
     own_variables: list[str]  # The names that C(kube_own_variables) lists on any host.

@@ -19,7 +19,7 @@ control_plane_sans: "{{ quorum_plan.api_server_sans | default([]) }}"
 control_plane_documents: []
 control_plane_managed_files: "{{ quorum_settings.kube_control_plane_files }}"
 control_plane_certificate_authorities: "{{ quorum_settings.kube_certificate_authorities }}"
-control_plane_load_balancers: "{{ quorum_plan.load_balancer.hosts | default([]) }}"
+control_plane_load_balancers: "{{ quorum_plan.load_balancer.drained_on | default([]) }}"
 control_plane_etcd_endpoints: "{{ quorum_plan.etcd.endpoints | default([]) }}"
 control_plane_local_etcd: "{{ control_plane_etcd_endpoints | length == 0 }}"
 control_plane_version: "{{ quorum_plan.versions.kubernetes | default(kube_version) }}"

@@ -14,7 +14,11 @@
     node: "{{ quorum_host.node_name }}"
     batch: "{{ __quorum_batch_nodes }}"
     state: "{{ 'admitted' if __patch_step.drain else 'recorded' }}"
+    pending: "{{ __quorum_pending_nodes | default(omit) }}"
     wait_for_workloads: true
+    empty_dir: "{{ patch_empty_dir }}"
+    unmanaged: "{{ patch_unmanaged }}"
+    ignore_budgets: "{{ __quorum_ignored_budgets }}"
     allow_downtime: "{{ patch_allow_downtime }}"
     timeout: "{{ patch_drain_timeout }}"
     recovery_timeout: "{{ __quorum_recovery_timeout | default(omit) }}"

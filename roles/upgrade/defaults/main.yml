@@ -6,7 +6,7 @@ upgrade_speaker: "{{ quorum_plan.first_control_plane | default(inventory_hostnam
 upgrade_hosts: {}
 upgrade_images: "{{ quorum_host.images | default([]) }}"
 upgrade_sandbox_image: "{{ quorum_plan.versions.sandbox_image | default('') }}"
-upgrade_load_balancers: "{{ quorum_plan.load_balancer.hosts | default([]) }}"
+upgrade_load_balancers: "{{ quorum_plan.load_balancer.drained_on | default([]) }}"
 upgrade_local_etcd: "{{ not quorum_plan.etcd.external | default(false) }}"
 upgrade_cluster: "{{ kube_cluster_name }}"
 upgrade_version: "{{ quorum_plan.versions.kubernetes | default(kube_version) }}"

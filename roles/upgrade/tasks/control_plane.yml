@@ -62,15 +62,6 @@
         timeout: "{{ upgrade_timeout }}"
       register: __upgrade_kubeadm
 
-    # kubeadm starts this rollout on the last control plane. Without kube-proxy, a node would keep routing to the
-    # pods that the next drain evicts.
-    - name: Control plane | Wait for the rollout of kube-proxy
-      quorum.kubernetes.kube_health:
-        kube_proxy: true
-        timeout: 60
-      failed_when: false  # a node that is down stalls it; the final health check requires it
-      when: __upgrade_step.drain
-
     - name: Control plane | Upgrade the kubelet
       ansible.builtin.include_tasks: kubelet.yml
 
@@ -108,3 +99,13 @@
     timeout: "{{ upgrade_drain_timeout }}"
     recovery_timeout: "{{ __quorum_recovery_timeout | default(omit) }}"
   when: __upgrade_disturbs_pods
+
+# kubeadm starts this rollout on the last control plane. Without kube-proxy, a node would keep routing to the pods that the
+# next drain evicts.
+- name: Control plane | Wait for the rollout of kube-proxy
+  quorum.kubernetes.kube_health:
+    kube_proxy: true
+    advance_kube_proxy: true
+    timeout: 60
+  failed_when: false  # a node that is down stalls it; the final health check requires it
+  when: inventory_hostname == ansible_play_hosts_all[-1]

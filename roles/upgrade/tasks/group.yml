@@ -5,12 +5,6 @@
     key: "quorum_upgrade_{{ __upgrade_step.kind }}"
   changed_when: false  # only changes the in-memory inventory
 
-- name: Group | Group the workers that an interrupted run left cordoned
-  ansible.builtin.group_by:
-    key: quorum_upgrade_resumed
-  changed_when: false  # only changes the in-memory inventory
-  when: __upgrade_step.resumed
-
 # An abandoned upgrade or downgrade has installed its kubeadm on all nodes.
 - name: Group | Group the hosts that only need another patch release of kubeadm
   ansible.builtin.group_by:

@@ -19,7 +19,11 @@
     node: "{{ upgrade_node_name }}"
     batch: "{{ __quorum_batch_nodes }}"
     state: "{{ 'admitted' if __upgrade_step.drain else 'recorded' }}"
+    pending: "{{ __quorum_pending_nodes | default(omit) }}"
     wait_for_workloads: true
+    empty_dir: "{{ upgrade_empty_dir }}"
+    unmanaged: "{{ upgrade_unmanaged }}"
+    ignore_budgets: "{{ __quorum_ignored_budgets }}"
     allow_downtime: "{{ upgrade_allow_downtime }}"
     timeout: "{{ upgrade_drain_timeout }}"
     recovery_timeout: "{{ __quorum_recovery_timeout | default(omit) }}"

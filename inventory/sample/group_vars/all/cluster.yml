@@ -26,6 +26,9 @@ kube_api_vip: 192.0.2.10
 kube_encrypt_secrets: true
 kube_audit: true
 
+# Upgrade and patch as many workers at a time as their pods allow.
+kube_upgrade_batch: auto
+
 # kube_addons: []  # for example [metrics-server, local-storage]
 
 # Packages and images come from the internet. For an air-gapped site see docs/offline.md.

@@ -1,0 +1,14 @@
+---
+# Precedes a step that takes `__maintenance_next`, one of the play's hosts, out of service. `__later_hosts` follow this play.
+- name: Deadline | Stop if kube_stop_after has passed
+  ansible.builtin.fail:
+    msg: >-
+      E0536 kube_stop_after ({{ quorum_plan.stop.time }}) has passed, so no further host or step was started.
+      Remaining: {{ __remaining[:5] | join(', ') }}{{ ' and %d more' % __remaining[5:] | length if __remaining[5:] else '' }}{{ __goal }}.
+      Fix: run the same command again, which resumes here
+  when: quorum_plan.stop | default({}) | length > 0 and now().timestamp() >= quorum_plan.stop.epoch and not ansible_check_mode
+  run_once: true
+  vars:
+    __remaining: >-
+      {{ ansible_play_hosts_all[ansible_play_hosts_all.index(__maintenance_next | default(inventory_hostname)):] + __later_hosts | default([]) }}
+    __goal: "{{ ', on the route to ' ~ __preflight_plan.route.step.last if __preflight_plan.route is defined else '' }}"
