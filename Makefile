@@ -94,10 +94,12 @@ bench-validator: venv  ## Measure time and memory of inventory validation with 5
 bench-backup: venv  ## Measure the memory use of a 300 MiB backup and restore
 	@.venv/bin/python -m bench.backup
 
-bench-scale: venv bench-validator bench-backup  ## Run bench-validator and bench-backup, and measure cluster.yml on 50, 200 and 1,000 simulated hosts
+bench-scale: venv bench-validator bench-backup  ## Run bench-validator and bench-backup, and measure cluster.yml and upgrade.yml on up to 1,000 simulated hosts
 	@.venv/bin/python -m bench.scale
+	@.venv/bin/python -m bench.rollout $(OPTIONS)
 
 bench-large: venv  ## Measure the playbooks on a real control plane with 500 simulated Nodes and 15,000 pods (OPTIONS=--help)
+	@.venv/bin/python -m bench.large.batches
 	@.venv/bin/python -m bench.large $(OPTIONS)
 
 docs: venv  ## Regenerate the reference pages from the source

@@ -43,7 +43,12 @@ ANSWERS: dict[str, dict[str, Any]] = {
 
 def write(folder: Path, hosts: int) -> Path:
     """Write a running cluster's inventory and module results. Return the inventory's path."""
-    inventory = write_inventory(folder, hosts)
+    return write_answers(write_inventory(folder, hosts), {})
+
+
+def write_answers(inventory: Path, more: dict[str, Any]) -> Path:
+    """Write the module results next to an inventory, with `more` for all hosts. Return the inventory's path."""
+    folder = inventory.parent
     world = deployed(_fresh(read(inventory)))
     answers = folder / "answers"
     answers.mkdir()
@@ -53,7 +58,9 @@ def write(folder: Path, hosts: int) -> Path:
     path.write_text(kubeconfig, encoding="utf-8")
     path.chmod(0o600)
     content = base64.b64encode(kubeconfig.encode()).decode()
-    _dump(answers / "all.json", {**ANSWERS, "slurp": {"changed": False, "content": content, "encoding": "base64"}})
+    _dump(
+        answers / "all.json", {**ANSWERS, **more, "slurp": {"changed": False, "content": content, "encoding": "base64"}}
+    )
     nodes = [{"name": node["name"], "ready": True, "version": plan["versions"]["kubernetes"]} for node in plan["nodes"]]
     images = plan["images"]["control_plane"]
     for host, facts in world.facts.items():

@@ -6,6 +6,7 @@ python -m bench.upgrade [--topology ha] [--way upgrade.yml] [--way kubeadm] [--v
 
 Without --topology it measures both ways on `ha`, then upgrade.yml on `local-lb` and `external-etcd`.
 With more than two --versions, upgrade.yml goes to each of them on a new cluster.
+With --workers-against, it compares the workers' phase on `nine-workers`: with auto here, and the default in that checkout.
 On two cores, clients at the default --interval can leave almost no CPU time for the upgrade.
 """
 
@@ -31,7 +32,9 @@ from tests.support.hosts import remote
 from tests.support.hosts.cpu_priority import prioritize_servers
 from tests.support.hosts.inventory import Host, node_ip, node_name, read_inventory
 from tests.support.hosts.nodes import Lab
+from tests.support.sites.fleet import Fleet
 from tests.support.sites.life import Life
+from tools.collection_link import ROOT, link_in
 
 STEP = 1200.0  # seconds; the longest is a control plane's own upgrade
 OTHER_KINDS = ("local-lb", "external-etcd")
@@ -132,6 +135,25 @@ def measure(lab: Lab, way: str, folder: Path, interval: float, start: Release, *
     return seconds
 
 
+def compare_workers(other: Path, root: Path, start: Release, goal: Release) -> None:
+    lab, seconds = Lab("nine-workers", "bench-upgrade"), []
+    for checkout, batch in ((ROOT, "auto"), (other, "1")):
+        lab.down()
+        lab.offer(start.kubernetes)
+        (root / batch).mkdir()
+        fleet = Fleet(lab, read_inventory(lab.inventory()), root / batch)
+        fleet.succeed("cluster.yml", minutes=20)
+        fleet.deploy()
+        fleet.set_version(goal.kubernetes)
+        more = {"ANSIBLE_COLLECTIONS_PATH": str(link_in(fleet.folder, checkout))}
+        playbook = str(checkout / "playbooks/upgrade.yml")
+        elapsed, evictions, report = fleet.upgrade(playbook, f"-ekube_upgrade_batch={batch}", more=more)
+        print(f"figure: batch {batch}: {elapsed:.0f} s, {evictions:.2f} evictions per pod; {report}", flush=True)
+        seconds.append(elapsed)
+    lab.down()
+    print(f"figure: the workers' phase, auto / the other checkout: {seconds[0] / seconds[1]:.2f}")
+
+
 def runs(topology: str | None, ways: list[str] | None) -> list[tuple[str, str]]:
     """Return the topologies and methods to measure."""
     chosen = ways or list(WAYS)
@@ -148,10 +170,14 @@ def main() -> None:
         "--versions", nargs="+", default=["before", DEFAULT_KUBERNETES], help="one of each minor version"
     )
     parser.add_argument("--interval", type=float, default=INTERVAL, help="seconds between the requests of a client")
+    parser.add_argument("--workers-against", type=lambda path: Path(path).resolve(), metavar="CHECKOUT")
     chosen = parser.parse_args()
     root = Path(tempfile.mkdtemp(prefix="quorum-bench-"))
     print(f"logs: {root}", flush=True)
     start, *route = map(release_of, chosen.versions)
+    if chosen.workers_against:
+        compare_workers(chosen.workers_against, root, start, route[0])
+        return
     seconds: dict[tuple[str, str], dict[str, float]] = defaultdict(dict)
     for topology, way in runs(chosen.topology, chosen.way):
         lab = Lab(topology, "bench-upgrade")

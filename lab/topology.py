@@ -130,6 +130,11 @@ TOPOLOGIES = {
             saves_etcd=True,
         ),
         Topology(
+            "nine-workers",
+            "a control plane and nine workers",
+            _nodes("cp", 1, CONTROL_PLANE) + _nodes("w", 9, WORKER),
+        ),
+        Topology(
             "five-nodes",
             "three control planes and two workers, a load balancer on every node",
             _nodes("cp", 3, CONTROL_PLANE) + _nodes("w", 2, WORKER),

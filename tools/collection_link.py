@@ -21,3 +21,12 @@ def ensure_link() -> Path:
     LINK.unlink(missing_ok=True)
     LINK.symlink_to(TARGET, target_is_directory=True)
     return COLLECTIONS
+
+
+def link_in(directory: Path, checkout: Path) -> Path:
+    """Make any checkout the collection of a collections path in this directory, and return that path."""
+    link = directory / "collections" / LINK.relative_to(COLLECTIONS)
+    if not link.is_symlink():
+        link.parent.mkdir(parents=True)
+        link.symlink_to(checkout)
+    return directory / "collections"

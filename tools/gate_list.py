@@ -75,6 +75,7 @@ LONG = {
     "in_use": ("with applications, webhooks and quotas, each operation succeeds or stops before harm", 50),
     "lost_data": ("control planes lose etcd's data, clients do not notice, and cluster.yml repairs them", 40),
     "lost_data_external": ("external etcd members lose their data, and never vote without it", 30),
+    "batches": ("nine workers are patched and upgraded in automatic batches, with a canary and a deadline", 50),
     "failed_upgrade": ("an upgrade that leaves etcd down, or fails because of a setting, has a way out", 70),
     "firewalls": ("a cluster works behind firewalld and ufw, and a reset leaves their rules as before", 30),
     "dns": ("DNS settings survive an upgrade, and a cloud controller from kube_manifests initializes nodes", 30),

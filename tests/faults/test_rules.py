@@ -36,6 +36,11 @@ LOST = call("kube_health", "w1", 2, fault=DIES)
         ([GOAL], {"output": "Nothing was changed"}, 'untrue "nothing was changed"'),
         ([], {"status": 2, "output": "Next steps"}, "next steps after a failure"),
         ([GOAL], {"locks": {"cp1"}}, "lock not released"),
+        (
+            [GOAL, replace(call("kube_drain.admitted", "cp1", 4), arguments={"pending": ["w2"]})],
+            {},
+            "taints remain after kube_drain.admitted on cp1 (task)",
+        ),
         ([replace(GOAL, is_locked=False)], {}, "change without the lock"),
     ],
 )

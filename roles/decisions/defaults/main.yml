@@ -145,6 +145,7 @@ kube_confirm_stranded_data: ''
 kube_allow_workload_downtime: false
 kube_drain_policy: stop
 kube_upgrade_batch: '1'
+kube_stop_after: ''
 kube_upgrade_snapshot: true
 kube_upgrade_trial: false
 kube_upgrade_via: []
@@ -294,6 +295,7 @@ quorum_settings:
   kube_drain_ignore_budgets: "{{ [] if 'kube_drain_ignore_budgets' in __quorum_own_variables else kube_drain_ignore_budgets }}"
   kube_confirm_stranded_data: "{{ '' if 'kube_confirm_stranded_data' in __quorum_own_variables else kube_confirm_stranded_data }}"
   kube_allow_workload_downtime: "{{ False if 'kube_allow_workload_downtime' in __quorum_own_variables else kube_allow_workload_downtime }}"
+  kube_stop_after: "{{ '' if 'kube_stop_after' in __quorum_own_variables else kube_stop_after }}"
   kube_upgrade_trial: "{{ False if 'kube_upgrade_trial' in __quorum_own_variables else kube_upgrade_trial }}"
   kube_upgrade_via: "{{ [] if 'kube_upgrade_via' in __quorum_own_variables else kube_upgrade_via }}"
   kube_upgrade_from: "{{ '' if 'kube_upgrade_from' in __quorum_own_variables else kube_upgrade_from }}"

@@ -128,7 +128,11 @@ class Hosts:
         steps = {name: {"kind": _node_kind(name), "drain": True, "resumed": False} for name in arguments["hosts"]}
         for name in steps.keys() & arguments.get("route", {}).get("keep_kubelets", ()):
             steps[name].update(keeps_kubelet=True, drain=False, kind=steps[name]["kind"].replace("worker", "done"))
-        return {"hosts": steps, "lines": [], "disabled_addons": []}
+        workers = [name for name, step in steps.items() if step["kind"] == "worker"]
+        return {"hosts": steps, "batches": _batches(workers, arguments), "lines": [], "disabled_addons": []}
+
+    def _kube_drain_plan(self, _host, _arguments):
+        return {"obstacle": "the free capacity" if self.operation.state == "crowded" else ""}
 
     def _kubeadm_upgrade(self, host, arguments):
         if arguments.get("keeps_kubelet"):  # only a route gathers facts again
@@ -141,7 +145,8 @@ class Hosts:
             {"host": one["name"], "in_batch": one["name"].startswith("w"), "drain": bool(one["node"]), "resumed": False}
             for one in arguments["hosts"]
         ]
-        return {"steps": steps, "lines": []}
+        workers = [step["host"] for step in steps if step["in_batch"]]
+        return {"steps": steps, "batches": _batches(workers, arguments), "lines": []}
 
     def _kube_removal(self, _host, arguments):
         (name,) = arguments["hosts"]
@@ -206,6 +211,10 @@ def _kubespray(layout: str):
     described = description.describe(cluster)
     bare = {name: world.bare(name, description.addresses(one)) for name, one in cluster.hosts.items()}
     return cluster.hosts, described, world.deployed(world.World(described.raw(), bare), cluster.version).facts
+
+
+def _batches(workers, arguments):
+    return [workers] if workers and arguments["batch"] == "auto" else [[name] for name in workers]
 
 
 def _node_kind(host: str) -> str:

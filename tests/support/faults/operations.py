@@ -23,6 +23,7 @@ class Operation(NamedTuple):
 _NAME = "kubernetes"
 _NEW = {"kube_version": "1.37.3"}
 _TRIAL = {**_NEW, "kube_upgrade_trial": True}
+_AUTO = {"kube_upgrade_batch": "auto", "kube_stop_after": "10h"}
 _BACKUP = {"kube_restore_backup": "backup.tar"}
 _STACKED = ("stacked",)
 _FEATURES = {
@@ -45,6 +46,8 @@ OPERATIONS = {
     "reconfigure": Operation("cluster", "kubeadm_config", inventory=_SETTINGS, state="outdated"),
     "upgrade": Operation("upgrade", "kubeadm_upgrade", inventory=_NEW),
     "route": Operation("upgrade", "kubeadm_upgrade", {"kube_confirm_upgrade": _NAME}, _NEW, "older", layouts=_STACKED),
+    "batches": Operation("upgrade", "kubeadm_upgrade", inventory=_NEW | _AUTO, layouts=_STACKED),
+    "split-batches": Operation("upgrade", "kubeadm_upgrade", inventory=_NEW | _AUTO, state="crowded", layouts=_STACKED),
     "trial": Operation("upgrade", "kubeadm_trial.present", inventory=_TRIAL),
     "rollback": Operation("upgrade", "kubeadm_trial.absent", state="trial", layouts=("external",)),
     "commit": Operation(
@@ -56,6 +59,7 @@ OPERATIONS = {
     "restore-stored": Operation("restore", "", _BACKUP, {"kube_confirm_restore": _NAME}, layouts=_STACKED),
     "rotate": Operation("rotate", "kube_rotation.cleanup", {"kube_rotate": "ca,etcd-ca", "kube_confirm_rotate": _NAME}),
     "patch": Operation("patch", "host_patch.complete"),
+    "patch-batches": Operation("patch", "host_patch.complete", inventory=_AUTO, layouts=_STACKED),
     "hand-over": Operation(
         "patch", "containerd_swap.apply", {"kube_adopt_containerd": True}, state="unmanaged", layouts=_STACKED
     ),

@@ -22,7 +22,7 @@ _READS = re.compile(
     r"|kube_rotation\.(inspect|export)|kubeadm_certs\.reported|kube_drain\.(admitted|recovered)"
 )
 _UNDOES = re.compile(
-    r"kube_drain\.schedulable|load_balancer_server\.ready|kubeadm_token\.cleanup|adoption_step\.recover"
+    r"kube_drain\.(schedulable|steered)|load_balancer_server\.ready|kubeadm_token\.cleanup|adoption_step\.recover"
 )
 
 
@@ -58,7 +58,7 @@ class Call:
 
     @property
     def writes(self) -> bool:
-        return not (self.is_check or _READS.fullmatch(self.action))
+        return not (self.is_check or (_READS.fullmatch(self.action) and "pending" not in self.arguments))
 
     @property
     def undoes(self) -> bool:
@@ -110,6 +110,7 @@ def violations(operation: Operation, reference: Run, run: Run) -> Iterator[str]:
         yield f"unknown exit status: {run.status}"
     yield from _messages(run)
     yield from _lock(operation, run)
+    yield from _taints(run)
     if not operation.goal:
         if run.changes or run.status != 2:
             yield f"not refused without confirmation: status {run.status}, {len(run.changes)} changes"
@@ -138,6 +139,13 @@ def _lock(operation: Operation, run: Run) -> Iterator[str]:
         yield f"lock not released: {', '.join(sorted(held))}"
     if operation.playbook != "kubeconfig" and (call := next((one for one in run.changes if not one.is_locked), None)):
         yield f"change without the lock: {call}"
+
+
+def _taints(run: Run) -> Iterator[str]:
+    calls = [call for call in run.calls if "pending" in call.arguments]
+    last = next((call for call in reversed(calls) if call.has_run), None)
+    if last and last.arguments["pending"] and last.host not in run.broken:
+        yield f"taints remain after {last}"
 
 
 def _stopped(operation: Operation, run: Run, fatal: Call) -> Iterator[str]:

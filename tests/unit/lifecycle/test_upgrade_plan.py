@@ -191,24 +191,16 @@ def test_the_plan_is_shown_per_host() -> None:
         "w1  will be drained: 2 pods to evict",
         "w1  drain is currently blocked by default/web-1: kept by PodDisruptionBudget default/web",
         "cluster  coredns 1.14.2 -> 1.14.6",
-        "cluster  estimated duration: 2 minutes",
         "Kubernetes already matches kube_version on cp1, w2",
     ]
     assert upgrade_plan.lines(planned, {}, {}, [])[0] == "ready to upgrade"
-
-
-@pytest.mark.parametrize(("batch", "minutes"), [("1", 14), ("3", 10), ("50%", 10), ("10%", 14), ("100%", 9)])
-def test_batches_of_workers_save_time(batch: str, minutes: int) -> None:
-    hosts = [*(["control_plane"] * 3), *(["worker"] * 4)]
-    todo = [upgrade_plan.HostStep(str(number), "", kind, True, ()) for number, kind in enumerate(hosts)]
-    assert upgrade_plan.estimated_minutes(todo, batch) == minutes
 
 
 def test_many_hosts_with_identical_changes_share_a_line() -> None:
     planned = [upgrade_plan.HostStep(f"w{n}", "", "worker", True, ("a" if n else "b",)) for n in range(1000)]
     planned += [upgrade_plan.HostStep(f"d{n}", "", "done", False, ()) for n in range(1000)]
     found = upgrade_plan.lines(planned, {step.host: ["x", "y"] for step in planned[1:]}, {}, [])
-    assert found[1:-2] == [
+    assert found[1:-1] == [
         "w0    b",
         "w1, w2, w3 and 996 more  a",
         "w1, w2, w3 and 996 more  will be drained: 1998 pods to evict",

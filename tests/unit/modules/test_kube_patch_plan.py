@@ -15,4 +15,4 @@ def test_every_host_is_shown_but_only_those_with_work_get_a_step() -> None:
     kubectl = kubectl_of(FakeRunner().on("kubectl", Result(0, '{"items": []}')))
     result = kube_patch_plan.plan([host("lb1", updates=[]), host("lb2")], Policy(), kubectl)
     assert result["steps"] == [{"host": "lb2", "resumed": False, "drain": False, "in_batch": False}]
-    assert [line.split()[0] for line in result["lines"]] == ["lb2", "lb2", "lb1"]
+    assert [line.split()[0] for line in result["lines"]] == ["lb2", "lb2", "lb1", "estimated"]

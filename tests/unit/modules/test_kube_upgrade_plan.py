@@ -79,7 +79,7 @@ def test_complete_plan() -> None:
     assert "w1   drain is currently blocked by default/web: blocked by PodDisruptionBudget default/web" in "\n".join(
         result["lines"]
     )
-    assert result["lines"][-2:] == ["cluster  coredns 1.14.2 -> 1.14.6", "cluster  estimated duration: 6 minutes"]
+    assert result["lines"][-2:] == ["cluster  coredns 1.14.2 -> 1.14.6", "cluster  estimated duration: 4 minutes"]
 
 
 def test_forbidden_evictions_are_reported_for_all_hosts() -> None:
