@@ -6,7 +6,7 @@ python -m bench.upgrade [--topology ha] [--way upgrade.yml] [--way kubeadm] [--v
 
 Without --topology it measures both ways on `ha`, then upgrade.yml on `local-lb` and `external-etcd`.
 With more than two --versions, upgrade.yml goes to each of them on a new cluster.
-With --workers-against, it compares the workers' phase on `nine-workers`: with auto here, and the default in that checkout.
+With --workers-against, it compares the workers' phase on `nine-workers`: auto here, the default in that checkout.
 On two cores, clients at the default --interval can leave almost no CPU time for the upgrade.
 """
 

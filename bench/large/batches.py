@@ -24,8 +24,9 @@ PODS_PER_NODE = 30
 
 
 def choose(names: Sequence[str], cpus: float = 32) -> tuple[list[list[str]], float]:
-    """The batches and the seconds. Workloads have three replicas on random nodes, and request 0.3 CPUs on average."""
-    nodes, pods, chance = [objects.node(number, {}) for number in range(len(names))], [], random.Random(1)
+    """The batches and the CPU time. Workloads have three replicas on random nodes, and request 0.3 CPUs on average."""
+    nodes, pods = [objects.node(number, {}) for number in range(len(names))], []
+    chance = random.Random(1)  # noqa: S311 - test data
     for name, node in zip(names, nodes, strict=True):
         node["metadata"]["name"] = name
         node["status"]["allocatable"] = {**node["status"]["capacity"], "cpu": str(cpus)}
@@ -41,9 +42,9 @@ def choose(names: Sequence[str], cpus: float = 32) -> tuple[list[list[str]], flo
     def each(path: str) -> Iterator[Json]:
         return iter(pods if path.endswith("/pods") else ())
 
-    started = time.monotonic()
+    started = time.process_time()
     plan = batch_plan.make(cast(Any, SimpleNamespace(each=each)), cast(Any, nodes), names, "auto")
-    return plan.batches, time.monotonic() - started
+    return plan.batches, time.process_time() - started
 
 
 def main() -> int:

@@ -24,6 +24,7 @@ from tests.support.hosts.inventory import tool
 from tests.support.hosts.remote import RemoteError
 from tests.support.runs.playbook import descendants, parse_recap
 from tests.support.sites.restoring import passphrase
+from tools.collection_link import link_in
 
 SAMPLE_SECONDS = 0.1
 CHANGING = ("restore", "encryption", "rotation")
@@ -134,15 +135,10 @@ class Step:
         figure.anonymous_kib = max(figure.anonymous_kib, processes.resident_kib(pids, "RssAnon").total())
 
     def _environment(self) -> dict[str, str]:
-        collections = self.log.parent / "collections"
-        link = collections / "ansible_collections/quorum/kubernetes"
-        if not link.is_symlink():
-            link.parent.mkdir(parents=True)
-            link.symlink_to(self.checkout)
         return {
             **os.environ,
             "ANSIBLE_CONFIG": str(self.checkout / "ansible.cfg"),
-            "ANSIBLE_COLLECTIONS_PATH": str(collections),
+            "ANSIBLE_COLLECTIONS_PATH": str(link_in(self.log.parent, self.checkout)),
             "ANSIBLE_STDOUT_CALLBACK": "default",
             "PYTHONUNBUFFERED": "1",
         }

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections import Counter
+from collections import Counter, deque
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
@@ -57,21 +57,23 @@ class Load:
         return ""
 
     def fits(self, batch: Collection[str]) -> bool:
-        """Whether the other nodes can take the pods. First fit decreasing may miss a solution, but invents none."""
+        """Whether the other nodes can take the pods. The largest go first, which may miss a solution."""
         demands: Counter[Demand] = Counter()
         for node in batch:
             demands.update(self.movable.get(node, {}))
         leaving = set(batch)
-        free = {node: resources for node, resources in self.free.items() if node not in leaving}
+        free = deque((node, resources) for node, resources in self.free.items() if node not in leaving)
         for demand in sorted(demands, key=lambda one: -self._size(one)):
             left = demands[demand]
-            for node, resources in free.items():
+            for _node in range(len(free)):
+                node, resources = free[0]
                 count = min(left, *(int(resources.get(name, 0) // amount) for name, amount in demand.requests))
                 if count > 0 and self.accepts(demand.placement, node):
                     taken = {name: resources[name] - count * amount for name, amount in demand.requests}
-                    free[node], left = {**resources, **taken}, left - count
-                    if not left:
-                        break
+                    free[0], left = (node, {**resources, **taken}), left - count
+                if not left:
+                    break
+                free.rotate(-1)  # the next pod does not start with the nodes that are full
             else:
                 return False
         return True

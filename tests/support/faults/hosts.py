@@ -125,7 +125,10 @@ class Hosts:
         return {**empty, "renew": due, "expired_kubelet_certificate": "PEM" if host.startswith("w") else ""}
 
     def _kube_upgrade_plan(self, _host, arguments):
-        steps = {name: {"kind": _node_kind(name), "drain": True, "resumed": False} for name in arguments["hosts"]}
+        steps = {
+            name: {"kind": _node_kind(name), "drain": True, "resumed": False, "changes": []}
+            for name in arguments["hosts"]
+        }
         for name in steps.keys() & arguments.get("route", {}).get("keep_kubelets", ()):
             steps[name].update(keeps_kubelet=True, drain=False, kind=steps[name]["kind"].replace("worker", "done"))
         workers = [name for name, step in steps.items() if step["kind"] == "worker"]
