@@ -13,7 +13,7 @@ from ansible.plugins.callback import CallbackBase
 from ansible_collections.quorum.kubernetes.plugins.callback.cost import is_remote
 
 
-class CallbackModule(CallbackBase):
+class CallbackModule(CallbackBase):  # type: ignore[misc]  # its base is untyped
     """The hosts of a task run in parallel, up to its throttle or the forks. The items of a loop run one by one."""
 
     CALLBACK_VERSION, CALLBACK_TYPE, CALLBACK_NAME, CALLBACK_NEEDS_ENABLED = 2.0, "aggregate", "longest_path", True
