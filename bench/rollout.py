@@ -47,7 +47,10 @@ def write(folder: Path, load_balancers: list[str]) -> Path:
         "lines": [],
         "disabled_addons": [],
     }
-    answers = {name: {"changed": False} for name in (*_UNCHANGED.split(), "kube_drain", "kubeadm_upgrade")}
+    answers = {
+        name: {"changed": False}
+        for name in (*_UNCHANGED.split(), "kube_drain", "kubeadm_upgrade", "kubeadm_etcd_version")
+    }
     results = {"kube_upgrade_plan": plan, "kube_drain_plan": {"obstacle": ""}, "cluster_dns": {}, "api_server_info": {}}
     return simulation.write_answers(inventory, {**answers, **results, "kube_health": {"missing": [], "nodes": []}})
 
@@ -69,7 +72,7 @@ def longest_path(checkout: Path, load_balancers: list[str]) -> int:
         )
     found = re.search(r"longest path: (\d+)", cost.output)
     if cost.rc or not found:
-        sys.exit(cost.output)
+        sys.exit(cost.output.partition("\nHosts\n")[0])
     return int(found[1])
 
 

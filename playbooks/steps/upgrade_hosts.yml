@@ -16,12 +16,6 @@
     __control_planes: "{{ __plan.restart_order | default([]) | select('in', __pending) }}"
     __workers: "{{ groups['kube_node'] | default([]) | select('in', __pending) | reject('in', __control_planes) }}"
   tasks:
-    - name: Check the deadline
-      ansible.builtin.include_role:
-        name: quorum.kubernetes.maintenance
-        tasks_from: deadline
-      when: quorum_plan.stop | length > 0 and __upgrade_round | default(0) > 0 and inventory_hostname == ansible_play_hosts_all[0]
-
     - name: Download the packages and images of the new version
       ansible.builtin.import_role:
         name: quorum.kubernetes.upgrade

@@ -15,6 +15,14 @@
         name: quorum.kubernetes.upgrade
         tasks_from: route_gate
 
+    - name: Check the deadline
+      ansible.builtin.include_role:
+        name: quorum.kubernetes.maintenance
+        tasks_from: deadline
+      vars:
+        __later_hosts: "{{ quorum_plan.restart_order + groups['kube_node'] | default([]) }}"
+      when: quorum_plan.stop | length > 0
+
 - name: Gather facts and plan
   ansible.builtin.import_playbook: hosts.yml
   vars:

@@ -96,6 +96,7 @@ plan:
           stays."}
         kubelets: {type: dict, description: "The C(flags) and the C(patch) of each kubelet whose own settings change."}
         names: {type: list, elements: str, description: "The settings that change."}
+    stop: {type: dict, description: "The C(epoch) and the local C(time) of C(kube_stop_after), empty without it."}
     upgrade_batch: {type: str, description: "C(kube_upgrade_batch), for play keywords."}
     zones: {type: dict, description: "The zone of each host whose Node has one."}
     own_variables: {type: list, elements: str, description: "The names that C(kube_own_variables) lists on any host."}
@@ -139,6 +140,8 @@ plan:
       description: "haproxy and keepalived settings."
       contains:
         hosts: {type: list, elements: str, description: "Hosts that run haproxy."}
+        drained_on: {type: list, elements: str, description: "Those on which an API server is drained before it
+          restarts."}
         backends:
           type: list
           elements: dict

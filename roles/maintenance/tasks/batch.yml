@@ -25,6 +25,12 @@
       loop_control:
         loop_var: __maintenance_part
       when: inventory_hostname in __maintenance_part
+
+    # Ansible only ends the run if all hosts of the batch have failed.
+    - name: Batch | Stop if a later host of this batch failed
+      ansible.builtin.fail:
+        msg: "the run stopped, because {{ __maintenance_failed | join(', ') }} failed"
+      when: __maintenance_failed | length > 0
   always:
     # Otherwise the last batch removes them.
     - name: Batch | Remove the taints of the remaining workers

@@ -10,5 +10,6 @@
   run_once: true
   vars:
     __remaining: >-
-      {{ ansible_play_hosts_all[ansible_play_hosts_all.index(__maintenance_next | default(inventory_hostname)):] + __later_hosts | default([]) }}
+      {{ (ansible_play_hosts_all[ansible_play_hosts_all.index(__maintenance_next | default(inventory_hostname)):]
+          + __later_hosts | default([])) | unique(case_sensitive=true) }}
     __goal: "{{ ', on the route to ' ~ __preflight_plan.route.step.last if __preflight_plan.route is defined else '' }}"

@@ -55,6 +55,6 @@
 - name: Plan | Group the hosts to patch
   ansible.builtin.add_host:
     name: "{{ item.host }}"
-    groups: "{{ 'quorum_patch_in_batches' if item.in_batch else 'quorum_patch_one_by_one' }}"
-  loop: "{{ __patch_plan.steps }}"
+    groups: quorum_patch_one_by_one
+  loop: "{{ __patch_plan.steps | rejectattr('in_batch') }}"
   changed_when: false  # only changes the in-memory inventory
