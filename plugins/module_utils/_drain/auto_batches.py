@@ -120,9 +120,8 @@ def choose(pending: Sequence[str], zones: Mapping[str, str], workers: int, load:
             nodes, limit = _fill(rest, size, load)
             chosen, left = set(nodes), left - len(nodes)
             rest = [node for node in rest if node not in chosen]
-            limit = limit or (THIRD if size == most else GROWTH) if rest else ZONE * bool(left)
-            yield Batch(nodes, limit)
-            size = min(most, max(size, 2 * len(nodes)))
+            yield Batch(nodes, limit or (THIRD if size == most else GROWTH) if rest else ZONE * bool(left))
+            size = min(most, len(pending) - left + 1, 2 * (len(nodes) if limit else size))
 
 
 def _fill(candidates: Sequence[str], size: int, load: Load) -> Batch:

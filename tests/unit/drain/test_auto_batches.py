@@ -51,7 +51,7 @@ def test_every_batch_follows_the_rules(found, zones, done):
     assert sorted(itertools.chain(*chosen)) == pending
     assert len(chosen[0]) == 1
     for index, batch in enumerate(chosen[1:], 1):
-        assert len(batch) <= min(3, 2 * max(map(len, chosen[:index])))
+        assert len(batch) <= min(3, sum(map(len, chosen[:index])) + 1)
         assert len({zones.get(name) for name in batch}) == 1
         assert not found.obstacle(batch)
         if len(batch) > 1:
@@ -65,7 +65,7 @@ def test_every_batch_follows_the_rules(found, zones, done):
 def test_batches_grow_to_a_third_zone_by_zone():
     zones = {f"w{number}": "abc"[number % 3] for number in range(100)}
     chosen = list(auto_batches.choose(list(zones), zones, 100, Load({})))
-    assert [len(one.nodes) for one in chosen] == [1, 2, 4, 8, 16, 3, 32, 1, 33]
+    assert [len(one.nodes) for one in chosen] == [1, 2, 4, 8, 16, 3, 33, 33]
 
 
 def nine(cpu="4"):
