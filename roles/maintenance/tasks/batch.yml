@@ -29,7 +29,7 @@
     # Ansible only ends the run if all hosts of the batch have failed.
     - name: Batch | Stop if a later host of this batch failed
       ansible.builtin.fail:
-        msg: "the run stopped, because {{ __maintenance_failed | join(', ') }} failed"
+        msg: "E2806 the run stopped, because {{ __maintenance_failed | join(', ') }} failed. Fix: resolve its error, and run again"
       when: __maintenance_failed | length > 0
   always:
     # Otherwise the last batch removes them.

@@ -1,7 +1,7 @@
 ---
 - name: Batch | Stop if an earlier host of this batch failed
   ansible.builtin.fail:
-    msg: "{{ inventory_hostname }} was not changed, because {{ __maintenance_failed | join(', ') }} failed"
+    msg: "E2806 this host was not changed, because {{ __maintenance_failed | join(', ') }} failed. Fix: resolve its error, and run again"
   when: __maintenance_failed | length > 0
 
 - name: Batch | Check the deadline

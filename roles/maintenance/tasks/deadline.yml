@@ -1,6 +1,6 @@
 ---
 # Precedes a step that takes `__maintenance_next`, one of the play's hosts, out of service. `__later_hosts` follow this play.
-- name: Deadline | Stop if kube_stop_after has passed
+- name: Deadline | Stop if the maintenance window has closed
   ansible.builtin.fail:
     msg: >-
       E0536 kube_stop_after ({{ quorum_plan.stop.time }}) has passed, so no further host or step was started.
