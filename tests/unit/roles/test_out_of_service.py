@@ -71,7 +71,7 @@ WORK: dict[str, tuple[str, str, dict[str, Any], list[str]]] = {
             "upgrade_load_balancers": BALANCERS,
             "__upgrade_plan": {"hosts": {"cp1": {"drain": True}}, "disabled_addons": []},
         },
-        ["kubeadm_upgrade", "kube_health", "new_kubelet", "kube_health"],
+        ["kubeadm_upgrade", "new_kubelet", "kube_health"],
     ),
 }
 LEAVE = ["etcd_info", *["load_balancer_server drained"] * 2, "etcd_member follower"]
@@ -134,7 +134,7 @@ def expected(name: str, between: Sequence[str]) -> list[str]:
 @work
 def test_it_is_taken_out_of_service_changed_and_returned(run: Run, name: str) -> None:
     calls, told = run(name)
-    assert calls == expected(name, WORK[name][3]) + ["kube_drain recovered"] * (name == "upgrade")
+    assert calls == expected(name, WORK[name][3]) + ["kube_drain recovered", "kube_health"] * (name == "upgrade")
     for balancer in BALANCERS:
         assert told.count(f"[cp1 -> {balancer}") == 2
 
@@ -190,7 +190,7 @@ def test_nothing_is_awaited_if_it_cannot_be_taken_out_of_service(run: Run) -> No
 )
 def test_external_etcd_is_not_affected(run: Run, name: str, other: dict[str, Any]) -> None:
     calls, _ = run(name, **other)
-    every = expected(name, WORK[name][3]) + ["kube_drain recovered"] * (name == "upgrade")
+    every = expected(name, WORK[name][3]) + ["kube_drain recovered", "kube_health"] * (name == "upgrade")
     assert calls == [call for call in every if not call.startswith("etcd_")]
 
 
@@ -255,7 +255,6 @@ def test_a_failed_hook_keeps_the_cordon_but_not_the_api_server_out_of_service(ru
     assert "E2810" in told
 
 
-def test_an_unfinished_rollout_of_kube_proxy_does_not_prevent_the_kubelet_upgrade(run):
-    """Both health checks fail, but only the second one stops the upgrade."""
+def test_an_unhealthy_control_plane_stops_the_upgrade_before_kube_proxy_is_advanced(run):
     calls, _ = run("upgrade", fails="kube_health")
     assert calls == expected("upgrade", WORK["upgrade"][3])

@@ -32,8 +32,10 @@ class ActionModule(ActionBase):
             {"host": one["name"], "resumed": False, "drain": bool(one["node"]), "in_batch": one["roles"] == ["worker"]}
             for one in args.get("hosts", ()) if not task_vars.get("up_to_date")
         ]
+        batches = task_vars.get("batches") or [[one["host"]] for one in steps if one["in_batch"]]
+        plan = dict(steps=steps, batches=batches, lines=[], **task_vars.get("recheck", {}))
         failed = call == task_vars["fails"]
-        return dict(failed=failed, changed=not failed, msg="", pending={}, reboot=True, steps=steps, lines=[], nodes=[])
+        return dict(plan, failed=failed, changed=not failed, msg="", pending={}, reboot=True, nodes=[])
 """
 MODULES = "api_server_info etcd_info etcd_member host_patch kube_drain kube_health kube_lock kube_patch_plan"
 Calls = list[tuple[str, dict[str, Any]]]
@@ -45,14 +47,14 @@ def collections(tmp_path_factory: pytest.TempPathFactory) -> str:
     """A collections path with the real roles and fake modules."""
     root = tmp_path_factory.mktemp("collections")
     collection = root / "ansible_collections/quorum/kubernetes"
-    for role in ("control_plane", "decisions", "hooks", "kube_packages", "patch"):
+    for role in ("control_plane", "decisions", "hooks", "kube_packages", "maintenance", "patch"):
         shutil.copytree(ROOT / "roles" / role, collection / "roles" / role)
     reboot = collection / "roles/patch/tasks/reboot.yml"
     reboot.write_text(reboot.read_text().replace("quorum.kubernetes.builtin_reboot", "quorum.kubernetes.reboot"))
     (collection / "plugins/action").mkdir(parents=True)
     for directory in ("filter", "module_utils", "plugin_utils"):
         (collection / "plugins" / directory).symlink_to(ROOT / "plugins" / directory)
-    for module in (*MODULES.split(), "load_balancer_server", "reboot", "unmanaged_pods"):
+    for module in (*MODULES.split(), "kube_drain_plan", "load_balancer_server", "reboot", "unmanaged_pods"):
         (collection / f"plugins/action/{module}.py").write_text(ACTION)
     return str(root)
 
@@ -97,19 +99,17 @@ def test_a_control_plane_also_leaves_the_load_balancers_outside_the_run(run: Run
 
 
 def test_a_batch_is_finished_but_the_next_does_not_start_after_a_failure(run: Run) -> None:
-    calls, output = run(deployed(world(1, 3)).set("kube_upgrade_batch", 2), "w*", fails="w1 reboot")
+    calls, output = run(deployed(world(1, 3)), "w*", fails="w1 reboot", batches=[["w1", "w2"], ["w3"]])
     names = [call for call, _args in calls]
     assert [name for name in names if "schedulable" in name] == ["w2 kube_drain schedulable"]
     assert [name for name in names if name.startswith("w3")] == ["w3 host_patch plan"]
     assert "E2803 w1" in output
 
 
-def test_the_next_zone_waits_for_the_workloads_of_a_batch(run: Run) -> None:
-    cluster = deployed(world(1, 3)).set("kube_upgrade_batch", 3)
-    plan = {**cluster.plan(), "zones": {"w1": "a", "w2": "b", "w3": "a"}}
-    calls, _output = run(cluster, "w*", fails="w1 kube_drain recovered", quorum_plan=plan)
+def test_the_next_batch_waits_for_the_workloads_of_a_batch(run: Run) -> None:
+    calls, _output = run(deployed(world(1, 3)), "w*", fails="w1 kube_drain recovered", batches=[["w1", "w3"], ["w2"]])
     assert sorted(call.split()[0] for call, _args in calls if call.endswith("kube_drain drained")) == ["w1", "w3"]
-    assert calls[-1][0] == "w1 kube_drain recovered"
+    assert [call for call, _args in calls[-2:]] == ["w1 kube_drain recovered", "w1 kube_drain steered"]
 
 
 def test_a_run_without_work_fails_until_the_workloads_of_the_last_drain_recover(run: Run) -> None:

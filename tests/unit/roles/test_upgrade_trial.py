@@ -46,7 +46,7 @@ def traced(path, parent):
     ],
 )
 def test_only_the_planned_control_planes_change_in_the_planned_order(tmp_path, action, tags, expected):
-    plan = {"first_control_plane": "cp1", "hosts": {"cp1": {"state": "complete"}}}
+    plan = {"first_control_plane": "cp1", "hosts": {"cp1": {"state": "complete"}}, "stop": {}}
     plan["upgrade"] = {"action": action, "hosts": ["cp2", "cp1"]}
     steps = ("planned", "first", "firewall", "load_balancer", "etcd_snapshot", "dns", "addons", "tools")
     inventory = {f"quorum_{name}": {"hosts": {"cp1": {}}} for name in steps}
