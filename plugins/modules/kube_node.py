@@ -77,13 +77,10 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils._api import node_changes
 from ..module_utils._api.kubectl import Kubectl
-from ..module_utils._api.node_changes import NodePatch, NodeSettings
+from ..module_utils._api.node_changes import NodeSettings
 from ..module_utils._core.errors import QuorumError
 from ..module_utils._core.module import Result, finish
 from ..module_utils._core.runner import SubprocessRunner
-
-# The node controller also writes taints, so a patch may conflict and must then be recomputed.
-ATTEMPTS = 5
 
 
 def converge(module: AnsibleModule, kubectl: Kubectl) -> Result:
@@ -104,23 +101,8 @@ def converge(module: AnsibleModule, kubectl: Kubectl) -> Result:
             for side, lines in zip(diff, node_changes.describe(existing[name], change)):
                 diff[side] += "".join(f"{line}\n" for line in lines)
             if not module.check_mode:
-                patch_node(kubectl, settings, change)
+                node_changes.apply(kubectl, settings, change)
     return {"changed": bool(changed), "changed_nodes": changed, "diff": diff}
-
-
-def patch_node(kubectl: Kubectl, desired: NodeSettings, change: NodePatch) -> None:
-    """Patch one node. After a conflict, recompute the patch for the current Node."""
-    for attempt in range(1, ATTEMPTS + 1):
-        try:
-            kubectl.patch("node", desired["name"], change, kind="merge")
-            return
-        except QuorumError as error:
-            if "Conflict" not in error.problem or attempt == ATTEMPTS:
-                raise
-        node = kubectl.node(desired["name"])
-        change = node_changes.patch(node, desired) if node else {}
-        if not change:
-            return
 
 
 def main() -> None:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Pure functions that compute changes to a Node's labels, taints and cordon.
+"""Computes and applies changes to a Node's labels, taints and cordon.
 
 Only the labels and taints in the inventory are set. All others are kept, including those removed from the inventory.
 """
@@ -12,8 +12,12 @@ from collections.abc import Mapping, Sequence
 from typing import TypedDict
 
 from .._core.errors import QuorumError
+from .kubectl import Kubectl
 from .nodes import CONTROL_PLANE_LABELS, CONTROL_PLANE_TAINT, PENDING_TAINT
 from .schema import Labels, Node, Taint
+
+# The node controller also writes taints, so a patch may conflict and must then be recomputed.
+ATTEMPTS = 5
 
 
 class NodeSettings(TypedDict, total=False):
@@ -68,6 +72,21 @@ def patch(node: Node, desired: NodeSettings) -> NodePatch:
     return {"metadata": metadata, "spec": spec} if spec else {"metadata": metadata}
 
 
+def apply(kubectl: Kubectl, desired: NodeSettings, change: NodePatch) -> None:
+    """Patch one node. After a conflict, recompute the patch for the current Node, unless it has been deleted."""
+    for attempt in range(1, ATTEMPTS + 1):
+        try:
+            kubectl.patch("node", desired["name"], change, kind="merge")
+            return
+        except QuorumError as error:
+            if not ("Conflict" in error.problem or "NotFound" in error.problem) or attempt == ATTEMPTS:
+                raise
+        node = kubectl.node(desired["name"])
+        change = patch(node, desired) if node else {}
+        if not change:
+            return
+
+
 def differs(current: LabelsAndTaints | None, desired: NodeSettings) -> bool:
     """Whether a node needs a patch. `current` is None if it has not joined yet."""
     return current is None or bool(
@@ -107,7 +126,7 @@ def _merged_taints(node: Node, desired: NodeSettings) -> list[Taint]:
     if desired.get("control_plane_taint"):
         requested.append(CONTROL_PLANE_TAINT)
     removed = [_taint_id(CONTROL_PLANE_TAINT)] if desired.get("control_plane_taint") is False else []
-    removed.append(_taint_id(PENDING_TAINT))  # a killed run has left it
+    removed.append(_taint_id(PENDING_TAINT))  # unless it is requested
     merged = _taints(node)
     for taint in requested:
         matching = [index for index, existing in enumerate(merged) if _taint_id(existing) == _taint_id(taint)]

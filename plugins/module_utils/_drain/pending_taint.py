@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Collection
 
+from .._api import node_changes
 from .._api.kubectl import Kubectl
 from .._api.nodes import PENDING_TAINT
 from .._core.errors import QuorumError
@@ -15,13 +16,12 @@ from .._core.module import warn
 
 def set_only(kubectl: Kubectl, names: Collection[str]) -> None:
     """Taint these nodes, and no others. A failure only makes pods move more often."""
-    taint, desired = f"{PENDING_TAINT['key']}:{PENDING_TAINT['effect']}", set(names)
     try:
-        has_taint = {
-            node["metadata"]["name"]: PENDING_TAINT in (node["spec"].get("taints") or ()) for node in kubectl.nodes()
-        }
-        for change, is_tainted in ((f"{taint}-", True), (taint, False)):
-            if due := [name for name, found in has_taint.items() if found == is_tainted != (name in desired)]:
-                kubectl.checked(["taint", "nodes", *due, change, "--overwrite"])
+        # Removals go first, because admission may reject the taint. kubectl taint would overwrite concurrent changes.
+        for node in sorted(kubectl.nodes(), key=lambda one: one["metadata"]["name"] in names):
+            name = node["metadata"]["name"]
+            desired = node_changes.NodeSettings(name=name, taints=[PENDING_TAINT] if name in names else [])
+            if change := node_changes.patch(node, desired):
+                node_changes.apply(kubectl, desired, change)
     except QuorumError as error:
-        warn(f"The taint {taint} could not be updated: {error.problem}")
+        warn(f"The taint {PENDING_TAINT['key']} could not be updated: {error.problem}")

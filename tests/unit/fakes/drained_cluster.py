@@ -135,6 +135,8 @@ class Cluster:
 
     def _patch(self, argv, stdin) -> Result:
         found, patch = self.nodes[argv[argv.index("node") + 1]], json.loads(stdin)
+        if patch["metadata"].pop("resourceVersion", None) not in (None, found["metadata"]["resourceVersion"]):
+            return Result(1, "", "Error from server (Conflict): the object has been modified")
         found["spec"].update(patch.get("spec", {}))
         for field, values in patch["metadata"].items():
             found["metadata"][field] = {key: one for key, one in (found["metadata"][field] | values).items() if one}
