@@ -108,7 +108,7 @@ _RESTORE = Scope(
     only_servers=True,
 )
 _OTHER_PLAYBOOK_PREFIXES = (
-    "drain_ check_ renew_ reset_ remove_ maintenance_ downloads_ upgrade_snapshot user reboot hooks support_bundle"
+    "drain_ check_ renew_ reset_ remove_ maintenance_ downloads_ upgrade_snapshot user reboot hooks support_bundle stop"
 )
 _REBUILD = Scope(
     ignored_prefixes=tuple(_variables(_OTHER_PLAYBOOK_PREFIXES, "backup_fetch_directory backup_keep backup_passphrase"))
@@ -123,7 +123,7 @@ SCOPES: dict[str, Scope] = {
     SURVEY: Scope(MAINTAIN, _codes("E0118 E0119 E0120 E0915")),  # adopt.yml with a list of machines
     "downloads": Scope(),
     "bundle": Scope(),
-    UPGRADE: Scope(UPGRADE),
+    UPGRADE: Scope(UPGRADE, used_prefixes=("kube_stop",)),
     "check": Scope(
         MAINTAIN, _codes(_GROUP_ERRORS), _variables(_CHECK_VARIABLES), _variables("version backup_directory")
     ),
@@ -180,13 +180,10 @@ SCOPES: dict[str, Scope] = {
             _DRAIN_VARIABLES,
             "version containerd_version upgrade_batch http_proxy https_proxy no_proxy service_subnet network_plugin",
             "cluster_name cluster_configuration kubeconfig_path api_vip node_labels node_taints runtimes",
-            "kubeconfig_endpoint adopt_containerd stop_after",
+            "kubeconfig_endpoint adopt_containerd",
         ),
-        used_prefixes=(
-            "kube_reb",
-            "kube_hook",
-            "kube_stop",
-        ),  # a misspelt kube_reboot: never must not result in reboots
+        # A misspelt kube_reboot: never must not result in reboots.
+        used_prefixes=("kube_reb", "kube_hook", "kube_stop"),
     ),
     "remove_node": Scope(
         MAINTAIN,

@@ -135,8 +135,13 @@ def test_a_backup_takes_the_clusters_version_in_place_of_an_invalid_one() -> Non
     assert plan(made)["etcd"]["version"] == deployed().plan()["etcd"]["version"] != ""
 
 
+@pytest.mark.parametrize("operation", ["upgrade", "patch"])
+def test_a_misspelt_deadline_stops_the_playbooks_that_it_would_end(operation: str) -> None:
+    assert errors(deployed().set("kube_stop_afer", "1h"), operation) == ["E0901"]
+
+
 def test_a_restore_that_rebuilds_the_control_planes_needs_the_settings_that_it_applies() -> None:
-    made = deployed().set("kube_drain_timeout", "5m").set("dns_domain", "example.com")
+    made = deployed().set("kube_drain_timeout", "5m").set("kube_stop_after", 1350).set("dns_domain", "example.com")
     reset("cp1", "cp2", "cp3")(made)
     for host in ("cp1", "cp2", "cp3"):
         made.facts[host]["addresses"] = made.facts[host]["addresses"][:1]
