@@ -13,6 +13,7 @@
       {{ __etcd.intermediate_hosts | map('extract', hostvars)
          | selectattr('__upgrade_etcd_pull.unavailable', 'defined') | list | length == 0 }}
     __control_planes: "{{ groups['kube_control_plane'] | select('in', groups['quorum_planned']) | list }}"
+    __later_hosts: "{{ groups['quorum_upgrade_control_plane'] | default([]) + groups['quorum_upgrade_worker'] | default([]) }}"
   tasks:
     - name: Pull the images
       ansible.builtin.import_role:

@@ -33,3 +33,14 @@ def test_a_trial_skips_all_steps_and_a_missing_image_only_the_intermediate_one(t
     assert done.returncode == 0, done.stdout + done.stderr
     for action, _pull, batches in CASES:
         assert re.findall(rf"{action}=(\w+)", done.stdout) == batches.split()
+
+
+def test_a_deadline_between_two_members_also_names_the_nodes_that_remain(tmp_path):
+    plan = {"upgrade": {"action": "upgrade"}, "etcd_upgrade": STEPS, "changes": {}, "stop": {"epoch": 0, "time": ""}}
+    (play,) = (one for one in load(ROOT / "playbooks/steps/stacked_etcd.yml") if one["name"] == "Upgrade etcd")
+    inventory = {
+        "quorum_planned": {"hosts": {host: {"quorum_plan": plan} for host in HOSTS}},
+        "quorum_upgrade_worker": {"hosts": {"w1": {}}},
+    }
+    done = run_plays([{**play, "hosts": "cp2", "tasks": play["tasks"][:1]}], inventory, tmp_path)
+    assert (done.returncode, "Remaining: cp2, w1." in done.stdout) == (2, True), done.stdout + done.stderr
