@@ -27,7 +27,7 @@ options:
     default: ''
     version_added: 1.2.0
   recheck:
-    description: Internal. Only checks that these nodes can still be a batch, and returns RV(obstacle).
+    description: Internal. Only checks that these nodes can still be a batch, and returns RV(obstacle) and RV(alone).
     type: bool
     default: false
     version_added: 1.2.0
@@ -59,6 +59,12 @@ obstacle:
   description: What forbids draining the nodes together. Empty if nothing does.
   returned: with O(recheck)
   type: str
+  version_added: 1.2.0
+alone:
+  description: The nodes that have to leave the batch because of RV(obstacle).
+  returned: with O(recheck)
+  type: list
+  elements: str
   version_added: 1.2.0
 lines:
   description: The plan as lines of text. Empty if there is nothing to report.
@@ -96,6 +102,11 @@ def plan(
     return {"changed": False, "lines": lines + preview.lines, "warnings": preview.warnings}
 
 
+def recheck(nodes: Sequence[str], kubectl: Kubectl) -> Result:
+    together, obstacle = batch_plan.recheck(kubectl, nodes)
+    return {"changed": False, "lines": [], "obstacle": obstacle, "alone": [one for one in nodes if one not in together]}
+
+
 def main() -> None:
     module = AnsibleModule(
         argument_spec={
@@ -110,9 +121,7 @@ def main() -> None:
     params = module.params
     kubectl = DirectKubectl(SubprocessRunner(), params["kubeconfig"])
     if params["recheck"]:
-        finish(
-            module, lambda: {"changed": False, "lines": [], "obstacle": batch_plan.obstacle(kubectl, params["nodes"])}
-        )
+        finish(module, lambda: recheck(params["nodes"], kubectl))
     else:
         finish(module, lambda: plan(params["nodes"], kubectl, params["ignore_budgets"], params["restart_batch"]))
 

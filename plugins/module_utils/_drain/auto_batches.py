@@ -40,13 +40,6 @@ class Load:
     apart: Sequence[Collection[str]] = ()
     accepts: Callable[[str, str], bool] = lambda _placement, _node: True
 
-    def obstacle(self, batch: Sequence[str]) -> str:
-        """What forbids draining these nodes together, or "". A single node is always allowed."""
-        if len(batch) < 2:
-            return ""
-        reasons = (self.conflict(set(batch[:index]), node) for index, node in enumerate(batch))
-        return next(filter(None, reasons), "") or ("" if self.fits(batch) else CAPACITY)
-
     def conflict(self, batch: set[str], node: str) -> str:
         """Why a node cannot join these, or ""."""
         if not self._peers.get(node, set()).isdisjoint(batch):
@@ -122,6 +115,11 @@ def choose(pending: Sequence[str], zones: Mapping[str, str], workers: int, load:
             rest = [node for node in rest if node not in chosen]
             yield Batch(nodes, limit or (THIRD if size == most else GROWTH) if rest else ZONE * bool(left))
             size = min(most, len(pending) - left + 1, 2 * (len(nodes) if limit else size))
+
+
+def reduced(batch: Sequence[str], load: Load) -> Batch:
+    """The nodes of a planned batch that can still go together."""
+    return _fill(sorted(batch, key=lambda node: bool(load.conflict(set(), node))), len(batch), load)
 
 
 def _fill(candidates: Sequence[str], size: int, load: Load) -> Batch:

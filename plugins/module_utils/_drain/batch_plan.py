@@ -49,10 +49,11 @@ def make(kubectl: Kubectl, node_objects: Sequence[Node], pending: Sequence[str],
     return Plan([*([node] for node in pending[:resumed]), *(one.nodes for one in chosen)], list(limits))
 
 
-def obstacle(kubectl: Kubectl, batch: Sequence[str]) -> str:
-    """What forbids a batch of `auto` now that pods have moved, or ""."""
+def recheck(kubectl: Kubectl, batch: Sequence[str]) -> auto_batches.Batch:
+    """What remains of a batch of `auto` now that pods have moved."""
     node_objects = kubectl.nodes()
-    return load.read(kubectl, node_objects, separation.groups(kubectl, node_objects, batch, "100%")).obstacle(batch)
+    apart = separation.groups(kubectl, node_objects, batch, "100%")
+    return auto_batches.reduced(batch, load.read(kubectl, node_objects, apart))
 
 
 def seconds(host_batches: Iterable[Sequence[str]], pods: Mapping[str, Collection[str]], work: float) -> float:

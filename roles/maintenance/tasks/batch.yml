@@ -3,6 +3,10 @@
 - name: Batch | Process the batch
   vars:
     __maintenance_failed: "{{ ansible_play_hosts_all | difference(ansible_play_hosts) | sort }}"
+    __maintenance_together: >-
+      {{ ansible_play_batch | zip(ansible_play_batch | map('extract', quorum_plan.hosts, 'node_name'))
+         | rejectattr('1', 'in', __maintenance_recheck.alone | default([])) | map('first') }}
+    __maintenance_alone: "{{ ansible_play_batch | reject('in', __maintenance_together) }}"
   block:
     - name: Batch | Check that the pods still allow this batch
       quorum.kubernetes.kube_drain_plan:
@@ -15,22 +19,20 @@
 
     - name: Batch | Say why it is split
       ansible.builtin.debug:
-        msg: "{{ ansible_play_batch | join(', ') }} go one at a time, because of {{ __maintenance_recheck.obstacle }}"
+        msg: "{{ __maintenance_alone | join(', ') }} will follow this batch one at a time, because of {{ __maintenance_recheck.obstacle }}"
       run_once: true
       when: __maintenance_recheck.obstacle | default('') != ''
 
+    # All hosts include all parts. Otherwise Ansible runs the parts in the order in which the hosts' results arrive.
     - name: Batch | Process its hosts
       ansible.builtin.include_tasks: batch_part.yml
-      loop: "{{ ansible_play_batch | batch(1) if __maintenance_recheck.obstacle | default('') else [ansible_play_batch] }}"
+      loop: "{{ [__maintenance_together] + __maintenance_alone | batch(1) | list }}"
       loop_control:
         loop_var: __maintenance_part
-      when: inventory_hostname in __maintenance_part
-
-    # Ansible only ends the run if all hosts of the batch have failed.
-    - name: Batch | Stop if a later host of this batch failed
-      ansible.builtin.fail:
-        msg: "E2806 the run stopped, because {{ __maintenance_failed | join(', ') }} failed. Fix: resolve its error, and run again"
-      when: __maintenance_failed | length > 0
+      vars:
+        __maintenance_unfinished: "{{ ansible_play_hosts_all[ansible_play_hosts_all.index(ansible_play_batch[0]):] }}"
+        __maintenance_order: "{{ (__maintenance_together + __maintenance_unfinished) | unique(case_sensitive=true) }}"
+        __maintenance_rest: "{{ __maintenance_order[__maintenance_order.index(__maintenance_part | select('in', ansible_play_batch) | first):] }}"
   always:
     # Otherwise the last batch removes them.
     - name: Batch | Remove the taints of the remaining workers

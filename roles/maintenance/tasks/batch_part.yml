@@ -1,20 +1,19 @@
 ---
-- name: Batch | Stop if an earlier host of this batch failed
-  ansible.builtin.fail:
-    msg: "E2806 this host was not changed, because {{ __maintenance_failed | join(', ') }} failed. Fix: resolve its error, and run again"
-  when: __maintenance_failed | length > 0
-
 - name: Batch | Check the deadline
   ansible.builtin.import_tasks: deadline.yml
-  vars:
-    __maintenance_next: "{{ __maintenance_part[0] }}"
   when: __maintenance_part[0] not in __maintenance_resumed | default([])
 
 - name: Batch | Run the role
   ansible.builtin.include_role:
     name: "{{ __maintenance_role }}"
   vars:
-    __quorum_batch_nodes: "{{ __maintenance_part | map('extract', quorum_plan.hosts, 'node_name') }}"
-    __quorum_pending_nodes: >-
-      {{ ansible_play_hosts_all[ansible_play_hosts_all.index(__maintenance_part[-1]) + 1:] | map('extract', quorum_plan.hosts, 'node_name')
-         if ansible_play_hosts_all | length > 1 else undef() }}
+    # A host whose hook has failed is no longer in ansible_play_batch, and must not be cordoned.
+    __quorum_batch_nodes: "{{ __maintenance_part | select('in', ansible_play_batch) | map('extract', quorum_plan.hosts, 'node_name') }}"
+    __quorum_pending_nodes: "{{ __maintenance_rest | reject('in', __maintenance_part) | map('extract', quorum_plan.hosts, 'node_name') }}"
+  when: inventory_hostname in __maintenance_part
+
+# Ansible only ends the run if all hosts of the batch have failed.
+- name: Batch | Stop if another host of this batch failed
+  ansible.builtin.fail:
+    msg: "E2806 the run stopped, because {{ __maintenance_failed | join(', ') }} failed. Fix: resolve its error, and run again"
+  when: __maintenance_failed | length > 0

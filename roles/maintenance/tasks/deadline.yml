@@ -1,5 +1,5 @@
 ---
-# Precedes a step that takes `__maintenance_next`, one of the play's hosts, out of service. `__later_hosts` follow this play.
+# Precedes a step that takes a host out of service. `__later_hosts` follow this play.
 - name: Deadline | Stop if the maintenance window has closed
   ansible.builtin.fail:
     msg: >-
@@ -10,6 +10,6 @@
   run_once: true
   vars:
     __remaining: >-
-      {{ (ansible_play_hosts_all[ansible_play_hosts_all.index(__maintenance_next | default(inventory_hostname)):]
+      {{ (__maintenance_rest | default(ansible_play_hosts_all[ansible_play_hosts_all.index(inventory_hostname):])
           + __later_hosts | default([])) | unique(case_sensitive=true) }}
     __goal: "{{ ', on the route to ' ~ __preflight_plan.route.step.last if __preflight_plan.route is defined else '' }}"

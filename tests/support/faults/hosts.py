@@ -134,8 +134,8 @@ class Hosts:
         workers = [name for name, step in steps.items() if step["kind"] == "worker"]
         return {"hosts": steps, "batches": _batches(workers, arguments), "lines": [], "disabled_addons": []}
 
-    def _kube_drain_plan(self, _host, _arguments):
-        return {"obstacle": "the free capacity" if self.operation.state == "crowded" else ""}
+    def _kube_drain_plan(self, _host, arguments):
+        return {"obstacle": "capacity", "alone": arguments["nodes"][1:]} if self.operation.state == "crowded" else {}
 
     def _kubeadm_upgrade(self, host, arguments):
         if arguments.get("keeps_kubelet"):  # only a route gathers facts again

@@ -2,15 +2,22 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """The rules of `kube_upgrade_batch: auto`, checked by brute force on random clusters, and by example on API objects."""
 
+import copy
 import itertools
 from collections import Counter
 
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils._api.nodes import PENDING_TAINT
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
-from ansible_collections.quorum.kubernetes.plugins.module_utils._drain import auto_batches, batch_plan, batches, load
+from ansible_collections.quorum.kubernetes.plugins.module_utils._drain import (
+    auto_batches,
+    batch_plan,
+    batches,
+    load,
+    pending_taint,
+)
 from ansible_collections.quorum.kubernetes.plugins.module_utils._drain.auto_batches import Demand, Load
-from ansible_collections.quorum.kubernetes.plugins.modules import kube_drain
+from ansible_collections.quorum.kubernetes.plugins.modules import kube_drain, kube_drain_plan
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.drained_cluster import Cluster
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.objects import node
 from hypothesis import given, settings
@@ -53,7 +60,8 @@ def test_every_batch_follows_the_rules(found, zones, done):
     for index, batch in enumerate(chosen[1:], 1):
         assert len(batch) <= min(3, sum(map(len, chosen[:index])) + 1)
         assert len({zones.get(name) for name in batch}) == 1
-        assert not found.obstacle(batch)
+        assert auto_batches.reduced(batch, found) == (batch, "")
+    for batch in (*chosen, auto_batches.reduced(pending[:4], found).nodes):
         if len(batch) > 1:
             assert not any(set(ready) <= set(batch) for ready in found.replicas.values())
             assert all(len(set(group) & set(batch)) < 2 for group in found.apart)
@@ -88,10 +96,16 @@ def plan(cluster, size="auto", pending=NODES, resumed=0):
 def test_all_ready_replicas_are_never_in_one_batch():
     cluster = nine().deploy("web", "w2", "w3", "w9").deploy("single", "w4")
     assert plan(cluster)[0] == "1 23 456 789"
-    assert batch_plan.obstacle(cluster.kubectl, ["w2", "w3"]) == ""
+    assert kube_drain_plan.recheck(["w2", "w3"], cluster.kubectl)["alone"] == []
     cluster.pod("web-2")["status"]["conditions"][0]["status"] = "False"
     assert plan(cluster)[0] == "1 24 356 789"
-    assert "web" in batch_plan.obstacle(cluster.kubectl, ["w2", "w3"])
+    found = kube_drain_plan.recheck(["w2", "w3", "w4"], cluster.kubectl)
+    assert (found["alone"], "web" in found["obstacle"]) == (["w3"], True)
+
+
+def test_a_node_that_has_all_replicas_does_not_hold_up_its_batch():
+    cluster = nine().deploy("web", "w2", "w2")
+    assert kube_drain_plan.recheck(["w2", "w3", "w4"], cluster.kubectl)["alone"] == ["w2"]
 
 
 @pytest.mark.parametrize(("cpu", "expected"), [("300m", "1 23 456 789"), ("600m", "1 2 3 4 5 6 7 8 9")])
@@ -139,12 +153,39 @@ def test_a_whole_batch_is_cordoned_first_and_only_later_nodes_are_tainted():
     cluster.protect("db", "db", pods=1, required=1)
     for name in ("w2", "w5"):
         cluster.nodes[name]["spec"]["taints"] = [PENDING_TAINT]
-    cluster.runner.on("taint", Result(0))
     kube_drain.run(cluster.drainer("w2"), "admitted", False, batch=["w3", "w4"], pending=["w5", "w6"])
     assert [name for name, one in cluster.nodes.items() if one["spec"].get("unschedulable")] == ["w2", "w3"]
-    changes = [line.partition("taint nodes ")[2].split()[:2] for line in cluster.runner.lines() if " taint " in line]
-    taint = "quorum.kubernetes/pending-drain:PreferNoSchedule"
-    assert (changes, cluster.evicted) == ([["w2", f"{taint}-"], ["w6", taint]], {})
+    assert (taints(cluster), cluster.evicted) == ({"w5": [PENDING_TAINT], "w6": [PENDING_TAINT]}, {})
+
+
+def taints(cluster):
+    return {name: one["spec"]["taints"] for name, one in cluster.nodes.items() if one["spec"].get("taints")}
+
+
+def test_a_taint_that_somebody_adds_meanwhile_is_kept():
+    cluster, other = nine(), {"key": "broken", "effect": "NoExecute"}
+    listed = copy.deepcopy(list(cluster.nodes.values()))
+    cluster.kubectl.nodes = lambda: listed
+    cluster.nodes["w2"]["spec"]["taints"], cluster.nodes["w2"]["metadata"]["resourceVersion"] = [other], "8"
+    pending_taint.set_only(cluster.kubectl, ["w2"])
+    assert taints(cluster) == {"w2": [other, PENDING_TAINT]}
+
+
+def test_a_node_that_is_deleted_meanwhile_does_not_stop_the_removals():
+    cluster, gone = nine(), Result(1, "", 'Error from server (NotFound): nodes "w1" not found')
+    for name in ("w1", "w2"):
+        cluster.nodes[name]["spec"]["taints"] = [PENDING_TAINT]
+    cluster.runner.on("patch node w1", gone).on("get node w1", gone)
+    pending_taint.set_only(cluster.kubectl, [])
+    assert "w2" not in taints(cluster)
+
+
+def test_a_rejected_taint_is_tried_once_and_after_the_removals():
+    cluster = nine()
+    cluster.nodes["w9"]["spec"]["taints"] = [PENDING_TAINT]
+    cluster.runner.on("patch node w1", Result(1, "", 'admission webhook "policy" denied the request'))
+    pending_taint.set_only(cluster.kubectl, ["w1", "w2"])
+    assert taints(cluster) == {}
 
 
 def test_batches_save_time_and_drains_cost_some():

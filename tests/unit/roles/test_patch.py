@@ -65,13 +65,14 @@ def run(tmp_path: Path, collections: str) -> Run:
         plan, log = cluster.plan(), tmp_path / "calls"
         variables = {"quorum_plan": plan, "log": str(log), "fails": fails, "ansible_connection": "local", **more}
         inventory = {
-            "quorum_planned": {
+            "cluster": {
                 "hosts": {name: {"quorum_host": one} for name, one in plan["hosts"].items()},
                 "vars": variables,
             },
             "kube_control_plane": {"hosts": {"cp1": {}}},
         }
-        plays = [play for play in load(ROOT / "playbooks/patch.yml") if "hosts" in play]
+        plays = [{"hosts": "cluster", "gather_facts": False, "tasks": [{"group_by": {"key": "quorum_planned"}}]}]
+        plays += [play for play in load(ROOT / "playbooks/patch.yml") if "hosts" in play]
         done = run_plays(plays, inventory, tmp_path, f"--limit={limit}", ANSIBLE_COLLECTIONS_PATH=collections)
         assert bool(done.returncode) == bool(fails), done.stdout + done.stderr
         return [tuple(json.loads(line)) for line in log.read_text().splitlines()], done.stdout
@@ -110,6 +111,41 @@ def test_the_next_batch_waits_for_the_workloads_of_a_batch(run: Run) -> None:
     calls, _output = run(deployed(world(1, 3)), "w*", fails="w1 kube_drain recovered", batches=[["w1", "w3"], ["w2"]])
     assert sorted(call.split()[0] for call, _args in calls if call.endswith("kube_drain drained")) == ["w1", "w3"]
     assert [call for call, _args in calls[-2:]] == ["w1 kube_drain recovered", "w1 kube_drain steered"]
+
+
+def admitted(calls: Calls) -> list[tuple[str, str]]:
+    """The nodes that each step cordons, and those that it taints."""
+    steps = (args for call, args in calls if call.endswith("kube_drain admitted"))
+    return [(" ".join(args["batch"]), " ".join(args["pending"])) for args in steps]
+
+
+def test_a_host_whose_hook_fails_is_not_cordoned_with_its_batch(run: Run, tmp_path: Path) -> None:
+    hook = tmp_path / "hook.yml"
+    hook.write_text("- quorum.kubernetes.kube_lock: {state: hook}\n")
+    more = {"batches": [["w1", "w2"], ["w3"]], "kube_hooks": {"before_drain": str(hook)}}
+    calls, _output = run(deployed(world(1, 3)), "w*", fails="w2 kube_lock hook", **more)
+    assert [batch for batch, _pending in admitted(calls)] == ["w1"]
+
+
+def test_the_only_worker_of_a_run_removes_the_taints_of_a_killed_one(run: Run) -> None:
+    assert admitted(run(deployed(), "w2")[0]) == [("w2", "")]
+
+
+def test_only_the_nodes_that_break_a_rule_leave_their_batch(run: Run) -> None:
+    cluster = deployed(world(1, 5)).set("kube_upgrade_batch", "auto")
+    more = {"batches": [["w1", "w2", "w3", "w4"], ["w5"]], "recheck": {"obstacle": "web", "alone": ["w1", "w3"]}}
+    calls, _output = run(cluster, "w*", **more)
+    assert admitted(calls) == [("w2 w4", "w1 w3 w5"), ("w1", "w3 w5"), ("w3", "w5"), ("w5", "")]
+    updated = [call.split()[0] for call, _args in calls if call.endswith("host_patch update")]
+    assert (sorted(updated[:2]), updated[2:]) == (["w2", "w4"], ["w1", "w3", "w5"])
+
+
+def test_nothing_follows_a_failure_in_a_split_batch(run: Run) -> None:
+    cluster = deployed(world(1, 4)).set("kube_upgrade_batch", "auto")
+    more = {"batches": [["w1", "w2", "w3"], ["w4"]], "recheck": {"obstacle": "web", "alone": ["w1", "w3"]}}
+    calls, _output = run(cluster, "w*", fails="w1 reboot", **more)
+    assert [batch for batch, _pending in admitted(calls)] == ["w2", "w1"]
+    assert calls[-1][0].endswith("kube_drain steered")
 
 
 def test_a_run_without_work_fails_until_the_workloads_of_the_last_drain_recover(run: Run) -> None:
