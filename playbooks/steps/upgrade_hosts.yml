@@ -49,7 +49,9 @@
         tasks_from: deadline
       vars:
         __later_hosts: "{{ __workers }}"
-      when: quorum_plan.stop | length > 0 and inventory_hostname not in quorum_plan.upgrade.interrupted and 'uncordon' not in __steps[inventory_hostname].changes
+      when:
+        - quorum_plan.stop | length > 0
+        - inventory_hostname not in quorum_plan.upgrade.interrupted and 'uncordon' not in __steps[inventory_hostname].changes
 
     - name: Upgrade this control plane
       ansible.builtin.import_role:

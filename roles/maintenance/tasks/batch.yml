@@ -30,9 +30,11 @@
       loop_control:
         loop_var: __maintenance_part
       vars:
-        __maintenance_unfinished: "{{ ansible_play_hosts_all[ansible_play_hosts_all.index(ansible_play_batch[0]):] }}"
+        # A host whose hook has failed is no longer in ansible_play_batch, and must not be cordoned.
+        __maintenance_active: "{{ __maintenance_part | select('in', ansible_play_batch) }}"
+        __maintenance_unfinished: "{{ ansible_play_hosts_all[ansible_play_hosts_all.index(ansible_play_batch[0]) :] }}"
         __maintenance_order: "{{ (__maintenance_together + __maintenance_unfinished) | unique(case_sensitive=true) }}"
-        __maintenance_rest: "{{ __maintenance_order[__maintenance_order.index(__maintenance_part | select('in', ansible_play_batch) | first):] }}"
+        __maintenance_rest: "{{ __maintenance_order[__maintenance_order.index(__maintenance_active[0]) :] }}"
   always:
     # Otherwise the last batch removes them.
     - name: Batch | Remove the taints of the remaining workers

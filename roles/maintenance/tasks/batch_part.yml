@@ -7,8 +7,7 @@
   ansible.builtin.include_role:
     name: "{{ __maintenance_role }}"
   vars:
-    # A host whose hook has failed is no longer in ansible_play_batch, and must not be cordoned.
-    __quorum_batch_nodes: "{{ __maintenance_part | select('in', ansible_play_batch) | map('extract', quorum_plan.hosts, 'node_name') }}"
+    __quorum_batch_nodes: "{{ __maintenance_active | map('extract', quorum_plan.hosts, 'node_name') }}"
     __quorum_pending_nodes: "{{ __maintenance_rest | reject('in', __maintenance_part) | map('extract', quorum_plan.hosts, 'node_name') }}"
   when: inventory_hostname in __maintenance_part
 
