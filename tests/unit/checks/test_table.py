@@ -52,6 +52,7 @@ def test_one_mistake_gives_one_kind_of_error(case: Case) -> None:
 def test_every_code_has_a_case() -> None:
     covered = {codes.number(case.code) for case in CASES} | {codes.number("E0999")}
     covered.add(codes.number("E0535"))  # by test_route.py
+    covered.add(codes.number("E0536"))  # by the tests of the roles
     raised_by_modules = {"E0922", "E0923", "E1001", "E1002", "E1003", "E1320", "E1321", "E1322", "E1323", "E1324"}
     assert {code for code in codes.check_titles() if codes.number(code) not in covered} <= raised_by_modules
 
