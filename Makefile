@@ -17,7 +17,7 @@ export PATH := $(CURDIR)/.venv/bin:$(PATH)
 GATES := .venv/bin/python -m tools.gates
 LAB := .venv/bin/python -m lab
 
-.PHONY: help venv lab lab-down test test-clusters test-chaos test-conformance test-faults test-long test-newest test-unit test-resume-all test-vm upstream native lint sanity bench bench-upgrade bench-validator bench-scale bench-backup bench-large docs site lock release clean
+.PHONY: help venv lab lab-down test test-clusters test-chaos test-conformance test-faults test-long test-newest test-release test-unit test-resume-all test-vm upstream native lint sanity bench bench-upgrade bench-validator bench-scale bench-backup bench-large docs site lock release clean
 
 help:  ## List these commands
 	@sed -n 's/^\([a-z-]*\):.*##  *\(.*\)/\1|\2/p' $(MAKEFILE_LIST) | while IFS='|' read -r name text; do \
@@ -43,7 +43,10 @@ test-clusters: venv  ## Run packaging, sanity, real etcd and real cluster tests 
 	@$(GATES) clusters $(OPTIONS)
 
 test-long: venv  ## Run the long scenarios: recovery, upgrades, interrupted runs, the newest Ansible (several hours)
-	@$(GATES) long
+	@$(GATES) long --resume $(OPTIONS)
+
+test-release: venv  ## Run every playbook on real clusters (about four hours; it resumes; OPTIONS=--shard=1/4)
+	@$(GATES) release --resume $(OPTIONS)
 
 test-conformance: venv  ## Run Kubernetes' conformance tests and kubeadm's e2e tests on a hardened HA cluster
 	@$(GATES) conformance

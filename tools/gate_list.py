@@ -111,6 +111,24 @@ SUPPLIED: dict[str, str] = {
     "docker_take_over": "lab.docker:archives",
 }
 
+#: The gates of `make test-release`. Together they run every playbook.
+RELEASE = (
+    "dead-ends-deep",
+    "control-plane",
+    "molecule-life",
+    "molecule-bad_changes",
+    "molecule-control_plane_recovery",
+    "molecule-route",
+    "molecule-compact",
+    "molecule-air_gap",
+    "molecule-single_node",
+    "molecule-rotate_single",
+    "molecule-defrag",
+    "molecule-public",
+    "molecule-database",
+    "molecule-take_over_ha",
+)
+
 #: The groups of `make test` and of `make test-clusters`. Other groups run only when they are named.
 LEVELS = {"quick": ("lint", "unit"), "clusters": ("artefact", "sanity", "lab", "integration", "molecule")}
 
@@ -245,7 +263,6 @@ GATES: tuple[Gate, ...] = (
         (PYTHON, "-m", "pytest", "tests/controller", "-q", "-s"),
         35,
         expensive=True,
-        attempts=2,
     ),
     Gate(
         "control-plane",
@@ -294,6 +311,14 @@ GATES: tuple[Gate, ...] = (
         (PYTHON, "-m", "pytest", "tests/faults", "-qrfsP", "-k", "every_fault", "--numprocesses=logical"),
         120,
         environment=(("PYTHONDONTWRITEBYTECODE", ""),),
+    ),
+    Gate(
+        "dead-ends-deep",
+        "long",
+        "the printed advice also leads to a healthy cluster after any three events",
+        (PYTHON, "-m", "pytest", "tests/dead_ends", "-qrfP", "--numprocesses=3", "-k", "no_dead_end and (any or flag)"),
+        30,
+        environment=(("DEAD_ENDS_DEPTH", "3"),),
     ),
     Gate("python39", "long", "the modules' tests pass on Python 3.9", (PYTHON, "-m", "tools.python39"), 15),
     *(_scenario(name, "long", *about) for name, about in LONG.items()),

@@ -5,8 +5,10 @@ clusters, are skipped. Output goes to build/logs/<gate>.log. A failed gate's err
 because CI keeps only standard output. On a timeout, the gate's process group is killed.
 Background gates run one at a time, next to the gates that follow them.
 
-A gate that builds a cluster is retried once (<gate>-2.log), because seven nodes may share two cores. The first
-failure is printed and the summary marks the retry, so that flaky tests stay visible.
+A scenario is retried once (<gate>-2.log), but only if the lab did not create its machines, or if nothing failed but an
+expectation that depends on timing. The first failure is printed, and the summary marks the retry.
+
+The results of the gates outside `make test` and `make test-clusters` are recorded (tools/results.py).
 """
 
 from __future__ import annotations
@@ -25,11 +27,13 @@ from collections import Counter, deque
 from collections.abc import Sequence
 from concurrent.futures import Future, ThreadPoolExecutor
 from dataclasses import dataclass, field, replace
+from itertools import takewhile
 from pathlib import Path
 
 from lab.errors import LabError
 from lab.supplied import NotSuppliedError
-from tools.gate_list import GATES, GROUPS, LEVELS, Gate
+from tools import results
+from tools.gate_list import GATES, GROUPS, LEVELS, RELEASE, Gate
 from tools.lint_cache import fingerprint
 from tools.tool_versions import print_versions
 
@@ -41,6 +45,8 @@ ERROR_WIDTH = 400
 FAILURES = ("FAILED ", "ERROR ", "ERROR: ", "FATAL: ", "E   ", "fatal: ")
 PASSED, PASSED_AGAIN, TIMEOUT, SKIPPED = "passed", "passed at a second attempt", "timeout", "skipped"
 CACHED = "cached: passed before with the same inputs"
+RECORDED = "passed before with this product"
+CREATES_MACHINES, TIMING_ERROR = "TASK [Start the nodes of the topology]", "tests.support.timing.TimingError"
 PYTEST_SUMMARY = re.compile(r"[= ]*((?:\d+ [a-z ]+, )*\d+ [a-z ]+) in [\d.]+s\b")
 KILL_AFTER = 30.0  # seconds between SIGTERM and SIGKILL
 STOPPING = threading.Event()  # only the main thread receives signals
@@ -56,22 +62,26 @@ class Outcome:
     seconds: float
     error: str = ""  # the first error line in the log
     tests: Counter[str] = field(default_factory=Counter)  # by result
+    may_retry: bool = False
 
     @property
     def passed(self) -> bool:
         """Whether the gate passed, at any attempt or in an earlier run."""
-        return self.verdict in (PASSED, PASSED_AGAIN, CACHED)
+        return self.verdict in (PASSED, PASSED_AGAIN, CACHED, RECORDED)
 
 
 def main(arguments: Sequence[str] | None = None) -> int:
     """Run the selected gates, and return 0 only if each passed or was skipped."""
     options = parse(arguments)
-    gates = select(options.gates)
+    gates = shard(select(options.gates), *options.shard)
+    resumed = passed_before(gates) if options.resume else []
+    gates = [gate for gate in gates if gate not in resumed]
     started = time.monotonic()
     deadline = started + options.budget * 60
     LOGS.mkdir(parents=True, exist_ok=True)
     print_versions()
-    outcomes = run_all([gate for gate in gates if not gate.expensive], deadline)
+    outcomes = [Outcome(gate, RECORDED, 0.0) for gate in resumed]
+    outcomes += run_all([gate for gate in gates if not gate.expensive], deadline)
     expensive = [gate for gate in gates if gate.expensive]
     if all(outcome.passed for outcome in outcomes):
         outcomes += run_all(expensive, deadline)
@@ -85,11 +95,11 @@ def run_all(gates: Sequence[Gate], deadline: float) -> list[Outcome]:
     STOPPING.clear()
     background = ThreadPoolExecutor(max_workers=1)
     try:
-        results: list[Future[Outcome] | Outcome] = [
+        started: list[Future[Outcome] | Outcome] = [
             background.submit(outcome_of, gate, deadline) if gate.background else outcome_of(gate, deadline)
             for gate in gates
         ]
-        return [result.result() if isinstance(result, Future) else result for result in results]
+        return [one.result() if isinstance(one, Future) else one for one in started]
     finally:
         STOPPING.set()
         background.shutdown(cancel_futures=True)
@@ -100,10 +110,31 @@ def outcome_of(gate: Gate, deadline: float) -> Outcome:
     inputs, stamp = fingerprint(gate, ROOT), LOGS / f"{gate.name}.passed"
     if inputs and stamp.exists() and stamp.read_text(encoding="utf-8") == inputs:
         return Outcome(gate, CACHED, 0.0)
+    source = results.source() if is_recorded(gate) else None
     outcome = unsupplied(gate) or attempt(gate, deadline)
+    if source and outcome.seconds and (now := results.source()) and now.product == source.product:
+        results.record(gate.name, results.Result(*source, outcome.verdict, math.ceil(outcome.seconds / 60)))
     if inputs and outcome.passed and fingerprint(gate, ROOT) == inputs:  # nothing was edited meanwhile
         stamp.write_text(inputs, encoding="utf-8")
     return outcome
+
+
+def is_recorded(gate: Gate) -> bool:
+    return not any(gate.group in groups for groups in LEVELS.values())
+
+
+def passed_before(gates: Sequence[Gate]) -> list[Gate]:
+    source = results.source()
+    current = {name: one for name, one in results.read().items() if source and one.product == source.product}
+    return [gate for gate in gates if gate.name in current and current[gate.name].verdict in (PASSED, PASSED_AGAIN)]
+
+
+def shard(gates: Sequence[Gate], number: int, count: int) -> list[Gate]:
+    """One of `count` parts of similar length. It depends only on the timeouts, so all machines agree."""
+    parts: list[list[Gate]] = [[] for _part in range(count)]
+    for gate in sorted(gates, key=lambda one: -one.minutes):
+        min(parts, key=lambda part: sum(one.minutes for one in part)).append(gate)
+    return [gate for gate in gates if gate in parts[number - 1]]
 
 
 def unsupplied(gate: Gate) -> Outcome | None:
@@ -126,6 +157,8 @@ def attempt(gate: Gate, deadline: float) -> Outcome:
         seconds += outcome.seconds
         if outcome.passed:
             return replace(outcome, verdict=PASSED if number == 1 else PASSED_AGAIN, seconds=seconds)
+        if not outcome.may_retry:
+            break
         if number < gate.attempts:
             print(f"    {gate.name} gets another attempt", flush=True)
     return replace(outcome, seconds=seconds)
@@ -134,15 +167,24 @@ def attempt(gate: Gate, deadline: float) -> Outcome:
 def parse(arguments: Sequence[str] | None) -> argparse.Namespace:
     """Read the command line."""
     parser = argparse.ArgumentParser(description=__doc__.splitlines()[0] if __doc__ else None)
-    groups = ", ".join((*LEVELS, *GROUPS))
+    groups = ", ".join((*LEVELS, *GROUPS, "release"))
     parser.add_argument("gates", nargs="*", default=["quick"], help=f"gates or groups ({groups}); default: quick")
     parser.add_argument("--budget", type=float, default=math.inf, help="minutes for the whole run")
+    parser.add_argument("--resume", action="store_true", help="skip the gates that have passed with this product")
+    parser.add_argument("--shard", type=parse_shard, default=(1, 1), metavar="I/N", help="run one of N parts")
     return parser.parse_args(arguments)
+
+
+def parse_shard(text: str) -> tuple[int, int]:
+    found = re.fullmatch(r"(\d\d?)/(\d\d?)", text)
+    if not (found and 1 <= int(found[1]) <= int(found[2])):
+        raise argparse.ArgumentTypeError(f"{text} is not a part such as 1/4")
+    return int(found[1]), int(found[2])
 
 
 def select(names: Sequence[str]) -> list[Gate]:
     """Return the gates with these names, groups or levels, in list order. Exit on an unknown name."""
-    names = [part for name in names for part in LEVELS.get(name, (name,))]
+    names = [part for name in names for part in {**LEVELS, "release": RELEASE}.get(name, (name,))]
     known = {gate.name for gate in GATES} | {*GROUPS, *LEVELS}
     unknown = sorted(set(names) - known)
     if unknown:
@@ -168,9 +210,19 @@ def run(gate: Gate, deadline: float, log: Path) -> Outcome:
     lines = log.read_text(encoding="utf-8", errors="replace").splitlines()
     error = next((line for line in lines if line.startswith(FAILURES)), "")
     outcome = Outcome(gate, verdict, time.monotonic() - started, error, count_tests(lines))
+    outcome = replace(outcome, may_retry=verdict != TIMEOUT and is_blameless(lines, outcome.tests["failed"]))
     with PRINTING:
         show(outcome, log, lines)
     return outcome
+
+
+def is_blameless(lines: Sequence[str], failed_tests: int) -> bool:
+    """Whether a failure says nothing about the product's correctness."""
+    if failed_tests:
+        return failed_tests == sum(line.startswith("E ") and f" {TIMING_ERROR}: " in line for line in lines)
+    before = takewhile(lambda line: not line.startswith("fatal: "), lines)
+    tasks = [line for line in before if line.startswith("TASK [")]
+    return bool(tasks) and tasks[-1].startswith(CREATES_MACHINES)
 
 
 def count_tests(lines: Sequence[str]) -> Counter[str]:
@@ -230,7 +282,7 @@ def show(outcome: Outcome, log: Path, lines: Sequence[str]) -> None:
 
 def report(outcomes: Sequence[Outcome], seconds: float) -> int:
     """Print the summary table, the first error of each failed gate, and the counts; return the exit status."""
-    width = max(len(outcome.gate.name) for outcome in outcomes)
+    width = max((len(outcome.gate.name) for outcome in outcomes), default=0)
     print("\nGate".ljust(width + 1), "  seconds  result")
     for outcome in outcomes:
         print(f"{outcome.gate.name:<{width}}  {outcome.seconds:>8.1f}  {outcome.verdict}")

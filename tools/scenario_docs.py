@@ -4,11 +4,12 @@ from __future__ import annotations
 
 import yaml
 
+from tools import results
 from tools.collection_link import ROOT
-from tools.gate_list import GATES, LEVELS, Gate
+from tools.gate_list import GATES, LEVELS, RELEASE, Gate
 
 PAGE = ROOT / "docs" / "testing.md"
-HEADER = "| Scenario | Target | Idempotence step | Proves |\n|---|---|---|---|\n"
+HEADER = "| Scenario | Target | Idempotence step | Proves | Last result |\n|---|---|---|---|---|\n"
 
 
 def steps(scenario: str) -> list[str]:
@@ -22,9 +23,11 @@ def steps(scenario: str) -> list[str]:
 
 def row(gate: Gate) -> str:
     scenario = gate.name.removeprefix("molecule-")
-    target = "clusters" if gate.group in LEVELS["clusters"] else gate.group
+    target = "clusters" if gate.group in LEVELS["clusters"] else "release" if gate.name in RELEASE else gate.group
     idempotence = "yes" if "idempotence" in steps(scenario) else "no"
-    return f"| `{scenario}` | `test-{target}` | {idempotence} | {gate.proves} |\n"
+    last = results.read().get(gate.name)
+    result = f"{last.verdict} in {last.minutes} min, at {last.commit}" if last else ""
+    return f"| `{scenario}` | `test-{target}` | {idempotence} | {gate.proves} | {result} |\n"
 
 
 def render() -> str:

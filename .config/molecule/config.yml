@@ -46,4 +46,5 @@ verifier:
   directory: ../../tests/clusters/cluster
   options:
     ansible-inventory: ${MOLECULE_EPHEMERAL_DIRECTORY}/lab/inventory.ini
+    exitfirst: true  # later tests would run on a broken cluster
     verbose: true

@@ -16,5 +16,3 @@ scenario:
     - destroy
 verifier:
   directory: ../../tests/clusters/air_gap
-  options:
-    exitfirst: true

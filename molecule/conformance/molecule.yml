@@ -11,3 +11,6 @@ scenario:
     - converge
     - verify ../../tests/clusters/conformance
     - destroy
+verifier:
+  options:
+    exitfirst: false  # its tests are independent

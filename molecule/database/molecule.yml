@@ -14,5 +14,3 @@ scenario:
     - destroy
 verifier:
   directory: ../../tests/clusters/database
-  options:
-    exitfirst: true

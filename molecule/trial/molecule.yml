@@ -12,5 +12,3 @@ scenario:
     - destroy
 verifier:
   directory: ../../tests/clusters/trial
-  options:
-    exitfirst: true

@@ -1,9 +1,10 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""From every state that three events can cause, the printed advice leads to a healthy cluster.
+"""From every state that a few events can cause, the printed advice leads to a healthy cluster.
 
-The search covers about 13,000 states on stacked etcd, external etcd and a single control plane. A model produces facts
-for the real checks and planners, and imitates the effects of tasks. The events:
+`make test` tries two events, and `make test-release` three: about 13,000 states on stacked etcd, external etcd and a
+single control plane. A model produces facts for the real checks and planners, and imitates the effects of tasks.
+The events:
 
 - an upgrade, trial, rollback, commit, key rotation, encryption, repair, backup, or restore of the first backup runs, or
   is killed
@@ -19,6 +20,7 @@ and cannot revive a dead host. Every state must end with all hosts working, all 
 unfinished operation, and without discarding data that a survivor had. A failure prints the shortest sequence.
 """
 
+import os
 from dataclasses import replace
 
 import pytest
@@ -28,6 +30,8 @@ from ansible_collections.quorum.kubernetes.plugins.plugin_utils._plan import cor
 from tests.support.recovery import events, preflight, printed, sequences
 from tests.support.recovery.model import EXTERNAL, LAYOUTS, NEW, OLD, PATCH, STACKED, initial, outdated, with_flag
 from tests.support.recovery.search import Search
+
+DEPTH = int(os.environ.get("DEAD_ENDS_DEPTH", "2"))
 
 
 @pytest.fixture
@@ -57,8 +61,8 @@ def after(search, cluster, *sequence):
 
 
 @pytest.mark.parametrize("layout", LAYOUTS)
-def test_no_dead_end(search, layout):
-    assert_no_dead_end(search, layout, search.states(layout, depth=3))
+def test_no_dead_end_after_any_events(search, layout):
+    assert_no_dead_end(search, layout, search.states(layout, DEPTH))
 
 
 @pytest.mark.parametrize("layout", LAYOUTS)
@@ -92,7 +96,7 @@ def test_no_dead_end_if_the_api_servers_of_a_trial_crash(search, layout):
 
 @pytest.mark.parametrize("layout", LAYOUTS)
 def test_no_dead_end_if_a_new_version_rejects_a_flag(search, layout):
-    states = search.states(layout, 1, with_flag(initial(layout), NEW))
+    states = search.states(layout, DEPTH - 1, with_flag(initial(layout), NEW))
     for start, event in (
         (with_flag(outdated(layout), NEW), events.ROUTE),
         (with_flag(outdated(layout), OLD, NEW), events.ROUTE),
@@ -108,7 +112,7 @@ def test_no_dead_end_if_a_new_version_rejects_a_flag(search, layout):
 @pytest.mark.parametrize("layout", LAYOUTS)
 def test_no_dead_end_if_the_inventory_gets_an_invalid_flag(search, layout):
     start = replace(initial(layout), rejecting=frozenset([OLD, NEW])).edit(has_flag=True)
-    assert_no_dead_end(search, layout, search.states(layout, 1, start))
+    assert_no_dead_end(search, layout, search.states(layout, DEPTH - 1, start))
 
 
 def test_search_finds_the_dead_end_of_an_upgrade_that_ignores_corrections(search, monkeypatch):

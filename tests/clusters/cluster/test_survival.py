@@ -27,6 +27,7 @@ from tests.support.figures import Figure
 from tests.support.hosts import remote
 from tests.support.hosts.inventory import Host, Inventory, node_name
 from tests.support.hosts.nodes import Lab
+from tests.support.timing import require_within
 from tests.support.waiting import wait_until
 
 FAILOVER = 5.0  # seconds; the limit for a load balancer failover
@@ -61,8 +62,7 @@ def test_api_recovers_within_5_s_of_losing_the_active_load_balancer(
         probe.wait_stable(STEADY, timeout=60)
         returned = probe.report(back)
     figure(f"load balancer {holder}, {action}: {lost}; started again: {returned}")
-    assert lost.longest_gap < FAILOVER
-    assert returned.longest_gap < FAILOVER
+    require_within(FAILOVER, lost.longest_gap, returned.longest_gap)
 
 
 def test_api_stays_available_and_loses_no_write_when_a_control_plane_is_stopped(
@@ -73,7 +73,7 @@ def test_api_stays_available_and_loses_no_write_when_a_control_plane_is_stopped(
     loss = _lose_leader(inventory, api, kubeconfig, lab, "stop")
     figure(f"control plane with etcd's leader, {loss}")
     loss.refuse_lost_writes()
-    assert loss.report.longest_gap < CONTROL_PLANE_FAILOVER
+    require_within(CONTROL_PLANE_FAILOVER, loss.report.longest_gap)
 
 
 def test_nodes_reach_the_api_through_their_own_haproxy_when_a_control_plane_is_stopped(
@@ -101,7 +101,7 @@ def test_nodes_reach_the_api_through_their_own_haproxy_when_a_control_plane_is_s
         figure(f"control plane {victim.name}, stop, seen from {host}: failed/sent {report['failed']}/{report['sent']}, "
                f"longest gap {report['longest_gap']:.2f} s")  # fmt: skip
     assert sorted(reports) == sorted(host.name for host in watched)
-    assert {host: report for host, report in reports.items() if report["longest_gap"] >= CONTROL_PLANE_FAILOVER} == {}
+    require_within(CONTROL_PLANE_FAILOVER, *(report["longest_gap"] for report in reports.values()))
 
 
 def test_no_write_is_lost_with_the_leaders_host(
@@ -112,7 +112,7 @@ def test_no_write_is_lost_with_the_leaders_host(
     loss = _lose_leader(inventory, api, kubeconfig, lab, "kill")
     figure(f"etcd's leader, {loss}")
     loss.refuse_lost_writes()
-    assert loss.report.longest_gap < ETCD_FAILOVER
+    require_within(ETCD_FAILOVER, loss.report.longest_gap)
 
 
 @dataclass(frozen=True)

@@ -12,7 +12,6 @@ import pytest
 from lab.sources import DEFAULT_KUBERNETES, intermediate_etcd, release_of
 from tests.support.clients import balancers
 from tests.support.clients.etcd import ASK, parse, views
-from tests.support.clients.watch import MAY_FAIL
 from tests.support.clients.workload import Workload
 from tests.support.figures import Figure
 from tests.support.hosts import remote
@@ -112,7 +111,7 @@ def test_the_upgrade_has_no_downtime_despite_killed_runs_and_a_blocked_drain(lif
     )
     assert seen.acknowledged
     assert seen.lost == ()
-    assert seen.failed_of_4000 <= MAY_FAIL
+    assert seen.failed * 1000 <= seen.sent
 
 
 def test_everything_has_the_new_version(life: Life) -> None:

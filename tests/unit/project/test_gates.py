@@ -14,9 +14,11 @@ from types import SimpleNamespace
 
 import pytest
 
-from tools import gates, lint_cache, scenario_docs
+from tools import gates, lint_cache, results, scenario_docs
 from tools.collection_link import ROOT
 from tools.gate_list import GATES, LEVELS, LONG, MACHINES, SCENARIOS, Gate
+
+NO_MACHINES = "print('TASK [Start the nodes of the topology] ***'); "
 
 
 @pytest.fixture(autouse=True)
@@ -24,6 +26,7 @@ def logs(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     """Keep the logs of these tests out of build/."""
     monkeypatch.setattr(gates, "LOGS", tmp_path)
     monkeypatch.setattr(gates, "ROOT", tmp_path)
+    monkeypatch.setattr(results, "FILE", tmp_path / "results.json")
     monkeypatch.setattr(gates, "KILL_AFTER", 1.0)
     return tmp_path
 
@@ -76,7 +79,10 @@ def test_an_expensive_failure_does_not_stop_the_others(monkeypatch: pytest.Monke
 def test_a_second_attempt_is_reported_and_a_second_failure_fails(
     monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    once = "import pathlib; p = pathlib.Path('seen'); known = p.exists(); p.touch(); raise SystemExit(not known)"
+    once = (
+        NO_MACHINES
+        + "import pathlib; p = pathlib.Path('seen'); known = p.exists(); p.touch(); raise SystemExit(not known)"
+    )
     listed = replace(gate("shaky", once), attempts=2), replace(gate("broken", "raise SystemExit(1)"), attempts=2)
     assert run_all(monkeypatch, *listed) == 1
     told = capsys.readouterr().out
@@ -93,7 +99,7 @@ def test_a_failure_is_reported_regardless_of_later_output(
 ) -> None:
     noise = "print('taken down\\n' * 500)"
     reason = "FAILED tests/clusters/cluster/test_pods.py::test_pods_run - assert 'Evicted' == 'Running'"
-    code = f"print({reason!r}); {noise}; raise SystemExit(1)"
+    code = f"{NO_MACHINES}print({reason!r}); {noise}; raise SystemExit(1)"
     assert run_all(monkeypatch, replace(gate("shaky", code), attempts=2)) == 1
     lines = capsys.readouterr().out.splitlines()
     assert lines.count(reason) == 2
@@ -150,6 +156,7 @@ def test_long_and_optional_gates_run_only_when_named() -> None:
         "bundle",
         "control-plane",
         "controller",
+        "dead-ends-deep",
         "dnf",
         "faults",
         "lab-disk",
@@ -251,3 +258,55 @@ def test_every_verify_step_finds_tests(scenario: str) -> None:
     steps = re.findall(r"^ +(?:- verify|directory:) (.+)$", config, re.MULTILINE)
     assert steps
     assert [path for step in steps for path in step.split() if not any((directory / path).rglob("test_*.py"))] == []
+
+
+TIMING = "E   tests.support.timing.TimingError: 9 s"
+
+
+@pytest.mark.parametrize(
+    ("output", "attempts"),
+    [
+        ([gates.CREATES_MACHINES, "fatal: podman", "TASK [Remove the nodes]"], 2),
+        ([gates.CREATES_MACHINES, "TASK [Join]", "fatal: E2111"], 1),
+        ([gates.CREATES_MACHINES, TIMING, "1 failed, 3 passed in 1.0s"], 2),
+        ([gates.CREATES_MACHINES, "E   assert lost == ()", "1 failed in 1.0s"], 1),
+        ([TIMING, "E   assert lost == ()", "2 failed in 1.0s"], 1),
+    ],
+)
+def test_only_the_lab_and_timing_get_a_second_attempt(monkeypatch, logs, output, attempts):
+    assert run_all(monkeypatch, replace(gate("a", f"print(*{output}, sep='\\n'); exit(1)"), attempts=2)) == 1
+    assert len(list(logs.glob("*.log"))) == attempts
+
+
+def test_a_long_run_resumes_until_the_product_changes(monkeypatch, logs):
+    def ran(source):
+        monkeypatch.setattr(results, "source", lambda: source)
+        (logs / "ran").write_text("")
+        gates.main(["long", "--resume"])
+        return (logs / "ran").read_text()
+
+    listed = [gate(name, f"open('ran', 'a').write('{name}'); exit({name == 'b'})") for name in "ab"]
+    monkeypatch.setattr(gates, "GATES", [replace(one, group="long") for one in listed])
+    sources = [("c1", "p1"), ("c2", "p1"), None, ("c3", "p2")]
+    assert [ran(one and results.Source(*one)) for one in sources] == ["ab", "b", "ab", "ab"]
+    assert results.read() == {"a": ("c3", "p2", "passed", 1), "b": ("c3", "p2", "failed", 1)}
+
+
+def test_only_committed_changes_to_the_product_make_another_source(tmp_path):
+    def commit(path):
+        (tmp_path / path).parent.mkdir(exist_ok=True)
+        (tmp_path / path).touch()
+        before = results.source(tmp_path)
+        script = "git init; git add .; git -c user.name=test -c user.email=test@example.org commit -m test"
+        subprocess.run(["/bin/sh", "-c", script], cwd=tmp_path, check=True, capture_output=True)
+        return bool(before), results.source(tmp_path).product
+
+    first, documented, changed = map(commit, ("roles/a", "docs/a", "roles/b"))
+    assert (documented, changed[0], changed[1] == first[1]) == ((True, first[1]), False, False)
+
+
+def test_the_shards_have_each_release_gate_once():
+    release = gates.select(["release"])
+    shards = [gates.shard(release, number, 4) for number in (1, 2, 3, 4)]
+    assert all(shards)
+    assert sorted(one.name for part in shards for one in part) == sorted(gates.RELEASE)
