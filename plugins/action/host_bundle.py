@@ -16,17 +16,17 @@ from ..module_utils._core import run_lock
 from ..module_utils._core.errors import QuorumError
 from ..module_utils._core.module import Json, Result
 from ..module_utils._core.paths import BUNDLE_STORE
+from ..plugin_utils._actions.remote_action import RemoteAction
 from ..plugin_utils._bundle import upload
 from ..plugin_utils._bundle.reader import Bundle
 from ..plugin_utils._output.status_line import StatusLine
 from ..plugin_utils._sources.ansible_types import TaskVars
-from .kube_lock import ActionModule as LockedAction
 
 PROGRESS_SECONDS = 10.0
 _RESUME = f"check the free space in {BUNDLE_STORE}, then run again to resume the transfer"
 
 
-class ActionModule(LockedAction):
+class ActionModule(RemoteAction):
     def perform(self, task_vars: TaskVars) -> Result:
         needs = self._task.args.get("needs")
         if not needs:

@@ -1,10 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Action plugin of quorum.kubernetes.kube_lock: holds the cluster lock for as long as the run lives.
-
-meta/runtime.yml also routes every module without an action plugin of its own here, so that each call is a RemoteAction.
-"""
+"""Action plugin of quorum.kubernetes.kube_lock: holds the cluster lock for as long as the run lives."""
 
 from __future__ import annotations
 
@@ -18,12 +15,11 @@ from ansible.utils.vars import load_extra_vars
 
 from ..module_utils._core import run_lock
 from ..module_utils._core.module import Json, Result
-from ..plugin_utils._actions import forks, remote_action, run_identity, transfers
+from ..plugin_utils._actions import forks, remote_action, run_identity
 from ..plugin_utils._actions.lock_keepers import Keepers
 from ..plugin_utils._sources.ansible_types import TaskVars
 
 MODULE = "quorum.kubernetes.kube_lock"
-BUILTIN_PREFIX = "builtin_"
 
 
 def release(keepers: Keepers) -> None:
@@ -38,22 +34,8 @@ atexit.register(lambda: release(remote_action.keepers()))
 
 
 class ActionModule(remote_action.RemoteAction):
-    """Runs kube_lock, or another module once the lock is confirmed."""
-
     def perform(self, task_vars: TaskVars) -> Result:
-        if self.module == "kube_lock":
-            return self._lock(remote_action.keepers(), task_vars)
-        # Of Ansible's own modules, copy, fetch and reboot are implemented by action plugins.
-        name = f"ansible.builtin.{self.module.removeprefix(BUILTIN_PREFIX)}"
-        if not (self.module.startswith(BUILTIN_PREFIX) and self._shared_loader_obj.action_loader.has_plugin(name)):
-            return super().perform(task_vars)
-        remote_action.keepers().confirm()
-        with self.watched(task_vars):
-            if self.module in remote_action.TRANSFERS:
-                transfers.add_fallbacks(self)
-            return self.run_action(name, self._task.args, task_vars)
-
-    def _lock(self, keepers: Keepers, task_vars: TaskVars) -> Result:
+        keepers = remote_action.keepers()
         keepers.fail_if_lost()
         host = self.target(task_vars)
         kept = [] if "run_id" in self._task.args or self._task.check_mode else keepers.hosts()

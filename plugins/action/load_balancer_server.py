@@ -16,14 +16,14 @@ from ansible.module_utils.parsing.convert_bool import boolean
 
 from ..module_utils._core.advice import HostAction, Route, Run, Step, advise
 from ..module_utils._core.module import Json, Result
+from ..plugin_utils._actions.remote_action import RemoteAction
 from ..plugin_utils._sources.ansible_types import TaskVars
-from .kube_lock import ActionModule as LockedAction
 
 _PROBLEMS = {"E2530": "haproxy does not respond", "E2531": "haproxy's configuration lacks an API server"}
 _COMMAND_NOT_FOUND = 127  # higher exit statuses mean that the module was killed, as in a shutdown
 
 
-class ActionModule(LockedAction):
+class ActionModule(RemoteAction):
     def perform(self, task_vars: TaskVars) -> Result:
         """Run the module, and turn the failures of an unavailable load balancer into a warning."""
         if not boolean(self._task.args.get("skip_unavailable", False), strict=False):

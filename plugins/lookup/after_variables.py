@@ -14,7 +14,6 @@ description:
 notes:
   - It stops the run if ansible-core is too old to parse the playbooks, or if they do not support the selected tags.
   - To save CPU time, it also makes the Python garbage collector of the C(ansible-playbook) process run less often.
-  - For C(cluster.yml), it starts a process that builds the module payloads while Ansible parses the playbook.
 options:
   _terms:
     description: The file to import.
@@ -40,7 +39,7 @@ from datetime import date
 from ansible import context
 from ansible.plugins.lookup import LookupBase
 
-from ..plugin_utils._actions import ansible_version, command_line, payloads, workers
+from ..plugin_utils._actions import ansible_version, command_line, workers
 from ..plugin_utils._checks import report
 from ..plugin_utils._inventory.model import RawInventory
 from ..plugin_utils._output import output
@@ -55,8 +54,6 @@ class LookupModule(LookupBase):
         ansible_version.require_supported()
         command_line.require_supported(self._loader)
         workers.tune()  # called here because every playbook runs this lookup before its first task
-        if command_line.own_playbook(self._loader) == "cluster" and "inventory" not in context.CLIARGS["tags"]:
-            payloads.build_in_background()
         errors = tuple(broken_variables.find(variables or {}, self._loader))
         if errors:
             Layout.current = Layout.of_terminal("", context.CLIARGS)  # no callback has started yet

@@ -97,5 +97,5 @@ def test_a_signal_releases_the_lock(collections: Path, tmp_path: Path, signal: s
 def test_every_module_has_an_action_plugin_that_guards_it() -> None:
     modules, actions = ({path.stem for path in ROOT.glob(f"plugins/{kind}/*.py")} for kind in ("modules", "action"))
     routes = load(ROOT / "meta/runtime.yml")["plugin_routing"]["modules"]
-    routed = {name for name, route in routes.items() if route.get("action_plugin") == "quorum.kubernetes.kube_lock"}
+    routed = {name for name, route in routes.items() if route.get("action_plugin") == "quorum.kubernetes.guarded"}
     assert routed == modules - actions - {"support_info"}  # only the action check_info calls it
