@@ -42,7 +42,7 @@ test: venv  ## Run lint, type checks, unit tests and playbooks on simulated host
 test-clusters: venv  ## Run packaging, sanity, real etcd and real cluster tests (as root; builds Kubernetes first)
 	@$(GATES) clusters $(OPTIONS)
 
-test-long: venv  ## Run the long scenarios: recovery, upgrades, interrupted runs, the newest Ansible (several hours)
+test-long: venv  ## Run the long scenarios: recovery, upgrades, interrupted runs, the newest Ansible (about 15 hours; it resumes)
 	@$(GATES) long --resume $(OPTIONS)
 
 test-release: venv  ## Run every playbook on real clusters (about four hours; it resumes; OPTIONS=--shard=1/4)
@@ -51,7 +51,7 @@ test-release: venv  ## Run every playbook on real clusters (about four hours; it
 test-conformance: venv  ## Run Kubernetes' conformance tests and kubeadm's e2e tests on a hardened HA cluster
 	@$(GATES) conformance
 
-test-faults: venv  ## Inject a fault at every module call of every playbook, on simulated hosts
+test-faults: venv  ## Inject faults into the module calls of the playbooks, on simulated hosts (docs/testing.md has the limits)
 	@$(GATES) faults
 
 test-unit: venv  ## Run the unit tests
