@@ -9,21 +9,21 @@ releases:
           E1070, E1090). To discard them, pass ``-e kube_overwrite_manual_changes=true``.
         - Hosts without a time daemon get chrony, which corrects their clocks at once.
           To prevent that, set ``kube_time_sync`` to false.
-        - If you used 70bc996, pass ``kube_confirm_reset`` and ``kube_confirm_restore``
+        - If you used 0.1.0 of November 2026, pass ``kube_confirm_reset`` and ``kube_confirm_restore``
           with ``-e``. They are refused in the inventory.
-        - If you used 70bc996, the first ``cluster.yml`` restarts each stacked etcd
+        - If you used 0.1.0 of November 2026, the first ``cluster.yml`` restarts each stacked etcd
           member and its API server, so that no member can start without its data.
           With one control plane, this interrupts the API.
         - More settings that break a component are refused before the run, such as
           the kubelet flag ``cert-dir``.
-        - New backups have a format that earlier commits cannot restore.
+        - New backups have a format that earlier versions cannot restore.
         - Nodes with Calico get the packages ipset and nftables, and nodes in ipvs
           mode get ipset and ipvsadm, which ``reset.yml`` needs to remove their rules.
           Add them to your package mirror.
         - On Ubuntu 26.04 with containerd before 2.3.8 or 2.4.3, ``kernel.apparmor_restrict_unprivileged_unconfined``
           is set to 0, because AppArmor otherwise denies signals inside containers
           (W0890).
-        - Role variables that 922012a ignored, such as ``control_plane_cluster_configuration``,
+        - Role variables that 0.1.0 of December 2026 ignored, such as ``control_plane_cluster_configuration``,
           take effect again.
         - The first ``cluster.yml`` restarts containerd and external etcd, and reloads
           the load balancers, host by host. Pods keep running. Files that are already
@@ -122,12 +122,12 @@ releases:
           etcd, as after a long shutdown.'
       release_summary: The first stable release. It installs and operates highly available
         Kubernetes 1.35 to 1.38 clusters with kubeadm, online or air-gapped. "Major
-        changes" lists what it can do. The other changes concern users of the commits
-        70bc996 and 922012a, which had the version 0.1.0. Their clusters and backups
+        changes" lists what it can do. The other changes concern users of version
+        0.1.0, of November or December 2026. Their clusters and backups
         keep working. Run ``cluster.yml --check --diff`` first, then ``cluster.yml``,
         and take a new backup.
       security_fixes:
-        - In 922012a, any kubelet could make the certificate approver of the add-on
+        - In 0.1.0 of December 2026, any kubelet could make the certificate approver of the add-on
           ``metrics-server`` approve a serving certificate for any name, including
           the API server's. Run ``cluster.yml`` to update it. If a node was compromised,
           rotate the CA.
@@ -463,218 +463,194 @@ releases:
         - containerd keeps its snapshotter unless ``kube_containerd_config`` sets
           one. To return to the default, set ``overlayfs``.
       bugfixes:
-        - A reset also removes a pod whose containerd task was left behind by a kubelet
-          restart.
-        - A Ready node whose kubeadm files were edited or deleted is no longer reset
-          without ``kube_confirm_rejoin`` (E1390). A worker with a copy of ``admin.conf``
-          is left as it is.
-        - A clone of a joined node is reported as E1098, which advises resetting only
-          the clone.
-        - A container named ``etcd`` in another pod of ``kube-system`` is no longer
+        - Adopt - A take-over no longer upgrades an old containerd.io without a drain.
+          A takeover keeps containerd's root and state and the kubelet's --root-dir.
+          Removing them from the inventory no longer moves them. An adoption shows
+          why the SSH connection to a host has failed. kube-vip's static pod is no
+          longer reported as a possible leftover.
+        - Air gap (only for bundles of a development version) - ``bundle.yml`` names
+          an expired signing key (E2428), a registry's rate limit and a skopeo that
+          is too old. apt's ``Pre-Invoke`` update hooks, which contact Canonical on
+          Ubuntu, no longer run for a bundle or in check mode.
+        - Air gap - ``bundle.yml``, ``downloads.yml`` and preflight find images by
+          parsing the manifests, including JSON, anchors and image volumes. An unavailable
+          image that is named outside a pod spec is a warning (W2467). ``downloads.yml``
+          no longer reads the system proxy settings of macOS, which can kill Ansible's
+          worker. Proxy variables still apply.
+        - Back up - Retention and ``kube_restore_from_repository=latest`` skip the
+          backups of another cluster with the same name. Retention also keeps backups
+          of earlier versions that the current passphrase does not open. Retention
+          in a restic repository is skipped instead of failing while another host
+          uploads. Retention keeps the new backup, snapshot or upload if the host's
+          clock is behind.
+        - 'Back up - The snapshot timer deletes its oldest snapshots before the disk
+          fills, and no snapshot or backup may cause DiskPressure (E2346). ``backup.yml``:
+          skips a dangling symlink in the PKI directory with a warning.'
+        - Check - ``check.yml`` probes the virtual IP from control planes that are
+          load balancers, so it needs no worker to notice an outage. An unavailable
+          admission webhook is no longer reported as an unreachable API server. A
+          container named ``etcd`` in another pod of ``kube-system`` is no longer
           mistaken for the etcd member.
-        - A failed control plane that was moved to ``kube_node`` no longer joins as
-          a worker while the cluster still lists it as a control plane.
-        - A failed run releases the cluster lock, also on macOS and in AWX or CI containers.
-        - A finished pod with a stuck finalizer no longer makes a drain time out.
-        - A full disk or a read-only file now causes a rollback of component settings
-          and of a rotation stage.
-        - A host that hangs or cannot run a module counts as unreachable, and can
-          be drained and removed.
-        - A joined node, etcd member or load balancer keeps its address when ``ansible_host``
-          changes. With host names in the inventory, the second run is no longer refused
-          (E0210), and no longer moves haproxy's backends into the pod network.
-        - A kubelet without ``--node-ip`` gets a serving certificate for the address
-          that it has selected.
-        - A no-break space that makes a YAML file invalid is named, with its own line.
-        - A node whose kubelet or containerd disk is in /etc/fstab but not mounted
-          is no longer installed or rejoined (E1032).
-        - A repository that apt rejects is no longer left in ``/etc/apt``. ``--check``
-          reports it, and for new nodes ``cluster.yml`` stops before the first change
-          (E2428 for an expired key).
-        - A restart of the API server respects its ``shutdown-delay-duration``. It
-          was killed after five seconds.
-        - A restore reissues a kubelet certificate that a replaced CA has signed,
-          and writes keys atomically.
-        - A restore with ``kube_restore_keep_etcd`` can be repeated until all control
-          planes have joined.
-        - A run that fails while a host is down exits with status 2. Status 4 means
-          that the operation is done on all other hosts.
-        - A run whose lock was taken over does not get it back after the control planes
-          have rebooted.
-        - A take-over no longer upgrades an old containerd.io without a drain.
-        - A takeover keeps containerd's root and state and the kubelet's --root-dir.
-          Removing them from the inventory no longer moves them.
-        - A virtual IP in another subnet than the node IPs finds its interface, and
-          VRRP and the firewall rules use that interface's addresses. With strict
-          ``rp_filter``, every load balancer held the address. A keepalived that works
-          keeps its configuration.
-        - Add-ons, the CNI plugin, CoreDNS, kube-proxy and objects of ``kube_manifests``
-          are no longer overwritten or deleted once Helm, Argo CD or Flux manages
-          them (W2867). Newer Gateway API CRDs are no longer reverted.
-        - After a reload, haproxy sends clients to a new or failed API server only
-          once that has passed its health checks.
-        - An OIDC issuer may have an empty ca or groups_claim.
-        - An etcd member that is cut off from the quorum is named (E1348, W1349).
-          The others are not blamed, and no restore is advised.
-        - An external etcd member keeps its data directory when ``kube_etcd_data_directory``
-          changes (W1043).
-        - An external etcd member that runs but is unhealthy gets changed settings
-          first, instead of blocking the others (E2307).
-        - An adoption shows why the SSH connection to a host has failed.
-        - An unavailable admission webhook is no longer reported as an unreachable
-          API server.
-        - An unreachable server that ``--limit`` excludes no longer ends ``patch.yml``,
-          or a ``cluster.yml`` for workers.
-        - An unreachable, blank or stopped load balancer no longer ends a control
-          plane rollout with its API server drained.
-        - Certificate renewal and key rotation report a component in CrashLoopBackOff
-          with its error, instead of a timeout.
-        - Cilium's chart can be rendered on hosts that mount ``/var`` or ``/tmp``
-          with ``noexec``.
-        - Control plane files and scheduled uploads no longer need scrypt, which FIPS
-          mode lacks. Stored fingerprints remain valid.
-        - Corrected the advice for duplicate machine IDs, flannel's interface, etcd_data_dir,
-          containerd_download_url and a mirror for "*".
-        - Debian kernels such as ``6.12.90+deb13.1`` are ordered correctly, and a
-          kernel that is updated under the same name needs a reboot.
-        - E0805 no longer advises an MTU that is too small for IPv6, and checks the
-          interface in ``kube_flannel_interface``.
-        - Encrypting Secrets no longer fills etcd. The rewrite compacts as it goes,
-          and stops before the quota (E2595) or at a rejection.
-        - Every playbook stops when it loses a host. A rollout used to continue with
-          the next hosts, and a restore with its later steps.
-        - Every playbook that changes a cluster refuses one whose name is not ``kube_cluster_name``
-          (E1023), and the nodes, etcd hosts and load balancers of another cluster
-          (E1007).
-        - Free space is measured in the directories that a node really uses, and before
-          the downloads of upgrades, trials and patch.yml.
-        - If one host refuses ``reset.yml --limit``, no host is reset.
-        - If the first control plane belongs to another cluster, E1007 names it instead
-          of all other nodes.
-        - If the signing key of the Kubernetes repository has expired, runs look for
-          an extended copy in newer minor versions, and merge the copies so that Debian
-          12 and 13 both accept the key. ``downloads.yml`` lists the newest minor's
-          key too.
-        - In ``kube_oidc``, ``required_claims`` can match boolean claims. If you require
-          ``"true"`` or ``"false"``, the next run reloads the authentication configuration.
-        - On Intel Macs, the lock files select a version of ``cryptography`` that
-          has a wheel.
-        - Once an updated pod is available, a rollout lets the kubelet retry a failed
-          image pull before it is rolled back.
-        - Paths with spaces and other special characters are quoted in systemd units
+        - Configure - A full disk or a read-only file now causes a rollback of component
+          settings and of a rotation stage. A restart of the API server respects its
+          ``shutdown-delay-duration``. It was killed after five seconds. Once an updated
+          pod is available, a rollout lets the kubelet retry a failed image pull before
+          it is rolled back. The CoreDNS canary must pass the liveness probe, so a
+          Corefile without ``health`` is no longer rolled out.
+        - Configure - Add-ons, the CNI plugin, CoreDNS, kube-proxy and objects of
+          ``kube_manifests`` are no longer overwritten or deleted once Helm, Argo
+          CD or Flux manages them (W2867). Newer Gateway API CRDs are no longer reverted.
+          Token Secrets in ``kube_manifests`` are no longer lost. ``-e kube_overwrite_manual_changes=true``
+          recreates lost ones.
+        - Configure - An OIDC issuer may have an empty ca or groups_claim. In ``kube_oidc``,
+          ``required_claims`` can match boolean claims. If you require ``"true"``
+          or ``"false"``, the next run reloads the authentication configuration.
+        - Configure - Cilium's chart can be rendered on hosts that mount ``/var``
+          or ``/tmp`` with ``noexec``. Control plane files and scheduled uploads no
+          longer need scrypt, which FIPS mode lacks. Stored fingerprints remain valid.
+        - Configure - Encrypting Secrets no longer fills etcd. The rewrite compacts
+          as it goes, and stops before the quota (E2595) or at a rejection. The check
+          of a changed EncryptionConfiguration (E2590) covers all resources, including
+          wildcards and custom resources. Warnings of other admission policies no
+          longer count as Pod Security violations (E2594).
+        - Drain - A finished pod with a stuck finalizer no longer makes a drain time
+          out. The drain of ``maintenance.yml`` no longer waits for the pods of a
+          dead node. ``kube_maintenance_hosts`` and ``kube_remove_hosts`` take effect
+          if the inventory or ``set_fact`` sets them.
+        - Install - A no-break space that makes a YAML file invalid is named, with
+          its own line. Reused anchors and merge keys in manifests, empty keys in
+          audit policies, retention counts of 0 or ``unlimited``, and flag values
+          such as ``.001`` and ``1e-3`` are accepted. Settings in ``group_vars`` or
+          ``host_vars`` next to a wrapper playbook, which Ansible ignores, are reported
+          (E0916).
+        - Install - A node whose kubelet or containerd disk is in /etc/fstab but not
+          mounted is no longer installed or rejoined (E1032). Free space is measured
+          in the directories that a node really uses, and before the downloads of
+          upgrades, trials and patch.yml. A kubelet without ``--node-ip`` gets a serving
+          certificate for the address that it has selected.
+        - Install - A repository that apt rejects is no longer left in ``/etc/apt``.
+          ``--check`` reports it, and for new nodes ``cluster.yml`` stops before the
+          first change (E2428 for an expired key). If the signing key of the Kubernetes
+          repository has expired, runs look for an extended copy in newer minor versions,
+          and merge the copies so that Debian 12 and 13 both accept the key. ``downloads.yml``
+          lists the newest minor's key too.
+        - Install - Corrected the advice for duplicate machine IDs, flannel's interface,
+          etcd_data_dir, containerd_download_url and a mirror for "*". E0805 no longer
+          advises an MTU that is too small for IPv6, and checks the interface in ``kube_flannel_interface``.
+          Paths with spaces and other special characters are quoted in systemd units
           and in printed commands. The ``rm -r`` of W1039 could name another directory.
           Characters with which a unit cannot start are refused with E0910.
-        - Pinned package versions are checked again right before a host is patched.
-        - Renewals, patching and rotations write the cluster's endpoint into the admin
-          kubeconfig, even if the inventory has another.
-        - Retention and ``kube_restore_from_repository=latest`` skip the backups of
-          another cluster with the same name. Retention also keeps backups of earlier
-          versions that the current passphrase does not open.
-        - Retention in a restic repository is skipped instead of failing while another
-          host uploads.
-        - Retention keeps the new backup, snapshot or upload if the host's clock is
-          behind.
-        - Reused anchors and merge keys in manifests, empty keys in audit policies,
-          retention counts of 0 or ``unlimited``, and flag values such as ``.001``
-          and ``1e-3`` are accepted.
-        - Settings in ``group_vars`` or ``host_vars`` next to a wrapper playbook,
-          which Ansible ignores, are reported (E0916).
-        - Stacked etcd gets the warning W0611 about a known vulnerability, and the
-          version checks honor ``etcd.local.imageTag``.
-        - Stacked etcd goes through 3.5.32 on its way to 3.6, and keeps its version
-          when its flags change.
-        - The CoreDNS canary must pass the liveness probe, so a Corefile without ``health``
-          is no longer rolled out.
-        - The ``cost`` callback counts each item of a delegated loop for its own delegate.
-        - The check of a changed EncryptionConfiguration (E2590) covers all resources,
-          including wildcards and custom resources.
-        - The cluster lock is held on all reachable control planes and renewed in
-          the background, so it excludes other runs regardless of the inventory's
-          order, ``--limit``, API server restarts and the run's duration. A run that
-          has lost it stops with E2252.
-        - The drain of ``maintenance.yml`` no longer waits for the pods of a dead
-          node.
-        - The playbook ``patch.yml`` renews signing keys, and only warns if the Kubernetes
-          repository alone fails (W2429).
-        - The roles no longer use a variable that is listed in ``kube_own_variables``.
-        - The snapshot timer deletes its oldest snapshots before the disk fills, and
-          no snapshot or backup may cause DiskPressure (E2346).
-        - The task files ``answer`` of the role ``renew_certs`` and ``earlier`` of
-          ``restore``, which copies of older playbooks call, exist again.
-        - Token Secrets in ``kube_manifests`` are no longer lost. ``-e kube_overwrite_manual_changes=true``
-          recreates lost ones.
-        - Validation accepts hosts from ``add_host``, and no longer needs the connection
-          plugin of a host outside the cluster.
-        - Warnings of other admission policies no longer count as Pod Security violations
-          (E2594).
-        - With ``--limit``, ``reset.yml`` keeps the data of a stopped etcd member
-          while etcd has no quorum.
-        - '``--limit``, ``--tags``, ``--skip-tags`` and ``--start-at-task`` are refused
-          where they skipped a confirmation, or let a playbook succeed without doing
-          its work.'
-        - '``bundle.yml`` names an expired signing key (E2428), a registry''s rate
-          limit and a skopeo that is too old.'
-        - '``bundle.yml``, ``downloads.yml`` and preflight find images by parsing
-          the manifests, including JSON, anchors and image volumes. An unavailable
-          image that is named outside a pod spec is a warning (W2467).'
-        - '``check.yml`` probes the virtual IP from control planes that are load balancers,
-          so it needs no worker to notice an outage.'
-        - '``downloads.yml`` no longer reads the system proxy settings of macOS, which
-          can kill Ansible''s worker. Proxy variables still apply.'
-        - '``kube_maintenance_hosts`` and ``kube_remove_hosts`` take effect if the
-          inventory or ``set_fact`` sets them.'
-        - '``remove_node.yml`` refuses to remove the only host behind the API endpoint
-          (E1340), and to leave the cluster dependent on a control plane in maintenance
-          (E2504).'
-        - apt's ``Pre-Invoke`` update hooks, which contact Canonical on Ubuntu, no
-          longer run for a bundle or in check mode.
-        - backup.yml - skips a dangling symlink in the PKI directory with a warning.
-        - cluster.yml - add a third etcd member before applying changes, because neither
-          of two members may restart.
-        - cluster.yml - no longer runs ``kubeadm init`` over the external etcd data
-          of a lost single-node cluster (E2335).
-        - cluster.yml - replaces an etcd member with a corrupt database or a CORRUPT
-          alarm, instead of waiting for it. Its data is renamed.
-        - kube-vip's static pod is no longer reported as a possible leftover.
-        - kube_health - the timeout starts again whenever the rollout of a DaemonSet
-          advances.
-        - preflight - validate ``emulated-version`` in the flags of the control plane
-          (E0522, W0523).
-        - remove_node.yml removes a node whose role or name in the inventory differs
-          from the one it joined with, as E1008 and E1024 advise.
-        - restore.yml - after restoring a backup from before an upgrade, update ``kubeadm-config``,
-          CoreDNS and kube-proxy to the running version. Nodes could not rejoin, and
-          a later upgrade dropped newer API server flags.
-        - restore.yml - an unreachable load balancer no longer stops the run after
-          the data is replaced.
-        - restore.yml - can be run again after an interruption during ``kubeadm init``.
-        - restore.yml - refuses an inventory that lacks a running control plane or
-          etcd member (E1350), instead of splitting the cluster.
-        - restore.yml - refuses data of a newer Kubernetes minor version than the
-          hosts would run (E2987).
-        - rotate.yml - a blank replacement, a lost load balancer and an etcd with
-          two members are reported before a stage starts (E2918).
-        - rotate.yml - a host that missed a restore is named (E2910, and E1223 in
-          cluster.yml). The advice used to be to remove all other hosts.
-        - rotate.yml - a workload that shrinks, or whose budget blocks a pod, no longer
-          stops the run. The pause names such budgets.
-        - rotate.yml - pods of workflows, and pods whose replacement would be rejected,
-          are no longer evicted.
-        - rotate.yml - pods that use a token Secret are listed, and restarted after
-          its reissue.
-        - upgrade - a worker that an interrupted run left cordoned is upgraded before
-          the other workers. Until then, it does not count as a node that can take
-          evicted pods.
-        - upgrade.yml - a removed kube-proxy is no longer reinstalled.
-        - upgrade.yml - a worker that skips 1.35 no longer keeps the removed kubelet
-          flag ``--pod-infra-container-image``.
-        - upgrade.yml - the plan no longer says that a control plane is drained first.
-          It is drained after ``kubeadm upgrade``.
-        - upgrade.yml - the plan says "Kubernetes is up to date" instead of "already
-          upgraded", because etcd may still change.
-        - upgrade.yml - upgrade CoreDNS and kube-proxy even if the last control plane
-          was replaced or removed during the upgrade.
-        - upgrade.yml refuses cgroup v1 before it starts the upgrade to 1.35.
+        - Install - The roles no longer use a variable that is listed in ``kube_own_variables``.
+          Validation accepts hosts from ``add_host``, and no longer needs the connection
+          plugin of a host outside the cluster. On Intel Macs, the lock files select
+          a version of ``cryptography`` that has a wheel.
+        - Load balancers - A virtual IP in another subnet than the node IPs finds
+          its interface, and VRRP and the firewall rules use that interface's addresses.
+          With strict ``rp_filter``, every load balancer held the address. A keepalived
+          that works keeps its configuration. After a reload, haproxy sends clients
+          to a new or failed API server only once that has passed its health checks.
+          An unreachable, blank or stopped load balancer no longer ends a control
+          plane rollout with its API server drained.
+        - 'Modules - The ``cost`` callback counts each item of a delegated loop for
+          its own delegate. The task files ``answer`` of the role ``renew_certs``
+          and ``earlier`` of ``restore``, which copies of older playbooks call, exist
+          again. ``kube_health``: the timeout starts again whenever the rollout of
+          a DaemonSet advances.'
+        - Nodes - A Ready node whose kubeadm files were edited or deleted is no longer
+          reset without ``kube_confirm_rejoin`` (E1390). A worker with a copy of ``admin.conf``
+          is left as it is. A clone of a joined node is reported as E1098, which advises
+          resetting only the clone.
+        - Nodes - A failed control plane that was moved to ``kube_node`` no longer
+          joins as a worker while the cluster still lists it as a control plane. A
+          joined node, etcd member or load balancer keeps its address when ``ansible_host``
+          changes. With host names in the inventory, the second run is no longer refused
+          (E0210), and no longer moves haproxy's backends into the pod network.
+        - Nodes - ``remove_node.yml`` refuses to remove the only host behind the API
+          endpoint (E1340), and to leave the cluster dependent on a control plane
+          in maintenance (E2504). remove_node.yml removes a node whose role or name
+          in the inventory differs from the one it joined with, as E1008 and E1024
+          advise.
+        - Patch - Debian kernels such as ``6.12.90+deb13.1`` are ordered correctly,
+          and a kernel that is updated under the same name needs a reboot. Pinned
+          package versions are checked again right before a host is patched. The playbook
+          ``patch.yml`` renews signing keys, and only warns if the Kubernetes repository
+          alone fails (W2429).
+        - Reset - A reset also removes a pod whose containerd task was left behind
+          by a kubelet restart. If one host refuses ``reset.yml --limit``, no host
+          is reset. With ``--limit``, ``reset.yml`` keeps the data of a stopped etcd
+          member while etcd has no quorum.
+        - 'Restore - A restore reissues a kubelet certificate that a replaced CA has
+          signed, and writes keys atomically. A restore with ``kube_restore_keep_etcd``
+          can be repeated until all control planes have joined. ``restore.yml``: an
+          unreachable load balancer no longer stops the run after the data is replaced.
+          ``restore.yml``: can be run again after an interruption during ``kubeadm
+          init``.'
+        - 'Restore - ``restore.yml``: after restoring a backup from before an upgrade,
+          update ``kubeadm-config``, CoreDNS and kube-proxy to the running version.
+          Nodes could not rejoin, and a later upgrade dropped newer API server flags.'
+        - 'Restore - ``restore.yml``: refuses an inventory that lacks a running control
+          plane or etcd member (E1350), instead of splitting the cluster. ``restore.yml``:
+          refuses data of a newer Kubernetes minor version than the hosts would run
+          (E2987).'
+        - Rotate and renew - Certificate renewal and key rotation report a component
+          in CrashLoopBackOff with its error, instead of a timeout. Renewals, patching
+          and rotations write the cluster's endpoint into the admin kubeconfig, even
+          if the inventory has another.
+        - 'Rotate and renew - ``rotate.yml``: a blank replacement, a lost load balancer
+          and an etcd with two members are reported before a stage starts (E2918).
+          ``rotate.yml``: a host that missed a restore is named (E2910, and E1223
+          in cluster.yml). The advice used to be to remove all other hosts.'
+        - 'Rotate and renew - ``rotate.yml``: a workload that shrinks, or whose budget
+          blocks a pod, no longer stops the run. The pause names such budgets. ``rotate.yml``:
+          pods of workflows, and pods whose replacement would be rejected, are no
+          longer evicted. ``rotate.yml``: pods that use a token Secret are listed,
+          and restarted after its reissue.'
+        - Run - A failed run releases the cluster lock, also on macOS and in AWX or
+          CI containers. A run whose lock was taken over does not get it back after
+          the control planes have rebooted. The cluster lock is held on all reachable
+          control planes and renewed in the background, so it excludes other runs
+          regardless of the inventory's order, ``--limit``, API server restarts and
+          the run's duration. A run that has lost it stops with E2252.
+        - Run - A host that hangs or cannot run a module counts as unreachable, and
+          can be drained and removed. A run that fails while a host is down exits
+          with status 2. Status 4 means that the operation is done on all other hosts.
+          An unreachable server that ``--limit`` excludes no longer ends ``patch.yml``,
+          or a ``cluster.yml`` for workers. Every playbook stops when it loses a host.
+          A rollout used to continue with the next hosts, and a restore with its later
+          steps.
+        - Run - Every playbook that changes a cluster refuses one whose name is not
+          ``kube_cluster_name`` (E1023), and the nodes, etcd hosts and load balancers
+          of another cluster (E1007). If the first control plane belongs to another
+          cluster, E1007 names it instead of all other nodes. ``--limit``, ``--tags``,
+          ``--skip-tags`` and ``--start-at-task`` are refused where they skipped a
+          confirmation, or let a playbook succeed without doing its work.
+        - 'Upgrade - Stacked etcd gets the warning W0611 about a known vulnerability,
+          and the version checks honor ``etcd.local.imageTag``. Stacked etcd goes
+          through 3.5.32 on its way to 3.6, and keeps its version when its flags change.
+          ``preflight``: validate ``emulated-version`` in the flags of the control
+          plane (E0522, W0523). upgrade.yml refuses cgroup v1 before it starts the
+          upgrade to 1.35.'
+        - 'Upgrade - ``upgrade.yml``: a worker that an interrupted run left cordoned
+          is upgraded before the other workers. Until then, it does not count as a
+          node that can take evicted pods. ``upgrade.yml``: a removed kube-proxy is
+          no longer reinstalled. ``upgrade.yml``: a worker that skips 1.35 no longer
+          keeps the removed kubelet flag ``--pod-infra-container-image``. ``upgrade.yml``:
+          upgrade CoreDNS and kube-proxy even if the last control plane was replaced
+          or removed during the upgrade.'
+        - 'Upgrade - ``upgrade.yml``: the plan no longer says that a control plane
+          is drained first. It is drained after ``kubeadm upgrade``. ``upgrade.yml``:
+          the plan says "Kubernetes is up to date" instead of "already upgraded",
+          because etcd may still change.'
+        - etcd - An etcd member that is cut off from the quorum is named (E1348, W1349).
+          The others are not blamed, and no restore is advised. An external etcd member
+          keeps its data directory when ``kube_etcd_data_directory`` changes (W1043).
+          An external etcd member that runs but is unhealthy gets changed settings
+          first, instead of blocking the others (E2307).
+        - 'etcd - ``cluster.yml``: add a third etcd member before applying changes,
+          because neither of two members may restart. ``cluster.yml``: no longer runs
+          ``kubeadm init`` over the external etcd data of a lost single-node cluster
+          (E2335). ``cluster.yml``: replaces an etcd member with a corrupt database
+          or a CORRUPT alarm, instead of waiting for it. Its data is renamed.'
       known_issues:
         - A host in FIPS mode cannot verify the fingerprints of control plane files
           that 1.0.0 wrote. Run ``cluster.yml`` once before you change these files;
@@ -682,29 +658,8 @@ releases:
         - The prefix ``kube_`` is reserved, and any version may add names. A variable
           of your own with such a name becomes a setting, and a similar name, such
           as ``kube_users``, stops a first build (E0901). List your variables in ``kube_own_variables``.
-          The notes of 1.0.0 omit this breaking change for users of 922012a. That
-          version added ``kube_allow_pod_security_violations``, ``kube_api_on_localhost``,
-          ``kube_audit``, ``kube_audit_policy``, ``kube_backup_repository``, ``kube_backup_repository_ca_cert``,
-          ``kube_backup_repository_environment``, ``kube_backup_repository_keep``,
-          ``kube_backup_repository_known_hosts``, ``kube_backup_repository_max_age_hours``,
-          ``kube_backup_repository_password``, ``kube_backup_repository_ssh_key``,
-          ``kube_calico_ip_autodetection``, ``kube_certificate_authorities``, ``kube_check_metrics``,
-          ``kube_check_timeout``, ``kube_cloud_provider``, ``kube_confirm_rejoin``,
-          ``kube_confirm_rotate``, ``kube_container_runtime``, ``kube_control_plane_files``,
-          ``kube_cri_dockerd_archive_checksum``, ``kube_cri_dockerd_archive_url``,
-          ``kube_cri_dockerd_version``, ``kube_dns_corefile``, ``kube_dns_disruption_budget``,
-          ``kube_dns_hosts``, ``kube_dns_replicas``, ``kube_dns_resources``, ``kube_dns_upstreams``,
-          ``kube_dns_zones``, ``kube_docker_config``, ``kube_downloads_os_family``,
-          ``kube_encrypt_secrets``, ``kube_firewall``, ``kube_firewall_api_clients``,
-          ``kube_hardening``, ``kube_hardening_pod_security``, ``kube_hardening_skip``,
-          ``kube_hooks``, ``kube_host_packages``, ``kube_kompose_checksum``, ``kube_kompose_url``,
-          ``kube_kompose_version``, ``kube_kustomize_archive_checksum``, ``kube_kustomize_archive_url``,
-          ``kube_kustomize_version``, ``kube_manifests``, ``kube_metrics``, ``kube_node_kubelet_config``,
-          ``kube_oidc``, ``kube_overwrite_manual_changes``, ``kube_reboot``, ``kube_reboot_timeout``,
-          ``kube_registries``, ``kube_renew_schedule``, ``kube_restore_from_repository``,
-          ``kube_rotate``, ``kube_rotate_abandon``, ``kube_rotate_restart_workloads``,
-          ``kube_runtimes``, ``kube_time_sync``, ``kube_user``, ``kube_user_lifetime``,
-          ``kube_user_namespace``, ``kube_user_revoke``, ``kube_user_role``.
+          The notes of 1.0.0 omit this breaking change for users of 0.1.0, who should
+          compare their own names with ``docs/variables.md``.
       major_changes:
         - With ``kube_bundle``, hosts get their packages, images and files from an
           air-gap bundle over SSH, and keep them for later runs.
@@ -720,182 +675,164 @@ releases:
           minor version in emulation. The trial can be rolled back without a restore,
           even while the API is down, or committed with ``kube_confirm_upgrade``.
       minor_changes:
-        - A backup from a surviving etcd member warns of the uncommitted log entries
-          that it lacks.
-        - A batch of workers stays within one ``topology.kubernetes.io/zone``, and
-          ``maintenance.yml`` drains one node at a time.
-        - A change of the CPU or memory manager policy that would stop the kubelet
-          is refused with the necessary steps (E1392).
-        - A compressed, split or repacked bundle gets an error that names the remedy.
-        - A drain waits for volumes to detach, and ``kube_drain_timeout`` counts the
-          time without progress.
-        - A failed module names the host's full file systems.
-        - After Ctrl-C, the timeline callback says how to resume the run.
-        - With warnings but no errors, ``check.yml`` ends with their number.
-        - A joined node keeps its name when its host gets another name in the inventory.
-          Only ``kube_node_name`` asks for a new one.
-        - A new ``kube_api_vip`` is refused if another machine has it, or if it is
-          a name server or a broadcast address (E0408, E0476). The load balancers
-          probe it with ARP or IPv6 neighbor discovery; ``kube_allow_vip_in_use``
-          overrides the probe's result. ``kube_load_balancer_addresses`` is compared
-          with the same known addresses, but not probed.
-        - A new host needs no ``kube_node_ip`` if it has several interfaces, or is
-          reached through NAT or an SSH tunnel. It never gets a VIP, or the address
-          of a pod network, Docker or libvirt.
-        - A rejection by an admission webhook, an admission policy, a quota or Pod
-          Security is reported with its name (E2015), and their warnings are shown
-          (W2016).
-        - A run warns if AWX, CI or an execution environment will delete a kubeconfig
-          or the only fetched backup (W0921).
-        - API lists are read in pages, so ``check.yml`` and the health gates need
-          less time and memory on large clusters.
-        - An ansible-core before 2.19 gets one clear message (E0922).
-        - An entry of ``bundle_repositories`` can be limited to some ``architectures``,
-          as mirrors of Ubuntu require.
-        - Bundles contain pip, so the controller installs offline without ``python3-venv``.
-        - Control plane nodes get the label ``quorum.kubernetes/collection-version``,
-          which the first run reports as a change. From this version on, the collection
-          refuses to change a cluster that a newer minor version manages (E1342).
-        - Drains stop if admission would reject a replacement pod (E2507), and rollouts
-          stop if an evicted workload does not recover (E2508). ``kube_allow_workload_downtime``
-          turns both into warnings.
-        - E2251 prints ``-e kube_break_lock=ID``, which takes over the cluster lock
-          of a killed run. Without it, that lock expires after five minutes instead
-          of two hours.
-        - Kubernetes 1.31 to 1.34 are supported.
-        - NetworkManager is told to leave pod interfaces alone on every distribution,
-          and systemd-networkd to keep the CNI plugin's routing policy rules. On running
-          nodes that use them, ``cluster.yml`` writes one file for each and restarts
-          nothing.
-        - Networks without a gateway or without a name server work. A node without
-          a default route gets a route to the Service CIDR, and CoreDNS forwards nothing
-          if no node has a name server.
-        - New warnings name settings that are valid but probably mistaken, in OIDC
-          issuers, audit rules, authentication and authorization files, Corefiles,
-          stub zones, unrendered manifests, and more of kubespray's variables.
-        - New warnings report a changed host name (W1391), kubelet serving certificates
-          with a cloud provider (W1393), a kernel that apt keeps back (W2811), and
-          clients that ``token-expiration`` would break (W2812).
-        - Nodes keep their name when the host name changes. Existing nodes get ``--hostname-override``
-          with their next upgrade, change of kubelet settings, or reboot by ``patch.yml``.
-        - Playbooks need less CPU time on the controller and on the hosts. Optional
-          steps load their roles only when they run, so ``--list-tasks`` shows one
-          task for each of them.
-        - Preflight checks report nodes with different MTUs (W0891), an API endpoint
-          that cloud-init will remove from ``/etc/hosts`` (W0477), and a missing ``/dev/kmsg``
-          (E0892). A new node without the ``vxlan`` module fails before kubeadm runs.
-        - Preflight checks warn if a defragmentation may outlast etcd's liveness probe
-          (W1380), or the snapshots cannot fit (W1381).
-        - Preflight checks warn of other tools' download URLs, ineffective Cilium
-          CIDRs, and wildcard domains in kube_no_proxy.
-        - Refusals about the state of a cluster print the commands that lead out of
-          it.
-        - Slow tasks print their progress to standard error every 30 seconds, with
-          any callback.
-        - The CNI plugin, add-ons, CoreDNS and kube-proxy are rolled out only if their
-          new pods would be admitted (E2507).
-        - The ``timeline`` callback prints a failure once, names no host for a finding
-          about the cluster, and omits idle phases. On a terminal, it wraps messages
-          and prints suggested playbooks as commands.
-        - The cluster summary of the ``timeline`` callback shows at most 20 nodes,
-          starting with those that are NotReady.
-        - The controller can use Python 3.14 and ansible-core 2.22.
-        - The distribution's containerd, one from a tarball, an old containerd.io
+        - Adopt - The distribution's containerd, one from a tarball, an old containerd.io
           and CRI-O are used as they are. With ``kube_adopt_containerd``, patch.yml
           and upgrade.yml replace such a containerd on drained nodes.
-        - The error reference lists the host checks of each playbook.
-        - The first ``cluster.yml`` after the update reinstalls the programs of the
-          snapshot and renewal timers. No component restarts.
-        - The kubelet and containerd do not start without their data disks. On running
-          nodes that have one, the first cluster.yml adds two systemd drop-ins, and
-          restarts nothing.
-        - The module name ``apt_packages`` now redirects to ``host_packages``, so
-          ``module_defaults`` for either name apply to both.
-        - The paths of kubeconfigs and fetched backups are checked before the run
-          (E0917, W0918), and missing directories are created.
-        - The plans of upgrades, patches, maintenance and removals name the workloads
-          that will have downtime and the Jobs that are interrupted, and warn about
-          kured.
-        - The playbook ``reset.yml`` names the nodes and etcd members that the inventory
-          lacks (W1027).
-        - The preflight checks report missing cgroup controllers (E0862), sysctl files
-          that turn forwarding off (W0863), and VXLAN on public addresses (W0218).
-        - The sample's ``ansible.cfg`` trusts the SSH key of a new host on the first
-          connection.
-        - The upgrade from Kubernetes 1.36 to 1.37 first takes stacked etcd to 3.6.11,
-          as etcd's upgrade guide requires. Add ``etcd:3.6.11-0`` to your mirror;
-          without it, the upgrade continues with W0509.
-        - The variable ``kube_trusted_cas`` installs private CA certificates on all
-          hosts, for packages, files and images.
-        - The variables ``kube_package_key_fingerprint`` and ``kube_containerd_key_fingerprint``
-          accept a list.
-        - The virtual IP can run on the control planes, so that three machines are
-          highly available. See the example ``three-nodes``.
-        - Without the official packages, ``make lab`` uses a prebuilt Kubernetes 1.34.
-          ``KUBERNETES=VERSION`` selects another version.
-        - '``bundle.yml`` also adds the images that the bundled kubeadm lists, so
-          a bundle works for a patch release with new tags.'
-        - '``downloads.yml`` also lists ``kube_packages_more`` and ``kube_bundle_images``.'
-        - '``kube_kubeconfig_endpoint`` sets the address in all kubeconfigs and adds
-          its SAN, for clients behind NAT or a bastion.'
-        - '``kube_stacked_etcd_version`` selects a later patch release of stacked
-          etcd, which ``upgrade.yml`` rolls out one member at a time. It also applies
-          ``etcd.local.imageTag``, and removes a stored upstream tag that the inventory
-          does not set once kubeadm''s etcd is at least as new.'
-        - '``maintenance.yml`` moves the virtual IP, API traffic and etcd leadership
+        - Air gap - A compressed, split or repacked bundle gets an error that names
+          the remedy. An entry of ``bundle_repositories`` can be limited to some ``architectures``,
+          as mirrors of Ubuntu require. Bundles contain pip, so the controller installs
+          offline without ``python3-venv``. ``bundle.yml`` also adds the images that
+          the bundled kubeadm lists, so a bundle works for a patch release with new
+          tags. ``downloads.yml`` also lists ``kube_packages_more`` and ``kube_bundle_images``.
+        - Air gap - The variable ``kube_trusted_cas`` installs private CA certificates
+          on all hosts, for packages, files and images. The variables ``kube_package_key_fingerprint``
+          and ``kube_containerd_key_fingerprint`` accept a list.
+        - 'Back up and restore - A backup from a surviving etcd member warns of the
+          uncommitted log entries that it lacks. ``backup.yml``: ``-e kube_backup_from_member=HOST``
+          makes a backup from the data of a surviving etcd member after quorum is
+          lost. ``cluster_backup``: warns if a backup lacks the CA key of managed
+          external etcd, and fails with ``require_etcd_ca``.'
+        - 'Back up and restore - ``restore.yml``: ``-e kube_confirm_lost=HOST,HOST``
+          restores a cluster without control planes or etcd hosts that are lost. ``restore.yml``:
+          deletes the restored Node objects of hosts that were removed since the backup.'
+        - 'Check - With warnings but no errors, ``check.yml`` ends with their number.
+          API lists are read in pages, so ``check.yml`` and the health gates need
+          less time and memory on large clusters. ``check.yml``: the report shows
+          an upgrade trial and its age. ``check.yml``: ``-e kube_support_bundle=FILE``
+          writes an archive for a bug report, with versions, redacted logs and events.
+          ``check.yml``: prints the commands that recover from lost quorum, and reports
+          missing or corrupt etcd data as ``EtcdDataIsIntact``.'
+        - Configure - A change of the CPU or memory manager policy that would stop
+          the kubelet is refused with the necessary steps (E1392). The CNI plugin,
+          add-ons, CoreDNS and kube-proxy are rolled out only if their new pods would
+          be admitted (E2507). ``kube_kubeconfig_endpoint`` sets the address in all
+          kubeconfigs and adds its SAN, for clients behind NAT or a bastion.
+        - Configure - NetworkManager is told to leave pod interfaces alone on every
+          distribution, and systemd-networkd to keep the CNI plugin's routing policy
+          rules. On running nodes that use them, ``cluster.yml`` writes one file for
+          each and restarts nothing. The kubelet and containerd do not start without
+          their data disks. On running nodes that have one, the first cluster.yml
+          adds two systemd drop-ins, and restarts nothing.
+        - Configure - New warnings name settings that are valid but probably mistaken,
+          in OIDC issuers, audit rules, authentication and authorization files, Corefiles,
+          stub zones, unrendered manifests, and more of kubespray's variables. Preflight
+          checks warn of other tools' download URLs, ineffective Cilium CIDRs, and
+          wildcard domains in kube_no_proxy.
+        - Develop - Without the official packages, ``make lab`` uses a prebuilt Kubernetes
+          1.34. ``KUBERNETES=VERSION`` selects another version. ``make test`` no longer
+          needs root or a build of Kubernetes. ``make test-clusters`` runs the packaging,
+          sanity, etcd and cluster tests. requirements.txt no longer installs ``netaddr``,
+          which the collection does not use.
+        - Drain - A batch of workers stays within one ``topology.kubernetes.io/zone``,
+          and ``maintenance.yml`` drains one node at a time. A drain waits for volumes
+          to detach, and ``kube_drain_timeout`` counts the time without progress.
+          ``maintenance.yml`` moves the virtual IP, API traffic and etcd leadership
           away from a node, and ``remove_node.yml`` verifies that another host has
-          taken over the virtual IP.'
-        - '``make test`` no longer needs root or a build of Kubernetes. ``make test-clusters``
-          runs the packaging, sanity, etcd and cluster tests.'
-        - '``patch.yml`` and ``upgrade.yml`` stop before the first drain if a hook
-          uses a module that is not installed (E1174).'
-        - backup.yml - ``-e kube_backup_from_member=HOST`` makes a backup from the
-          data of a surviving etcd member after quorum is lost.
-        - check - the report shows an upgrade trial and its age.
-        - check.yml - ``-e kube_support_bundle=FILE`` writes an archive for a bug
-          report, with versions, redacted logs and events.
-        - check.yml - prints the commands that recover from lost quorum, and reports
-          missing or corrupt etcd data as ``EtcdDataIsIntact``.
-        - cluster.yml - control planes, external etcd hosts and workers can join in
-          every stage of a key rotation.
-        - cluster.yml - replace load balancers, control planes, etcd members and workers
-          during an unfinished upgrade or key rotation. Such a run only repairs, and
-          warns that changes are postponed (W1034).
-        - cluster_backup - warns if a backup lacks the CA key of managed external
-          etcd, and fails with ``require_etcd_ca``.
-        - kube_apply, kube_chart - ``skip_owned`` skips objects that Helm, Argo CD
-          or Flux has taken over.
-        - kube_encryption - add ``purge=always_defer``, with which a resumed encryption
-          run still defragments etcd.
-        - kube_health - with ``all_nodes=false``, waiting for one node reads only
-          that Node.
-        - requirements.txt no longer installs ``netaddr``, which the collection does
-          not use.
-        - reset.yml shows the cluster's name, endpoint, age and hosts before the confirmation.
-          A host of another cluster is wiped only with ``-e kube_confirm_reset=NAME,HOST``.
-        - restore.yml - ``-e kube_confirm_lost=HOST,HOST`` restores a cluster without
-          control planes or etcd hosts that are lost.
-        - restore.yml - deletes the restored Node objects of hosts that were removed
-          since the backup.
-        - rotate.yml - pods are listed in pages, only the workloads that are restarting
-          are polled, and long lists go to a file.
-        - rotate.yml - with an external service account issuer, an unconfirmed run
-          also pauses before the new key signs, so that you can publish it. Set ``kube_rotate_jwks_pause=never``
-          to go on.
-        - upgrade - refuse flags, feature gates and static pods that are in use, and
-          that the new version rejects.
-        - upgrade.yml - a kube-proxy of a later patch release than the cluster's returns
-          to the cluster's version.
-        - upgrade.yml - a kubelet that does not become healthy is rolled back to its
-          previous version and files (E2566).
-        - upgrade.yml - in a highly available cluster, the static pods of a control
-          plane node restart together, which shortens the upgrade.
-        - upgrade.yml - the plan dry-runs kubeadm's Job, the mirror pods and the new
-          pods of kube-proxy and CoreDNS (E2507).
-        - upgrade.yml - the plan reports removed APIs that are still in use (W2568),
-          and summarizes hosts with identical changes.
-        - upgrade.yml - with ``kube_confirm_upgrade``, a cluster can return to an
-          earlier patch release.
+          taken over the virtual IP.
+        - Drain - A rejection by an admission webhook, an admission policy, a quota
+          or Pod Security is reported with its name (E2015), and their warnings are
+          shown (W2016).
+        - Drain - Drains stop if admission would reject a replacement pod (E2507),
+          and rollouts stop if an evicted workload does not recover (E2508). ``kube_allow_workload_downtime``
+          turns both into warnings. The plans of upgrades, patches, maintenance and
+          removals name the workloads that will have downtime and the Jobs that are
+          interrupted, and warn about kured.
+        - Install - A new ``kube_api_vip`` is refused if another machine has it, or
+          if it is a name server or a broadcast address (E0408, E0476). The load balancers
+          probe it with ARP or IPv6 neighbor discovery; ``kube_allow_vip_in_use``
+          overrides the probe's result. ``kube_load_balancer_addresses`` is compared
+          with the same known addresses, but not probed. The virtual IP can run on
+          the control planes, so that three machines are highly available. See the
+          example ``three-nodes``.
+        - Install - A new host needs no ``kube_node_ip`` if it has several interfaces,
+          or is reached through NAT or an SSH tunnel. It never gets a VIP, or the
+          address of a pod network, Docker or libvirt. Networks without a gateway
+          or without a name server work. A node without a default route gets a route
+          to the Service CIDR, and CoreDNS forwards nothing if no node has a name
+          server.
+        - Install - A run warns if AWX, CI or an execution environment will delete
+          a kubeconfig or the only fetched backup (W0921). The paths of kubeconfigs
+          and fetched backups are checked before the run (E0917, W0918), and missing
+          directories are created.
+        - Install - Kubernetes 1.31 to 1.34 are supported. An ansible-core before
+          2.19 gets one clear message (E0922). The controller can use Python 3.14
+          and ansible-core 2.22. The sample's ``ansible.cfg`` trusts the SSH key of
+          a new host on the first connection.
+        - Install - New warnings report a changed host name (W1391), kubelet serving
+          certificates with a cloud provider (W1393), a kernel that apt keeps back
+          (W2811), and clients that ``token-expiration`` would break (W2812). Preflight
+          checks warn if a defragmentation may outlast etcd's liveness probe (W1380),
+          or the snapshots cannot fit (W1381).
+        - Install - Preflight checks report nodes with different MTUs (W0891), an
+          API endpoint that cloud-init will remove from ``/etc/hosts`` (W0477), and
+          a missing ``/dev/kmsg`` (E0892). A new node without the ``vxlan`` module
+          fails before kubeadm runs. The preflight checks report missing cgroup controllers
+          (E0862), sysctl files that turn forwarding off (W0863), and VXLAN on public
+          addresses (W0218).
+        - 'Modules - The module name ``apt_packages`` now redirects to ``host_packages``,
+          so ``module_defaults`` for either name apply to both. ``kube_apply``, ``kube_chart``:
+          ``skip_owned`` skips objects that Helm, Argo CD or Flux has taken over.
+          ``kube_encryption``: add ``purge=always_defer``, with which a resumed encryption
+          run still defragments etcd. ``kube_health``: with ``all_nodes=false``, waiting
+          for one node reads only that Node.'
+        - Nodes - A joined node keeps its name when its host gets another name in
+          the inventory. Only ``kube_node_name`` asks for a new one. Nodes keep their
+          name when the host name changes. Existing nodes get ``--hostname-override``
+          with their next upgrade, change of kubelet settings, or reboot by ``patch.yml``.
+        - 'Nodes - ``cluster.yml``: control planes, external etcd hosts and workers
+          can join in every stage of a key rotation. ``cluster.yml``: replace load
+          balancers, control planes, etcd members and workers during an unfinished
+          upgrade or key rotation. Such a run only repairs, and warns that changes
+          are postponed (W1034).'
+        - Output - A failed module names the host's full file systems. After Ctrl-C,
+          the timeline callback says how to resume the run. Refusals about the state
+          of a cluster print the commands that lead out of it. Slow tasks print their
+          progress to standard error every 30 seconds, with any callback.
+        - Output - The ``timeline`` callback prints a failure once, names no host
+          for a finding about the cluster, and omits idle phases. On a terminal, it
+          wraps messages and prints suggested playbooks as commands. The cluster summary
+          of the ``timeline`` callback shows at most 20 nodes, starting with those
+          that are NotReady. The error reference lists the host checks of each playbook.
+        - Reset - The playbook ``reset.yml`` names the nodes and etcd members that
+          the inventory lacks (W1027). reset.yml shows the cluster's name, endpoint,
+          age and hosts before the confirmation. A host of another cluster is wiped
+          only with ``-e kube_confirm_reset=NAME,HOST``.
+        - 'Rotate - ``rotate.yml``: pods are listed in pages, only the workloads that
+          are restarting are polled, and long lists go to a file. ``rotate.yml``:
+          with an external service account issuer, an unconfirmed run also pauses
+          before the new key signs, so that you can publish it. Set ``kube_rotate_jwks_pause=never``
+          to go on.'
+        - Run - Control plane nodes get the label ``quorum.kubernetes/collection-version``,
+          which the first run reports as a change. From this version on, the collection
+          refuses to change a cluster that a newer minor version manages (E1342).
+          The first ``cluster.yml`` after the update reinstalls the programs of the
+          snapshot and renewal timers. No component restarts.
+        - Run - E2251 prints ``-e kube_break_lock=ID``, which takes over the cluster
+          lock of a killed run. Without it, that lock expires after five minutes instead
+          of two hours. Playbooks need less CPU time on the controller and on the
+          hosts. Optional steps load their roles only when they run, so ``--list-tasks``
+          shows one task for each of them.
+        - Upgrade - The upgrade from Kubernetes 1.36 to 1.37 first takes stacked etcd
+          to 3.6.11, as etcd's upgrade guide requires. Add ``etcd:3.6.11-0`` to your
+          mirror; without it, the upgrade continues with W0509. ``kube_stacked_etcd_version``
+          selects a later patch release of stacked etcd, which ``upgrade.yml`` rolls
+          out one member at a time. It also applies ``etcd.local.imageTag``, and removes
+          a stored upstream tag that the inventory does not set once kubeadm's etcd
+          is at least as new.
+        - 'Upgrade - ``upgrade.yml``: a kube-proxy of a later patch release than the
+          cluster''s returns to the cluster''s version. ``upgrade.yml``: a kubelet
+          that does not become healthy is rolled back to its previous version and
+          files (E2566). ``upgrade.yml``: in a highly available cluster, the static
+          pods of a control plane node restart together, which shortens the upgrade.
+          ``upgrade.yml``: with ``kube_confirm_upgrade``, a cluster can return to
+          an earlier patch release.'
+        - 'Upgrade - ``upgrade.yml``: refuse flags, feature gates and static pods
+          that are in use, and that the new version rejects. ``patch.yml`` and ``upgrade.yml``
+          stop before the first drain if a hook uses a module that is not installed
+          (E1174). ``upgrade.yml``: the plan dry-runs kubeadm''s Job, the mirror pods
+          and the new pods of kube-proxy and CoreDNS (E2507). ``upgrade.yml``: the
+          plan reports removed APIs that are still in use (W2568), and summarizes
+          hosts with identical changes.'
       release_summary: This release adopts existing kubeadm clusters, upgrades from
         Kubernetes 1.31 with one command, tries a minor version with a way back, and
         installs air-gapped sites from one file. Clusters and backups of 1.0.0 keep
