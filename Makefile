@@ -70,7 +70,7 @@ test-%: venv
 	@$(GATES) $*
 
 test-resume-all: venv  ## Interrupt cluster.yml at every known point, not only those of make test-long
-	@QUORUM_RESUME_POINTS=all molecule test --scenario-name resume
+	@QUORUM_RESUME_POINTS=all molecule --base-config .config/molecule/config.yml test --scenario-name resume
 
 upstream: venv  ## For GitHub's runners: compare the public repositories with the pinned keys, images and checksums (OPTIONS=--help)
 	@.venv/bin/python -m tools.ci.upstream $(OPTIONS)

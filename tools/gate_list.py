@@ -161,7 +161,8 @@ def _scenario(name: str, group: str, proves: str, minutes: float, attempts: int 
         f"molecule-{name}",
         group,
         proves,
-        ("molecule", "test", "--scenario-name", name),
+        # molecule finds that file only in a Git checkout. Without it, a scenario does nothing, and passes.
+        ("molecule", "--base-config", ".config/molecule/config.yml", "test", "--scenario-name", name),
         minutes,
         expensive=True,
         environment=(("MOLECULE_COMMAND_BORDERS", "false"),),
