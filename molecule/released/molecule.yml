@@ -1,4 +1,5 @@
-# The current playbooks run on a cluster, a backup and a bundle of commit 8a4800f6, then on what 73046c7b and 70bc996 leave.
+# The current playbooks run on the clusters, backups and bundles of 6b798027 and 8a4800f6, then on those of 73046c7b
+# and 70bc996.
 ---
 ansible:
   env:

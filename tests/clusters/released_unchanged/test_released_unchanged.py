@@ -23,7 +23,7 @@ from tests.support.sites.released import ReleasedSite
 from tests.support.sites.restoring import RestoreSite, passphrase
 
 #: Whether the commit builds a bundle, from which all later runs install.
-HAS_BUNDLE = {"8a4800f6": True, "73046c7b": False}
+HAS_BUNDLE = {"6b798027": True, "8a4800f6": True, "73046c7b": False}
 #: These features install the collection's own code on the hosts.
 FEATURES = {"kube_hardening": "cis", "kube_etcd_snapshot_schedule": "daily", "kube_renew_schedule": "weekly"}
 INSTANCES = """

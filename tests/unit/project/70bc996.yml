@@ -3,6 +3,8 @@
 ---
 make: [bench, bench-upgrade, bench-validator, clean, docs, help, lab, lab-down, lint, sanity, test, test-resume-all, test-unit,
   test-vm, venv]
+make test-molecule-: [check_mode, control_plane_recovery, debian13, default, etcd_recovery, external_etcd, life, local_load_balancer,
+  reset, resume, single_node, vagrant_ha, vagrant_pair, vagrant_single]
 lab:
   up: [--topology, external-etcd, five-etcd, ha, life, local-lb, pair, single, small, --name, --kubernetes, 1.36.3, 1.37.1,
     --os, debian12, debian13, mixed]

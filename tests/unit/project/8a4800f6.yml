@@ -4,6 +4,12 @@
 make: [bench, bench-backup, bench-large, bench-scale, bench-upgrade, bench-validator, clean, docs, help, lab, lab-down,
   lint, lock, native, release, sanity, site, test, test-chaos, test-clusters, test-conformance, test-long, test-newest,
   test-resume-all, test-unit, test-vm, upstream, venv]
+make test-molecule-: [addons, air_gap, bad_changes, calico, check, check_mode, cilium, compact, conformance, control_plane_recovery,
+  debian13, default, defrag, defrag_external, dns, docker, docker_take_over, etcd_recovery, etcd_removal, expired_external,
+  external_etcd, failed_upgrade, firewalls, grow, hardened, hardened_addons, hardened_changes, in_use, life, local_load_balancer,
+  lost_data, lost_data_external, nodes, own_load_balancer, patch, public, released, released_922012a, reset, resume, rotate,
+  rotate_external, rotate_single, rpm, single_node, take_over, take_over_external, take_over_ha, take_over_kubespray, take_over_kubespray_external,
+  trial, tutorial, vagrant_ha, vagrant_ipvs, vagrant_lab, vagrant_pair, vagrant_single, vagrant_worker, versions, workflows]
 lab:
   up: [--topology, balanced, compact, dual-stack, edge, external-etcd, five-etcd, five-nodes, ha, life, local-lb, pair,
     single, small, workers, --name, --kubernetes, 1.38.0, 1.37.3, 1.37.1, 1.36.3, 1.35.12, before, --os, debian12, debian13,

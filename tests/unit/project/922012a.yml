@@ -3,6 +3,9 @@
 ---
 make: [bench, bench-backup, bench-scale, bench-upgrade, bench-validator, clean, docs, help, lab, lab-down, lint, lock, release,
   sanity, test, test-long, test-newest, test-resume-all, test-unit, test-vm, venv]
+make test-molecule-: [addons, check, check_mode, cilium, control_plane_recovery, debian13, default, etcd_recovery, external_etcd,
+  failed_upgrade, grow, life, local_load_balancer, lost_data, lost_data_external, released, reset, resume, single_node,
+  take_over, take_over_external, take_over_ha, vagrant_ha, vagrant_pair, vagrant_single]
 lab:
   up: [--topology, dual-stack, external-etcd, five-etcd, ha, life, local-lb, pair, single, small, workers, --name, --kubernetes,
     1.38.0, 1.37.1, 1.36.3, 1.35.12, before, --os, debian12, debian13, mixed, --network, flannel, cilium, --addons]

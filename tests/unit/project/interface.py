@@ -26,6 +26,7 @@ def read(root: Path) -> dict[str, Any]:
     """Return what users of that tree may rely on, by kind and name."""
     return {
         "make": sorted(re.findall(r"^([a-z][a-z-]*):.*## ", text(root / "Makefile"), re.MULTILINE)),
+        "make test-molecule-": sorted(path.parent.name for path in root.glob("molecule/*/molecule.yml")),
         "lab": lab_commands(root),
         "playbooks": {path.name: tags(path) for path in sorted(root.glob("playbooks/*.yml"))},
         "variables": variables(root),

@@ -12,7 +12,7 @@ from tools.collection_link import ROOT
 
 PROMISED = {
     commit: load(ROOT / "tests/unit/project" / f"{commit}.yml")
-    for commit in ("70bc996", "922012a", "73046c7b", "8a4800f6")
+    for commit in ("70bc996", "922012a", "73046c7b", "8a4800f6", "6b798027")
 }
 NOW = interface.read(ROOT)
 #: Role variables that never had an effect. Ansible accepts unknown variables for a role.
