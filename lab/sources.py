@@ -198,7 +198,7 @@ def coredns(release: Release) -> Component:
 
 def pause(release: Release) -> Component:
     """Return the pause binary, which holds a pod's namespaces."""
-    return Component("pause", release.pause, (".",))
+    return Component("pause", release.pause, (".",), {"main.version": release.pause})
 
 
 def crictl() -> Component:

@@ -89,6 +89,9 @@ def pin_companion(component: Component) -> None:
     # Resolve the dependencies again, because those of the other version could be too new.
     lines = [line for line in renewed(other / "go.mod").splitlines() if " v" not in line or f" v{now}" in line]
     _write(component.module, lines, {path.name: renewed(path) for path in other.glob("*.go")})
+    for link in filter(Path.is_symlink, other.glob("*.go")):  # all versions share the lab's own source
+        (component.module / link.name).unlink()
+        (component.module / link.name).symlink_to(link.readlink())
 
 
 def _write(module: Path, lines: Iterable[str], files: dict[str, str] | None = None) -> None:
