@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.variables import VARIABLES
-from ansible_collections.quorum.kubernetes.tests.unit.project.project import ROLES, load, tasks_in
+from ansible_collections.quorum.kubernetes.tests.unit.project.project import PLAYBOOKS, ROLES, STEPS, load, tasks_in
 
 from tools import decisions
 
@@ -93,3 +93,16 @@ def test_a_failure_hidden_by_no_log_is_reported_by_the_rescue_block(role: Path) 
     blocks = [task for task in tasks if task.get("rescue") and "ansible_failed_result.msg" in str(task["rescue"])]
     told = [task["name"] for block in blocks for task in block["block"]]
     assert [task["name"] for task in tasks if task.get("no_log") and task["name"] not in told] == []
+
+
+def test_no_task_reaches_a_host_without_the_guard():
+    """Ansible's own modules get no deadline, and would run after a lost host. Their aliases builtin_* do."""
+    on_controller = r"(import|include)_\w+|set_(fact|stats)|add_host|assert|debug|fail|group_by|meta|pause"
+    plain = {
+        task["name"]
+        for path in (*PLAYBOOKS, *STEPS, *(path for role in ROLES for path in role.glob("[th]a*/*.yml")))
+        for task in tasks_in(load(path))
+        for key in task
+        if re.fullmatch(rf"ansible\.builtin\.(?!({on_controller})$)\w+", key) and task.get("delegate_to") != "localhost"
+    }
+    assert plain == {"Join secrets | Write the JoinConfiguration"}  # only users' playbooks call it
