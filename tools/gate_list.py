@@ -84,7 +84,7 @@ LONG = {
     "tutorial": ("the commands of the tutorial work with the installed archive", 30),
     "workflows": ("make native and make upstream work against the stand-in for the public repositories", 40),
     "public": ("make lab and the quick start work with the default URLs, for which the mirror stands in", 30),
-    "released": ("clusters, backups and bundles of the commits 70bc996, 73046c7b and 8a4800f6 still work", 80),
+    "released": ("the clusters, backups and bundles of four earlier releases still work", 100),
     "released_922012a": ("a cluster and a backup of commit 922012a work with today's playbooks", 40),
     "take_over": ("a cluster built by kubeadm's instructions is adopted, upgraded and scaled down", 40),
     "take_over_ha": ("manually built HA clusters are adopted under load; one with kube-vip is also restored", 100),
@@ -262,7 +262,7 @@ GATES: tuple[Gate, ...] = (
         "long",
         "the newest supported Ansible builds a cluster without deprecation warnings",
         (PYTHON, "-m", "pytest", "tests/controller", "-q", "-s"),
-        35,
+        55,
         expensive=True,
     ),
     Gate(

@@ -13,6 +13,7 @@ from pathlib import Path
 
 import pytest
 
+from tests.support.faults.operations import SCENARIOS
 from tools.gate_list import UNIT_TESTS
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -60,6 +61,11 @@ def test_it_is_newer_than_the_controller_of_the_other_gates(capsys: pytest.Captu
 def test_plugins_pass_their_tests() -> None:
     others = [f"--ignore=tests/unit/{name}" for name in OTHER_TESTS]
     controller("python3", *UNIT_TESTS, "-p", "no:cacheprovider", *others, timeout=900)
+
+
+@pytest.mark.parametrize("scenario", SCENARIOS)
+def test_a_sample_of_faults_is_handled(scenario: str) -> None:
+    controller("python3", "-m", "tests.support.faults", scenario, "--share=0.1")
 
 
 def test_the_content_passes_lint() -> None:

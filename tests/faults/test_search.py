@@ -21,7 +21,7 @@ The limits:
 - Interchangeable hosts count once. Early in a long run, each call gets only one of the faults that the run tolerates.
 - Modules, SSH and the lock's background processes do not run, and a fault in mid-run does not alter other hosts' facts.
 - No operation uses bundles, hooks, firewalls, a VIP or a backup repository.
-- It replaces private parts of ansible-core 2.19, and is skipped with other versions.
+- It replaces private parts of ansible-core, so a new minor version may need changes in inline.py.
 
 Add a new operation to operations.py, and module results that roles read to hosts.py. A module counts as a change unless
 rules.py lists it.
@@ -33,14 +33,11 @@ import subprocess
 import sys
 
 import pytest
-from ansible.release import __version__
 
 from tests.support.faults.operations import SCENARIOS
 from tools.collection_link import ROOT
 
 SEED = os.environ.get("SEED", "1")
-
-pytestmark = pytest.mark.skipif(not __version__.startswith("2.19."), reason="it patches ansible-core 2.19")
 
 
 def search(*arguments):

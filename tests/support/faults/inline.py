@@ -22,17 +22,19 @@ from ansible._internal._datatag._tags import Origin
 from ansible._internal._task import TaskContext
 from ansible._internal._templating._engine import TemplateEngine
 from ansible.cli.playbook import PlaybookCLI
-from ansible.executor import task_queue_manager
+from ansible.executor import task_queue_manager, task_result
 from ansible.executor.task_executor import TaskExecutor
-from ansible.executor.task_result import _RawTaskResult
 from ansible.module_utils._internal._datatag import _AnsibleTaggedStr
 from ansible.parsing.vault import VaultSecretsContext
 from ansible.playbook.role import Role
 from ansible.plugins import strategy
+from ansible.release import __version__
 from ansible.utils.collection_loader._collection_finder import _AnsibleCollectionLoader
 from ansible.utils.context_objects import GlobalCLIArgs
 from ansible.utils.display import Display
 from ansible.utils.vars import load_options_vars
+
+_IS_SINCE_2_21 = not __version__.startswith(("2.19.", "2.20."))
 
 
 class _Queue(task_queue_manager.FinalQueue):
@@ -70,9 +72,18 @@ class _Worker(SimpleNamespace):
             task._parent = _detached(task._parent)
         task.loop_control = copy.copy(task.loop_control)
         shared = self.loader, self.shared_loader_obj, self.final_q, self.variable_manager
-        with TaskContext(task):
-            result = TaskExecutor(self.host, task, dict(self.task_vars), copy.copy(self.play_context), *shared).run()
-            self.final_q.send_task_result(_RawTaskResult(self.host, task, result, task.dump_attrs()))
+        variables, play_context = dict(self.task_vars), copy.copy(self.play_context)
+        if not _IS_SINCE_2_21:
+            with TaskContext(task):
+                result = TaskExecutor(self.host, task, variables, play_context, *shared).run()
+                self.final_q.send_task_result(task_result._RawTaskResult(self.host, task, result, task.dump_attrs()))
+            return
+        with TaskContext.create(task=task, task_vars=variables, host_name=self.host.name):
+            task.squash()
+            result = TaskExecutor(self.host, play_context, *shared).run()
+            result.finalize_registered_values()
+            task.ignore_errors, task.ignore_unreachable = result.ignore_errors, result.ignore_unreachable
+            self.final_q.send_task_result(self.host, task, result)
 
 
 def _detached(parent):
@@ -105,11 +116,23 @@ def _bytecode(loader, name: str):
     return SourceFileLoader(name, os.path.realpath(path)).get_code(name) if path and os.path.isfile(path) else None
 
 
+def _call_inventory_directly() -> None:
+    """Workers change the inventory through a server in threads of the controller, which would not survive a fork."""
+    from ansible._internal._rpc_host import LocalManager
+    from ansible._internal._worker._inventory_rpc import InventoryRPC
+
+    calls = SimpleNamespace(add_host=InventoryRPC.add_host.__wrapped__, add_group=InventoryRPC.add_group.__wrapped__)
+    InventoryRPC.get_client = lambda: calls
+    LocalManager.shared_instance = lambda: None
+
+
 def install() -> None:
     """Patch Ansible for the rest of this process, and make the collection importable."""
     task_queue_manager.FinalQueue = _Queue
     strategy.WorkerProcess = _Worker
     strategy.threading = SimpleNamespace(**{**vars(threading), "Thread": _ResultsThread})
+    if _IS_SINCE_2_21:
+        _call_inventory_directly()
     # These only save time.
     for method in ("_compile_template", "_compile_expression"):
         _cache(

@@ -217,7 +217,8 @@ class Search:
             return {"failed": True, "code": "E2001", "msg": "E2001 an injected failure. Fix: run again"}
         if call.fault == CRASHES:
             failure = {"rc": 1, "stdout": "", "stderr": "OSError: Read-only file system"}
-            return action._parse_returned_data(failure, "legacy")
+            parsed = action._parse_returned_data(failure, "legacy")
+            return parsed if isinstance(parsed, dict) else parsed.as_result_dict(for_round_trip=True)
         if call.fault == HANGS and not self.is_in_keeper:  # a keeper kills its calls
             if callable(expire := signal.getsignal(signal.SIGALRM)):  # a deadline, or the keyword `timeout`
                 expire(signal.SIGALRM, None)
