@@ -126,6 +126,9 @@ bugfixes:
     it mounts is replaced; kube-vip could not fail over after a CA rotation. If you have rotated or renewed before, run
     ``renew_certs.yml`` once, which restarts such pods.
   - >-
+    Upgrade - After a kubelet was rolled back in an upgrade to 1.34, every further attempt failed on that node, because
+    kubeadm no longer found the CRI socket.
+  - >-
     Upgrade and patch - A control plane node that crashed during its upgrade is verified or rolled back before the
     health gates. ``patch.yml`` skips the former CRI-O repositories, whose key has expired. A containerd hand-over also
     replaces packages that apt holds, and Ubuntu's ``containerd-stable`` and ``runc-stable``; if it cannot download 2.0,

@@ -87,4 +87,4 @@
         tasks_from: batch
       vars:
         __maintenance_role: quorum.kubernetes.upgrade
-        __maintenance_resumed: "{{ [inventory_hostname] if __steps[inventory_hostname].resumed else [] }}"
+        __maintenance_is_resumed: "{{ __steps[inventory_hostname].resumed }}"

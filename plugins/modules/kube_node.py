@@ -11,7 +11,7 @@ version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Changes many nodes in one call. Runs on a control plane.
-  - Labels and taints that are not listed stay unchanged.
+  - Labels and taints that are not listed stay unchanged, except the collection's own C(pending-drain) taint.
 extends_documentation_fragment:
   - quorum.kubernetes.kube_api
 options:

@@ -34,19 +34,19 @@ class Plan(NamedTuple):
 
 
 def make(kubectl: Kubectl, node_objects: Sequence[Node], pending: Sequence[str], size: str, resumed: int = 0) -> Plan:
-    """The first `resumed` nodes are already out of service, and go alone."""
+    """The first `resumed` nodes are already out of service, so no other node is in their batches."""
     workers = sum(nodes.CONTROL_PLANE_ROLE not in nodes.summary(node)["roles"] for node in node_objects)
     most = auto_batches.largest(workers) if size == batches.AUTO else batches.limit(size, workers)
-    if most < 2 or len(pending) - max(1, resumed) < 2:
+    if most < 2 or len(pending) < 3:
         return Plan([[node] for node in pending])
     zones, apart = batches.zones_of(node_objects), separation.groups(kubectl, node_objects, pending, str(most))
     if size != batches.AUTO:
         return Plan(
             batches.split(pending, zones, str(most), max(1, resumed), apart), [auto_batches.TOGETHER][: len(apart)]
         )
-    chosen = list(auto_batches.choose(pending[resumed:], zones, workers, load.read(kubectl, node_objects, apart)))
-    limits = dict.fromkeys(one.limit for one in chosen if one.limit)
-    return Plan([*([node] for node in pending[:resumed]), *(one.nodes for one in chosen)], list(limits))
+    pods, parts = load.read(kubectl, node_objects, apart), (pending[:resumed], pending[resumed:])
+    chosen = [batch for part in parts for batch in auto_batches.choose(part, zones, workers, pods)]
+    return Plan([one.nodes for one in chosen], list(dict.fromkeys(one.limit for one in chosen if one.limit)))
 
 
 def recheck(kubectl: Kubectl, batch: Sequence[str]) -> auto_batches.Batch:

@@ -1,5 +1,5 @@
 ---
-# Runs the role `__maintenance_role` on a batch of workers. `__maintenance_resumed` are out of service since an earlier run.
+# Runs the role `__maintenance_role` on a batch of workers. With `__maintenance_is_resumed`, it is already out of service.
 - name: Batch | Process the batch
   vars:
     __maintenance_failed: "{{ ansible_play_hosts_all | difference(ansible_play_hosts) | sort }}"

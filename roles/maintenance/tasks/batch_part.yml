@@ -1,7 +1,7 @@
 ---
 - name: Batch | Check the deadline
   ansible.builtin.import_tasks: deadline.yml
-  when: __maintenance_part[0] not in __maintenance_resumed | default([])
+  when: not __maintenance_is_resumed | default(false)
 
 - name: Batch | Run the role
   ansible.builtin.include_role:

@@ -143,6 +143,10 @@ def test_a_fixed_batch_has_a_canary_and_a_percentage_counts_all_workers():
     assert plan(nine(), "3", resumed=2)[0] == "1 2 345 678 9"
 
 
+def test_the_nodes_of_a_killed_batch_do_not_resume_one_at_a_time():
+    assert plan(nine(), resumed=3)[0] == "1 23 4 56 789"
+
+
 def test_a_long_plan_suggests_auto():
     one_by_one = batch_plan.Plan([[name] for name in NODES])
     assert ["auto" in batch_plan.lines(one_by_one, "1", seconds)[-1] for seconds in (600, 3600)] == [False, True]
