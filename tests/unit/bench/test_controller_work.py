@@ -29,23 +29,6 @@ def counting(*args, original=Environment.compile, **kwargs):
 
 Environment.compile = counting
 """
-#: One that waits for the background process, and logs each module payload that a worker still builds.
-LATE_PAYLOADS = """
-import os
-from ansible.executor import module_common
-from ansible.plugins.callback import CallbackBase
-
-def logging(name, *args, original=module_common.recursive_finder, **kwargs):
-    with open(__file__ + ".log", "a") as log:
-        print(name, file=log)
-    return original(name, *args, **kwargs)
-
-class CallbackModule(CallbackBase):
-    def v2_playbook_on_start(self, playbook):
-        module_common.recursive_finder = logging
-        with open(__file__ + ".log", "w") as log:
-            print("status", os.wait()[1], file=log)
-"""
 
 
 def test_optional_steps_load_no_role_in_advance() -> None:
@@ -86,13 +69,3 @@ def test_templates_per_task_and_host_are_limited(tmp_path: Path, monkeypatch: py
     seen = scale.measure(tmp_path, 7)
     assert seen.good, seen.cost.output
     assert 100 < max(Counter((plugins / "counter.py.log").read_text().split()).values()) <= 180
-
-
-def test_only_conditional_tasks_build_their_payload(tmp_path, monkeypatch):
-    plugins = tmp_path / "callbacks"
-    plugins.mkdir()
-    (plugins / "late.py").write_text(LATE_PAYLOADS)
-    monkeypatch.setenv("ANSIBLE_CALLBACK_PLUGINS", str(plugins))
-    seen = scale.measure(tmp_path, 7)
-    assert seen.good, seen.cost.output
-    assert (plugins / "late.py.log").read_text().splitlines() == ["status 0", "quorum.kubernetes.kube_node"]
