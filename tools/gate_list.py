@@ -174,7 +174,10 @@ def _scenario(name: str, group: str, proves: str, minutes: float, attempts: int 
 # mypy's cache goes stale when files are added or removed, so it is disabled. Each module needs a unique name,
 # so plugins are checked through the collection link, and the rest through the clone.
 _TYPED = (str(LINK.relative_to(ROOT) / "plugins"), "lab", "tools", "bench")
-UNIT_TESTS = ("-m", "pytest", "tests/unit", "-q", "--numprocesses=logical", "--maxprocesses=8", "--dist=loadfile")
+UNIT_TESTS = (
+    *("-m", "pytest", "tests/unit", "-q", "--numprocesses=logical", "--maxprocesses=8"),
+    *("--dist=loadfile", "--no-loadscope-reorder"),  # tests/unit/conftest.py sets the order
+)
 
 GATES: tuple[Gate, ...] = (
     _linter("ruff-format", "Python is formatted", ("ruff", "format", "--check", "--diff", "."), 2),

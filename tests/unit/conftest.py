@@ -15,6 +15,11 @@ settings.load_profile("ci")
 gc.set_threshold(100_000)
 
 
+def pytest_collection_modifyitems(items):
+    """Start with the tests that wait for real timeouts, so that the linters use the CPU meanwhile."""
+    items.sort(key=lambda item: item.path.parent.name not in ("actions", "output", "roles", "support"))
+
+
 @pytest.fixture
 def root_owns_files(monkeypatch):
     """Let an ordinary user test code that writes files for root."""
