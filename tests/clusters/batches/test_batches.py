@@ -25,8 +25,8 @@ def site(lab, inventory, scenario_directory):
     site = Fleet(lab, inventory, scenario_directory)
     site.succeed("cluster.yml", minutes=20)
     site.deploy()
-    site.boots = site.on_all(BOOT_ID)
     with reboots.enabled(lab.name, list(inventory.hosts)):
+        site.boots = site.on_all(BOOT_ID)
         yield site
 
 
