@@ -73,7 +73,7 @@ def lines(plan: Plan, size: str, duration: float, condition: str = "") -> list[s
         found += progress.summarize(shown, "batches", MAX_SHOWN)
     if plan.limits:
         found.append(f"batches are limited by {'; '.join(progress.summarize(list(plan.limits), 'batch-limits'))}")
-    found.append(f"estimated duration: {minutes} minutes{condition}")
+    found.append(f"estimated duration: {minutes} minute{'s' * (minutes > 1)}{condition}")
     if size == "1" and minutes > SUGGEST_AUTO_MINUTES and auto_batches.largest(len(plan.batches)) > 1:
         found.append(f"workers go one at a time: kube_upgrade_batch: {batches.AUTO} can shorten that")
     return found

@@ -81,9 +81,11 @@ def annotate_cri_socket(runner: Runner, disk: Disk) -> None:
 
     kubeadm 1.34 moves it to the file, which a rollback removes. A Node that registered again has no annotation either.
     """
-    if not disk.exists(paths.KUBELET_INSTANCE_CONFIG) and (socket := disk_facts.cri_socket(disk)):
-        patch = {"metadata": {"annotations": {_CRI_SOCKET_ANNOTATION: socket}}}
-        Kubectl(runner, paths.KUBELET_CONF).patch("node", disk_facts.read(disk).node_name, patch)
+    if disk.exists(paths.KUBELET_INSTANCE_CONFIG) or not (socket := disk_facts.cri_socket(disk)):
+        return
+    kubectl, name = Kubectl(runner, paths.KUBELET_CONF), disk_facts.read(disk).node_name
+    if (node := kubectl.node(name)) and _CRI_SOCKET_ANNOTATION not in node["metadata"].get("annotations", {}):
+        kubectl.patch("node", name, {"metadata": {"annotations": {_CRI_SOCKET_ANNOTATION: socket}}})
 
 
 def remove_obsolete_flags(disk: Disk, target: str) -> None:

@@ -487,17 +487,19 @@ def test_a_recovery_reports_a_new_kubelet_that_does_not_run(tmp_path, monkeypatc
     )
 
 
-@pytest.mark.parametrize("has_instance_config", [True, False])
-def test_kubeadm_finds_the_cri_socket_after_a_rollback(tmp_path, has_instance_config):
+@pytest.mark.parametrize("found_in", ["instance configuration", "annotation", None])
+def test_kubeadm_finds_the_cri_socket_after_a_rollback(tmp_path, found_in):
+    annotated = {"annotations": {"kubeadm.alpha.kubernetes.io/cri-socket": "unix:///a.sock"}}
     host, disk = FakeHost(tmp_path, control_plane=False), Disk(str(tmp_path))
     Journal(disk).write(paths.KUBELET_FLAGS, 'KUBELET_KUBEADM_ARGS="--container-runtime-endpoint=unix:///a.sock"\n')
-    if has_instance_config:
+    if found_in == "instance configuration":
         Journal(disk).write(paths.KUBELET_INSTANCE_CONFIG, "containerRuntimeEndpoint: unix:///a.sock\n")
+    node = {"metadata": annotated if found_in == "annotation" else {}}
+    host.runner.on(f"{paths.KUBELET_CONF} get node", Result(0, json.dumps(node)))
     host.runner.on(f"{paths.KUBELET_CONF} patch node")
     host.run(FakeCommand(host))
     patches = [json.loads(call.stdin)["metadata"] for call in host.runner.calls if "patch node" in call.line]
-    annotated = [{"annotations": {"kubeadm.alpha.kubernetes.io/cri-socket": "unix:///a.sock"}}]
-    assert patches == ([] if has_instance_config else annotated)
+    assert patches == ([] if found_in else [annotated])
 
 
 def test_a_wrong_correction_cannot_stop_the_kubelet_while_static_pods_are_replaced(tmp_path):
