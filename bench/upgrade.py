@@ -14,6 +14,7 @@ from __future__ import annotations
 
 import argparse
 import json
+import statistics
 import tempfile
 import time
 from collections import defaultdict
@@ -161,23 +162,8 @@ def runs(topology: str | None, ways: list[str] | None) -> list[tuple[str, str]]:
     return [*((topology or "ha", way) for way in chosen), *((other, "upgrade.yml") for other in others)]
 
 
-def main() -> None:
-    """Measure and print. A failed cluster is kept for diagnosis."""
-    parser = argparse.ArgumentParser(prog="python -m bench.upgrade", description=__doc__)
-    parser.add_argument("--topology", choices=TOPOLOGIES)
-    parser.add_argument("--way", action="append", choices=WAYS, help="both when none is named")
-    parser.add_argument(
-        "--versions", nargs="+", default=["before", DEFAULT_KUBERNETES], help="one of each minor version"
-    )
-    parser.add_argument("--interval", type=float, default=INTERVAL, help="seconds between the requests of a client")
-    parser.add_argument("--workers-against", type=lambda path: Path(path).resolve(), metavar="CHECKOUT")
-    chosen = parser.parse_args()
-    root = Path(tempfile.mkdtemp(prefix="quorum-bench-"))
-    print(f"logs: {root}", flush=True)
-    start, *route = map(release_of, chosen.versions)
-    if chosen.workers_against:
-        compare_workers(chosen.workers_against, root, start, route[0])
-        return
+def compare_ways(chosen: argparse.Namespace, root: Path, start: Release, route: list[Release]) -> dict[str, float]:
+    """Measure each way once, and return upgrade.yml / kubeadm by version."""
     seconds: dict[tuple[str, str], dict[str, float]] = defaultdict(dict)
     for topology, way in runs(chosen.topology, chosen.way):
         lab = Lab(topology, "bench-upgrade")
@@ -187,8 +173,32 @@ def main() -> None:
             seconds[topology, way] |= measure(lab, way, folder, chosen.interval, start, *route[:length])
         lab.down()
     ours, theirs = (seconds[chosen.topology or "ha", way] for way in WAYS)
-    for version in filter(theirs.__contains__, ours):
-        print(f"figure: to {version}, upgrade.yml / kubeadm: {ours[version] / theirs[version]:.2f}")
+    return {version: ours[version] / theirs[version] for version in ours if version in theirs}
+
+
+def main() -> None:
+    """Measure and print. A failed cluster is kept for diagnosis."""
+    parser = argparse.ArgumentParser(prog="python -m bench.upgrade", description=__doc__)
+    parser.add_argument("--topology", choices=TOPOLOGIES)
+    parser.add_argument("--way", action="append", choices=WAYS, help="both when none is named")
+    parser.add_argument(
+        "--versions", nargs="+", default=["before", DEFAULT_KUBERNETES], help="one of each minor version"
+    )
+    parser.add_argument("--interval", type=float, default=INTERVAL, help="seconds between the requests of a client")
+    parser.add_argument("--pairs", type=int, choices=range(1, 10), default=1, metavar="N", help="repeat N times")
+    parser.add_argument("--workers-against", type=lambda path: Path(path).resolve(), metavar="CHECKOUT")
+    chosen = parser.parse_args()
+    root = Path(tempfile.mkdtemp(prefix="quorum-bench-"))
+    print(f"logs: {root}", flush=True)
+    start, *route = map(release_of, chosen.versions)
+    if chosen.workers_against:
+        compare_workers(chosen.workers_against, root, start, route[0])
+        return
+    pairs = [compare_ways(chosen, root / str(number), start, route) for number in range(chosen.pairs)]
+    for version in pairs[0]:
+        ratios = [pair[version] for pair in pairs]
+        each = ", ".join(f"{ratio:.2f}" for ratio in ratios)
+        print(f"figure: to {version}, upgrade.yml / kubeadm: median {statistics.median(ratios):.2f} of {each}")
 
 
 if __name__ == "__main__":
