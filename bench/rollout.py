@@ -43,6 +43,7 @@ def write(folder: Path, load_balancers: list[str]) -> Path:
     steps = {host: {"kind": "worker" if host in WORKERS else "control_plane"} for host in (*CONTROL_PLANES, *WORKERS)}
     plan = {
         "hosts": {host: {**step, "drain": True, "resumed": False, "changes": []} for host, step in steps.items()},
+        "control_planes": CONTROL_PLANES,
         "batches": batches.choose(WORKERS)[0],
         "lines": [],
         "disabled_addons": [],

@@ -98,6 +98,10 @@
 - name: Finalize the cluster
   ansible.builtin.import_playbook: steps/handover.yml
   when: *is_full_upgrade
+  vars:
+    # Each node has passed its own health check. Only the last ones can have failed since without missing a heartbeat.
+    __last_changed: >-
+      {{ (__upgrade_plan.batches | default([]))[-1:] | flatten | map('extract', quorum_plan.hosts, 'node_name') }}
 
 - name: Report that the route ends early
   hosts: "{{ groups['quorum_first'][:1] if __route and (__route.pause or __route.next_round > 0) and not ansible_check_mode else [] }}"

@@ -1,20 +1,18 @@
 ---
 # Upgrades etcd and the nodes to one version, as upgrade_plan.yml has planned it.
 
-# Download in advance, so that no host waits for downloads while it is out of service. Control planes download one at a time,
-# because unpacking competes with etcd for disk I/O. All workers download in parallel with the last one.
+# Download in advance, so that no host waits for downloads while it is out of service.
 - name: Download packages and images
   hosts: "{{ __control_planes + __workers + groups['quorum_upgrade_kubeadm'] | default([]) if __is_due | default(true) else [] }}"
   gather_facts: false
   become: true
   any_errors_fatal: true
-  serial: "{{ [1] * __control_planes[1:] | length + ['100%'] }}"
   vars: &pending
     __plan: "{{ hostvars[(groups['quorum_planned'] | default(['localhost']))[0]].quorum_plan | default({}) }}"
-    __steps: "{{ hostvars[__plan.first_control_plane].__upgrade_plan.hosts | default({}) if __plan and __is_due | default(true) else {} }}"
-    __pending: "{{ __steps | dict2items | rejectattr('value.kind', 'eq', 'done') | items2dict }}"
-    __control_planes: "{{ __plan.restart_order | default([]) | select('in', __pending) }}"
-    __workers: "{{ groups['kube_node'] | default([]) | select('in', __pending) | reject('in', __control_planes) }}"
+    __work: "{{ hostvars[__plan.first_control_plane].__upgrade_plan | default({}) if __plan and __is_due | default(true) else {} }}"
+    __control_planes: "{{ __work.control_planes | default([]) }}"
+    __batches: "{{ __work.batches | default([]) }}"
+    __workers: "{{ __batches | flatten }}"
   tasks:
     - name: Download the packages and images of the new version
       ansible.builtin.import_role:
@@ -51,7 +49,7 @@
         __later_hosts: "{{ __workers }}"
       when:
         - quorum_plan.stop | length > 0
-        - inventory_hostname not in quorum_plan.upgrade.interrupted and 'uncordon' not in __steps[inventory_hostname].changes
+        - inventory_hostname not in quorum_plan.upgrade.interrupted and 'uncordon' not in __work.hosts[inventory_hostname].changes
 
     - name: Upgrade this control plane
       ansible.builtin.import_role:
@@ -72,14 +70,11 @@
 
 # Workers are upgraded in batches, so that the pods of drained workers fit on the others. Those still cordoned go first.
 - name: Upgrade the workers
-  hosts: "{{ __batches | flatten }}"
+  hosts: "{{ __workers }}"
   gather_facts: false
   become: true
   serial: "{{ __batches | map('length') }}"
-  vars:
-    <<: *pending
-    __steps_of_run: "{{ hostvars[__plan.first_control_plane].__upgrade_plan }}"
-    __batches: "{{ __steps_of_run.batches | map('select', 'in', __workers) | map('list') | select if __workers else [] }}"
+  vars: *pending
   tasks:
     - name: Upgrade this batch
       ansible.builtin.import_role:
@@ -87,4 +82,4 @@
         tasks_from: batch
       vars:
         __maintenance_role: quorum.kubernetes.upgrade
-        __maintenance_is_resumed: "{{ __steps[inventory_hostname].resumed }}"
+        __maintenance_is_resumed: "{{ __work.hosts[inventory_hostname].resumed }}"

@@ -34,6 +34,12 @@ options:
     description: The node name of each host, in inventory order.
     type: dict
     required: true
+  control_planes:
+    description: The control planes among O(hosts). By default, these are the nodes with the control plane label.
+    type: list
+    elements: str
+    default: []
+    version_added: 1.2.0
   batch:
     description: How many workers are upgraded at once, as a number, a percentage or V(auto).
     type: str
@@ -102,6 +108,12 @@ disabled_addons:
   type: list
   elements: str
   version_added: 1.1.0
+control_planes:
+  description: The control planes that have work left, in order.
+  returned: unless O(trial=true)
+  type: list
+  elements: str
+  version_added: 1.2.0
 batches:
   description: The workers that have work left, in batches.
   returned: unless O(trial=true)
@@ -151,6 +163,7 @@ class Params(TypedDict):
     version: str
     images: list[str]
     hosts: dict[str, str]
+    control_planes: list[str]
     batch: str
     disabled_addons: list[str]
     ignore_preflight_errors: list[str]
@@ -183,9 +196,12 @@ def plan(params: Params, kubectl: Kubectl, disk: Disk, more_lines: Sequence[str]
     pods, configured = kubectl.pods(NAMESPACE, "component"), configured_version(kubectl)
     components, emulating = upgrade_plan.running_tags(pods), trial_commit.emulating_nodes(pods, params["emulated"])
     proxy = proxy_version(kubectl, params["disabled_addons"])
-    planned = overall = upgrade_plan.steps(params["hosts"], nodes, components, configured, target, proxy, emulating)
+    steps_to = partial(
+        upgrade_plan.steps, params["hosts"], nodes, components, configured, control_planes=params["control_planes"]
+    )
+    planned = overall = steps_to(target, proxy, emulating)
     if route := params.get("route"):
-        overall = upgrade_plan.steps(params["hosts"], nodes, components, configured, upgrade_plan.Target(route["last"]))
+        overall = steps_to(upgrade_plan.Target(route["last"]))
         kept = set(route["keep_kubelets"])
         planned = [
             upgrade_plan.keep_kubelet(one, one.host in route["unfinished"]) if one.host in kept else one
@@ -209,7 +225,7 @@ def plan(params: Params, kubectl: Kubectl, disk: Disk, more_lines: Sequence[str]
     )
     schedule = batch_plan.lines(batches, params["batch"], seconds, " for each step that drains the nodes" * bool(route))
     skipped: dict[str, str] = {}
-    if any(step.kind == CONTROL_PLANE for step in planned):
+    if control_planes := [step.host for step in planned if step.kind == CONTROL_PLANE]:
         ignored = params["ignore_preflight_errors"]
         skipped = upgrade_admission.check(kubectl, disk, params["images"], disabled, ignored, params["allow_downtime"])
     if keeps_dns:
@@ -226,6 +242,7 @@ def plan(params: Params, kubectl: Kubectl, disk: Disk, more_lines: Sequence[str]
         "changed": False,
         "hosts": {step.host: {**asdict(step), "changes": list(step.changes)} for step in planned},
         "disabled_addons": disabled,
+        "control_planes": control_planes,
         "batches": batches.batches if any(step.kind == WORKER for step in planned) else [],
         "lines": [*lines, *preview.lines, *more_lines],
         "warnings": preview.warnings,
@@ -247,6 +264,7 @@ def main() -> None:
             "version": {"type": "str", "required": True},
             "images": {"type": "list", "elements": "str", "default": []},
             "hosts": {"type": "dict", "required": True},
+            "control_planes": {"type": "list", "elements": "str", "default": []},
             "batch": {"type": "str", "default": "1"},
             "disabled_addons": {"type": "list", "elements": "str", "choices": ["dns", "proxy"], "default": []},
             "ignore_preflight_errors": {"type": "list", "elements": "str", "default": []},

@@ -167,18 +167,19 @@ def replaced_containers(
 
 
 def in_backoff(kubelet_pods: Sequence[Pod], containers: Sequence[static_pods.CriContainer]) -> list[str]:
-    """The UIDs of scheduler and controller manager pods still in CrashLoopBackOff after the API server is back.
+    """The UIDs of static pods that are still in CrashLoopBackOff although its usual cause is gone.
 
-    The elected leader of each component exits when the local API server is down for ten seconds. From the second
-    exit on, the kubelet's back-off grows to minutes. Arguments as for `pending_restarts`.
+    A new etcd pod exits while the old one holds its ports. The elected scheduler or controller manager exits when the
+    local API server is down for ten seconds. Arguments as for `pending_restarts`.
     """
-    pods = {
-        name: pod for pod in kubelet_pods if is_static(pod) for name in _containers(pod) if name in paths.COMPONENTS
-    }
-    api_server = pods.pop(paths.API_SERVER, None)
+    pods = {name: pod for pod in kubelet_pods if is_static(pod) for name in _containers(pod)}
     running = {_label(one, "uid") for one in containers}  # crictl is more current than the kubelet's status
-    exited = [pod["metadata"]["uid"] for name, pod in pods.items() if _has_exited(pod, name)]
-    waiting = [uid for uid in exited if uid not in running]
+    exited = {name: pod["metadata"]["uid"] for name, pod in pods.items() if _has_exited(pod, name)}
+    if drift.ETCD in exited and drift.ETCD not in map(_name, containers):
+        return [exited[drift.ETCD]]
+    clients = (name for name in paths.COMPONENTS if name != paths.API_SERVER)
+    waiting = [exited[name] for name in clients if name in exited and exited[name] not in running]
+    api_server = pods.get(paths.API_SERVER)
     return waiting if waiting and api_server and passes_probe(api_server, paths.API_SERVER) else []
 
 

@@ -120,7 +120,9 @@ class WorkloadGate:
         if not total.is_drained:
             self.sleep(REPORT_SECONDS)
         # Without a controller manager, a workload's status still counts the evicted pods.
-        trust_status = controller_manager.wait_for_leader(self.kubectl, self.timeout, self.clock, self.sleep)
+        trust_status = all(map(node_record.is_local, total.needs)) or controller_manager.wait_for_leader(
+            self.kubectl, self.timeout, self.clock, self.sleep
+        )
         needs, deadline, fewest, excused = total.needs, 0.0, math.inf, set()
         while True:
             missing = []

@@ -102,12 +102,13 @@ def steps(
     target: Target,
     proxy: str = "",
     emulating: Collection[str] = (),
+    control_planes: Collection[str] = (),
 ) -> list[HostStep]:
     """The steps in order: control planes, resumed workers, other workers, each as in `hosts` (host to node name).
 
     `configured` is the version in kubeadm's ClusterConfiguration. If it or the version of kube-`proxy` is outdated,
     the first control plane gets a step even if all of its components are up to date. So do the `emulating` nodes,
-    which a trial has given the new images.
+    which a trial has given the new images. Without `control_planes` (hosts), the nodes' labels identify them.
     """
     by_name = {node["metadata"]["name"]: node for node in node_objects}
     planned = []
@@ -115,7 +116,7 @@ def steps(
         if name not in by_name:
             continue
         summary = nodes.summary(by_name[name])
-        control_plane = nodes.CONTROL_PLANE_ROLE in summary["roles"]
+        control_plane = host in control_planes if control_planes else nodes.CONTROL_PLANE_ROLE in summary["roles"]
         changes = _changes(summary["version"], components.get(name, {}) if control_plane else {}, target)
         if control_plane and name in emulating:
             changes += ("end the emulation",)

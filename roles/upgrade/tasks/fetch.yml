@@ -8,10 +8,17 @@
   when: quorum_host.adopts_runtime | default(false) and not __upgrade_keeps_kubelet
 
 - name: Fetch | Pull the images
-  quorum.kubernetes.container_images:
+  quorum.kubernetes.container_images: &pull
     images: "{{ upgrade_images }}"
     cri_socket: "{{ quorum_runtime.socket }}"
     parallel: 1  # limits the load on the disk, which etcd also uses
+  when: not __upgrade_pulls_alone
+
+# Unpacking competes with etcd for disk I/O, so only one member is slowed down at a time.
+- name: Fetch | Pull the images on the other etcd members
+  quorum.kubernetes.container_images: *pull
+  throttle: 1
+  when: __upgrade_pulls_alone
 
 # The new kubeadm begins the upgrade. Until a node has it, cluster.yml can still change a flag.
 - name: Fetch | Check the flags, and the free disk space for kubeadm's etcd backup

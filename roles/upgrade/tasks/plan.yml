@@ -4,6 +4,7 @@
     version: "{{ upgrade_version }}"
     images: "{{ upgrade_images }}"
     hosts: "{{ upgrade_hosts }}"
+    control_planes: "{{ quorum_plan.restart_order | default([]) }}"
     batch: "{{ upgrade_batch }}"
     disabled_addons: "{{ __upgrade_disabled_addons }}"
     ignore_preflight_errors: "{{ __upgrade_ignored }}"

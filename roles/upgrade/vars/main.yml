@@ -48,6 +48,7 @@ __upgrade_may_downgrade: >-
 __upgrade_disturbs_pods: >-
   {{ __upgrade_step.drain or 'quorum_restart_disturbs_pods' in quorum_host.groups | default([])
      or (quorum_host.adopts_runtime | default(false) and not __upgrade_keeps_kubelet) }}
+__upgrade_pulls_alone: "{{ __upgrade_is_control_plane and upgrade_local_etcd | bool and inventory_hostname != ansible_play_hosts_all[0] }}"
 # Check mode has not pulled the images.
 __upgrade_validates_flags: >-
   {{ inventory_hostname == ansible_play_hosts_all[0] and not ansible_check_mode

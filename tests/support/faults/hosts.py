@@ -132,7 +132,8 @@ class Hosts:
         for name in steps.keys() & arguments.get("route", {}).get("keep_kubelets", ()):
             steps[name].update(keeps_kubelet=True, drain=False, kind=steps[name]["kind"].replace("worker", "done"))
         workers = [name for name, step in steps.items() if step["kind"] == "worker"]
-        return {"hosts": steps, "batches": _batches(workers, arguments), "lines": [], "disabled_addons": []}
+        order = {"control_planes": arguments["control_planes"], "batches": _batches(workers, arguments)}
+        return {"hosts": steps, **order, "lines": [], "disabled_addons": []}
 
     def _kube_drain_plan(self, _host, arguments):
         return {"obstacle": "capacity", "alone": arguments["nodes"][1:]} if self.operation.state == "crowded" else {}

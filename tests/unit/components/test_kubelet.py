@@ -129,12 +129,12 @@ BACK_OFF = {"waiting": {"reason": "CrashLoopBackOff"}}
         ("kube-scheduler", BACK_OFF, False, False, False),  # it would crash again
         ("kube-scheduler", BACK_OFF, True, True, False),  # the kubelet has not seen it yet
         ("kube-scheduler", {"waiting": {"reason": "ContainerCreating"}}, False, True, False),
-        ("etcd", BACK_OFF, False, True, False),
+        ("kube-vip", BACK_OFF, False, True, False),
+        ("etcd", BACK_OFF, False, False, True),
+        ("etcd", BACK_OFF, True, False, False),
     ],
 )
-def test_a_component_that_exited_without_its_api_server_skips_the_backoff(
-    monkeypatch, name, state, runs, api_ready, paused
-):
+def test_a_component_skips_the_backoff_once_its_cause_is_gone(monkeypatch, name, state, runs, api_ready, paused):
     monkeypatch.setattr(kubelet, "passes_probe", lambda _pod, asked: api_ready and asked == "kube-apiserver")
     ended = {**pod("7", name), "status": {"containerStatuses": [{"name": name, "state": state}]}}
     running = [API, *[container(name, uid="7")] * runs]

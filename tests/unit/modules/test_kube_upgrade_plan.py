@@ -57,6 +57,7 @@ def params() -> Json:
         "version": "1.37.1",
         "images": ["registry.k8s.io/coredns/coredns:v1.14.6"],
         "hosts": {"cp1": "cp1", "w1": "w1", "w2": "w2"},
+        "control_planes": [],
         "batch": "1",
         "trial": False,
         "emulated": "",
@@ -80,6 +81,15 @@ def test_complete_plan() -> None:
         result["lines"]
     )
     assert result["lines"][-2:] == ["cluster  coredns 1.14.2 -> 1.14.6", "cluster  estimated duration: 4 minutes"]
+
+
+@pytest.mark.parametrize(
+    ("given", "control_planes", "batches"),
+    [([], ["cp1"], [["w1"], ["w2"]]), (["w2"], ["w2"], [["cp1"], ["w1"]])],
+)
+def test_the_inventory_overrides_a_wrong_control_plane_label(given, control_planes, batches) -> None:
+    result = plan({**params(), "control_planes": given}, kubectl(pod("web")), EMPTY_HOST)
+    assert (result["control_planes"], result["batches"]) == (control_planes, batches)
 
 
 def test_forbidden_evictions_are_reported_for_all_hosts() -> None:

@@ -22,7 +22,7 @@ def test_cordoned_workers_go_first_and_workloads_are_always_checked(tmp_path, ki
             "hosts": {
                 "cp1": {
                     "quorum_plan": {"upgrade_batch": "3", "first_control_plane": "cp1"},
-                    "__upgrade_plan": {"hosts": steps, "batches": [["w3"], ["w1", "w4"], ["w2"]]},
+                    "__upgrade_plan": {"hosts": steps, "batches": [["w3"], ["w1", "w4"], ["w2"]] * (kind != "done")},
                 }
             }
         },
