@@ -21,11 +21,10 @@ def steps(scenario: str) -> list[str]:
     return list((default | own)["test_sequence"])
 
 
-def row(gate: Gate) -> str:
+def row(gate: Gate, last: results.Result | None) -> str:
     scenario = gate.name.removeprefix("molecule-")
     target = "clusters" if gate.group in LEVELS["clusters"] else "release" if gate.name in RELEASE else gate.group
     idempotence = "yes" if "idempotence" in steps(scenario) else "no"
-    last = results.read().get(gate.name)
     result = f"{last.verdict} in {last.minutes} min, at {last.commit}" if last else ""
     return f"| `{scenario}` | `test-{target}` | {idempotence} | {gate.proves} | {result} |\n"
 
@@ -34,7 +33,8 @@ def render() -> str:
     """Return the page with an up-to-date table."""
     before, rest = PAGE.read_text(encoding="utf-8").split(HEADER)
     after = rest.partition("\n\n")[2]
-    rows = sorted(row(gate) for gate in GATES if gate.name.startswith("molecule-"))
+    recorded = results.read()
+    rows = sorted(row(gate, recorded.get(gate.name)) for gate in GATES if gate.name.startswith("molecule-"))
     return f"{before}{HEADER}{''.join(rows)}\n{after}"
 
 

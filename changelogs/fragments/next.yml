@@ -68,6 +68,8 @@ minor_changes:
     kube-proxy is replaced in growing waves, and a node-local haproxy is told of an API server restart on at most three
     workers. The plan of a route lists every stop for Cilium or Calico (now 3.24 to 3.32), with the version to install.
   - >-
+    Upgrade - All hosts download packages at once, and the waits after each node are shorter.
+  - >-
     Upgrade and patch - A fixed batch starts with one worker, and a percentage counts all workers. A batch is cordoned
     before its first eviction, and evicted pods prefer the workers that are done. Workers whose pods belong together and
     cannot move are never in one batch.
