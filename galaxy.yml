@@ -1,6 +1,6 @@
 namespace: quorum
 name: kubernetes
-version: 1.1.0
+version: 1.2.0
 readme: README.md
 authors:
   - quorum.kubernetes contributors

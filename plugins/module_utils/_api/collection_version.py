@@ -15,7 +15,7 @@ from .kubectl import Kubectl
 from .nodes import CONTROL_PLANE_ROLE, NodeSummary
 
 LABEL = "quorum.kubernetes/collection-version"
-CURRENT = Version(1, 1, 0)  # as in galaxy.yml, which hosts do not have
+CURRENT = Version(1, 2, 0)  # as in galaxy.yml, which hosts do not have
 
 
 def recorded(nodes: Sequence[NodeSummary]) -> Version:
