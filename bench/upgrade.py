@@ -143,10 +143,12 @@ def compare_workers(other: Path, root: Path, start: Release, goal: Release) -> N
         lab.offer(start.kubernetes)
         (root / batch).mkdir()
         fleet = Fleet(lab, read_inventory(lab.inventory()), root / batch)
-        fleet.succeed("cluster.yml", minutes=20)
+        more = {"ANSIBLE_COLLECTIONS_PATH": str(link_in(fleet.folder, checkout))}
+        with fleet.start(str(checkout / "playbooks/cluster.yml"), more=more) as run:
+            assert run.wait(STEP).rc == 0, run.tail()
+        fleet.wait_healthy()
         fleet.deploy()
         fleet.set_version(goal.kubernetes)
-        more = {"ANSIBLE_COLLECTIONS_PATH": str(link_in(fleet.folder, checkout))}
         playbook = str(checkout / "playbooks/upgrade.yml")
         elapsed, evictions, report = fleet.upgrade(playbook, f"-ekube_upgrade_batch={batch}", more=more)
         print(f"figure: batch {batch}: {elapsed:.0f} s, {evictions:.2f} evictions per pod; {report}", flush=True)
