@@ -85,6 +85,7 @@ options:
         kubelet restarts all of them a few seconds after it starts.
       - An API server container that the kubelet is replacing is stopped after 5 seconds instead of 30.
       - A scheduler or controller manager in CrashLoopBackOff is restarted once, as soon as the API server is ready.
+      - With O(node_versions), the kubelet is restarted once if a static pod stays down, which resets its back-off.
     type: bool
     default: false
   record_version:
@@ -243,11 +244,24 @@ class StaticPodCheck:
     To shorten the wait, it also stops a replaced API server container early and resets restart back-offs.
     """
 
-    def __init__(self, disk: Disk, containers: static_pods.Containers, check_mode: bool) -> None:
-        self._disk, self._containers, self._check_mode = disk, containers, check_mode
+    def __init__(
+        self,
+        disk: Disk,
+        containers: static_pods.Containers,
+        check_mode: bool,
+        new_kubelet: kubelet.NewVersion | None = None,
+    ) -> None:
+        self._disk, self._containers, self._check_mode, self._new_kubelet = disk, containers, check_mode, new_kubelet
         self._is_authorized = False  # the kubelet remembers it, and then responds while the API server restarts
 
     def problems(self) -> list[str]:
+        found = self._compare()
+        if found and self._new_kubelet and not self._check_mode:
+            with contextlib.suppress(QuorumError):  # the comparison reports a runtime that is down
+                self._new_kubelet.poll()
+        return found
+
+    def _compare(self) -> list[str]:
         if not self._is_authorized and (reason := kubelet.authorization_error(self._disk)):
             return [f"{paths.API_SERVER} is not ready: {reason}"]
         try:
@@ -433,7 +447,8 @@ def check_health(module: AnsibleModule, kubectl: Kubectl, disk: Disk, containers
         return {"changed": False, "nodes": [], "missing": ["there is no cluster yet"], "elapsed": 0.0}
     required = requirements_from_params(module, disk)
     monitor = heartbeats.Monitor(kubectl, fields=required.node_fields)
-    local_pods = StaticPodCheck(disk, containers, module.check_mode)
+    new_kubelet = kubelet.NewVersion(SubprocessRunner(), disk) if module.params["node_versions"] else None
+    local_pods = StaticPodCheck(disk, containers, module.check_mode, new_kubelet)
     observe_once = partial(observe, kubectl, monitor, disk, local_pods, required)
     result: Result = {"missing": []}
     if module.check_mode:

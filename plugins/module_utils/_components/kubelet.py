@@ -16,18 +16,22 @@ from __future__ import annotations
 
 import ipaddress
 import json
-from collections.abc import Sequence
+import time
+from collections.abc import Callable, Sequence
 
 from .._api.schema import Container, ContainerStatus, Pod
 from .._core import paths
 from .._core.disk import Disk
 from .._core.runner import Runner
 from .._host import tls, web
-from .._kubeadm import cluster_facts, drift, kubelet_config, pod_manifest
+from .._kubeadm import cluster_facts, drift, host_state, kubelet_config, pod_manifest
 from . import static_pods
 
 CLIENT_CREDENTIALS = f"{paths.PKI}/apiserver-kubelet-client"
 REQUEST_SECONDS = 10.0
+READYZ_WITHOUT_ETCD = "/readyz?exclude=etcd&exclude=etcd-readiness"
+READYZ_SECONDS = 2.0  # an API server that waits for etcd accepts connections, but does not respond
+REPLACEMENT_SECONDS = 3  # after its start, a new kubelet takes this long to replace the static pods
 
 
 def address(config: kubelet_config.KubeletConfig) -> tuple[str, int]:
@@ -55,7 +59,7 @@ def authorization_error(disk: Disk) -> str:
     if not api:
         return ""
     try:
-        with web.get(api[0], int(api[1]), "/readyz", REQUEST_SECONDS, tls.unverified()) as response:
+        with web.get(api[0], int(api[1]), READYZ_WITHOUT_ETCD, READYZ_SECONDS, tls.unverified()) as response:
             return "status 403" if response.status == 403 else ""
     except web.ERRORS as error:
         return str(error) or type(error).__name__
@@ -101,6 +105,31 @@ class FirstStart:
         if not self.restarted:
             restart(self._runner)
         self.restarted = True
+
+
+class NewVersion:
+    """Restarts an upgraded kubelet once, if it has left a static pod in back-off.
+
+    A new minor version gives static pods new UIDs, and starts them before it stops the old ones. A new etcd then exits
+    because its ports are in use, and the API server gives up on it before the back-off ends.
+    """
+
+    def __init__(self, runner: Runner, disk: Disk, sleep: Callable[[float], None] = time.sleep) -> None:
+        self._runner, self._disk, self._sleep = runner, disk, sleep
+        self._pause, self._restarted = REPLACEMENT_SECONDS, False
+
+    def poll(self) -> None:
+        if self._restarted:
+            return
+        self._sleep(self._pause)
+        self._pause, containers = 0, static_pods.Containers(self._runner)
+        running, names = containers.running(), host_state.static_pods(self._disk.has_content)
+        down = [name for name in names if not static_pods.component_containers(running, name)]
+        if drift.ETCD in down:
+            containers.stop([paths.API_SERVER], grace=0)  # it would let the starting kubelet's requests hang
+        if down:
+            restart(self._runner)
+            self._restarted = True
 
 
 def not_ready_reasons(kubelet_pods: Sequence[Pod], name: str, settings: Sequence[str]) -> list[str]:
@@ -167,19 +196,18 @@ def replaced_containers(
 
 
 def in_backoff(kubelet_pods: Sequence[Pod], containers: Sequence[static_pods.CriContainer]) -> list[str]:
-    """The UIDs of static pods that are still in CrashLoopBackOff although its usual cause is gone.
+    """The UIDs of scheduler and controller manager pods still in CrashLoopBackOff after the API server is back.
 
-    A new etcd pod exits while the old one holds its ports. The elected scheduler or controller manager exits when the
-    local API server is down for ten seconds. Arguments as for `pending_restarts`.
+    The elected leader of each component exits when the local API server is down for ten seconds. From the second
+    exit on, the kubelet's back-off grows to minutes. Arguments as for `pending_restarts`.
     """
-    pods = {name: pod for pod in kubelet_pods if is_static(pod) for name in _containers(pod)}
+    pods = {
+        name: pod for pod in kubelet_pods if is_static(pod) for name in _containers(pod) if name in paths.COMPONENTS
+    }
+    api_server = pods.pop(paths.API_SERVER, None)
     running = {_label(one, "uid") for one in containers}  # crictl is more current than the kubelet's status
-    exited = {name: pod["metadata"]["uid"] for name, pod in pods.items() if _has_exited(pod, name)}
-    if drift.ETCD in exited and drift.ETCD not in map(_name, containers):
-        return [exited[drift.ETCD]]
-    clients = (name for name in paths.COMPONENTS if name != paths.API_SERVER)
-    waiting = [exited[name] for name in clients if name in exited and exited[name] not in running]
-    api_server = pods.get(paths.API_SERVER)
+    exited = [pod["metadata"]["uid"] for name, pod in pods.items() if _has_exited(pod, name)]
+    waiting = [uid for uid in exited if uid not in running]
     return waiting if waiting and api_server and passes_probe(api_server, paths.API_SERVER) else []
 
 

@@ -5,6 +5,8 @@
 
 from __future__ import annotations
 
+import json
+import re
 import threading
 from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
@@ -13,9 +15,12 @@ from typing import Any
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils._components import kubelet
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core import paths
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
 from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm import kubelet_config
+from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm.journal import Journal
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import Host
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.objects import container
+from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
 
 Json = dict[str, Any]
 
@@ -129,13 +134,29 @@ BACK_OFF = {"waiting": {"reason": "CrashLoopBackOff"}}
         ("kube-scheduler", BACK_OFF, False, False, False),  # it would crash again
         ("kube-scheduler", BACK_OFF, True, True, False),  # the kubelet has not seen it yet
         ("kube-scheduler", {"waiting": {"reason": "ContainerCreating"}}, False, True, False),
-        ("kube-vip", BACK_OFF, False, True, False),
-        ("etcd", BACK_OFF, False, False, True),
-        ("etcd", BACK_OFF, True, False, False),
+        ("etcd", BACK_OFF, False, True, False),
     ],
 )
-def test_a_component_skips_the_backoff_once_its_cause_is_gone(monkeypatch, name, state, runs, api_ready, paused):
+def test_a_component_that_exited_without_its_api_server_skips_the_backoff(
+    monkeypatch, name, state, runs, api_ready, paused
+):
     monkeypatch.setattr(kubelet, "passes_probe", lambda _pod, asked: api_ready and asked == "kube-apiserver")
     ended = {**pod("7", name), "status": {"containerStatuses": [{"name": name, "state": state}]}}
     running = [API, *[container(name, uid="7")] * runs]
     assert kubelet.in_backoff([WANTED[0], ended], running) == ["7"] * paused
+
+
+@pytest.mark.parametrize(
+    ("running", "actions"),
+    [([API, ETCD], []), ([API], ["stop --timeout 0", "restart kubelet"]), ([ETCD], ["restart kubelet"])],
+)
+def test_a_new_kubelet_is_restarted_once_if_a_static_pod_stays_down(tmp_path, running, actions):
+    host, pauses = Host(tmp_path), []
+    for name in MANIFESTS:
+        Journal(host.disk).write(paths.manifest(name), "kind: Pod\n")
+    runner = FakeRunner().on("crictl ps", Result(0, json.dumps({"containers": running})))
+    new = kubelet.NewVersion(runner.on("crictl stop").on("systemctl restart"), host.disk, pauses.append)
+    new.poll()
+    new.poll()
+    assert re.findall("stop --timeout 0|restart kubelet", "\n".join(runner.lines())) == actions
+    assert sum(pauses) == kubelet.REPLACEMENT_SECONDS
