@@ -16,7 +16,7 @@ from .._core import progress
 from . import auto_batches, batches, load, separation
 
 #: The `throttle` of the drain tasks.
-PARALLEL_DRAINS = 4
+PARALLEL_DRAINS = 8
 #: Typical for pods that stop and start quickly.
 DRAIN_SECONDS, EVICTION_SECONDS, RECOVERY_SECONDS = 5, 0.5, 20
 MAX_SHOWN = 12

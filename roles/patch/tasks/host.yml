@@ -36,7 +36,7 @@
     allow_downtime: "{{ patch_allow_downtime }}"
     timeout: "{{ patch_drain_timeout }}"
   delegate_to: "{{ quorum_plan.first_control_plane }}"
-  throttle: 4  # limits the memory used on the control plane
+  throttle: 8  # limits the memory used on the control plane; below sshd's MaxSessions
   when: __patch_step.drain
 
 - name: Host | Run the after_drain hooks

@@ -42,7 +42,7 @@
         allow_downtime: "{{ upgrade_allow_downtime }}"
         timeout: "{{ upgrade_drain_timeout }}"
       delegate_to: "{{ upgrade_speaker }}"
-      throttle: 4  # limits the memory used on the control plane
+      throttle: 8  # limits the memory used on the control plane; below sshd's MaxSessions
       when: __upgrade_step.drain
 
     - name: Run the after_drain hooks

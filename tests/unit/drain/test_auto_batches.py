@@ -195,5 +195,5 @@ def test_a_rejected_taint_is_tried_once_and_after_the_removals():
 def test_batches_save_time_and_drains_cost_some():
     pods = dict.fromkeys(NODES, range(30))
     serial, together = ([[name] for name in NODES], [NODES[:1], NODES[1:]])
-    assert [batch_plan.seconds(one, pods, 15) for one in (serial, together)] == [495, 130]
+    assert [batch_plan.seconds(one, pods, 15) for one in (serial, together)] == [495, 110]
     assert batch_plan.seconds(serial, {}, 15) == 135
