@@ -1078,8 +1078,8 @@ releases:
           waves, and a node-local haproxy is told of an API server restart on at most
           three workers. The plan of a route lists every stop for Cilium or Calico
           (now 3.24 to 3.32), with the version to install.
-        - Upgrade - All hosts download packages at once, and the waits after each
-          node are shorter.
+        - Upgrade - All hosts download packages at once, eight nodes of a batch are
+          drained at once, and the waits after each node are shorter.
         - Upgrade - The new control plane binaries validate their flags before the
           first change (E2562). After a node has failed, the next run applies the
           flags and kubelet settings that you corrected in the inventory.
