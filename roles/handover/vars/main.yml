@@ -13,7 +13,8 @@ __handover_names: "{{ handover_nodes | map(attribute='name') }}"
 # The steps that the plan found necessary. Without a plan, all steps run.
 __handover_remaining: "{{ quorum_plan.left_to_hand_over | default({}) }}"
 # These nodes must send a new heartbeat, because the last one may predate their change.
-__handover_changed: "{{ __handover_names | select('in', __handover_remaining.changed | default(__last_changed | default(__handover_names, true))) }}"
+__handover_changed: >-
+  {{ __handover_names | select('in', __handover_remaining.changed | default(__last_changed | default(__handover_names, true))) }}
 __handover_nodes_to_patch: >-
   {{ __handover_remaining.nodes | default(handover_nodes) if handover_nodes == quorum_plan.nodes | default([]) else handover_nodes }}
 # Nodes that still run an older version, for example because an upgrade could not drain them.
