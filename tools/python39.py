@@ -24,15 +24,16 @@ EXCLUDED = (
     *("runtime/test_registry_access", "runtime/test_registry_mirrors", "host/test_runtime"),
     *("adoption/test_node", "pki/test_kubelet_certificates", "rotation/test_joining", "rotation/test_replacements"),
     *("modules/test_admin_kubeconfig", "modules/test_cluster_manifests", "modules/test_kube_health"),
+    *("adoption/test_check_mode", "adoption/test_real_clusters", "adoption/test_written_inventory"),
+    *("facts/test_model", "host_setup/test_last_setup", "modules/test_kubeadm_certs_timer"),
 )
 #: These decode facts or run Ansible, which only the controller does.
 DESELECTED = (
-    *("facts/test_model.py", "facts/test_health_model.py", "facts/test_records.py"),
+    *("facts/test_health_model.py", "facts/test_records.py"),
     "facts/test_gather.py::test_a_bare_host_without_any_binary",
     "facts/test_gather.py::test_cluster_facts_complete_the_disk_facts",
     "facts/test_gather.py::test_a_failed_host_probe_has_its_reason",
     "modules/test_host_packages.py::test_ansible_runs_the_module_under_its_earlier_name",
-    "modules/test_kubeadm_certs_timer.py::test_install_and_remove",
 )
 
 

@@ -15,7 +15,7 @@ import pytest
 
 from lab import cache, supplied
 from lab.errors import LabError
-from tools import gates
+from tools import gates, results
 from tools.gate_list import SUPPLIED, Gate
 
 
@@ -64,6 +64,7 @@ def test_a_missing_file_skips_the_gate_and_a_wrong_one_fails_it(
     url, patch, output, logs = map(request.getfixturevalue, ("upstream", "monkeypatch", "capsys", "tmp_path"))
     patch.setattr(supplied, "example", lambda: supplied.artefact(f"{url}/{name}", checksum), raising=False)
     patch.setattr(gates, "LOGS", logs)
+    patch.setattr(results, "FILE", logs / "results.json")
     patch.setattr(gates, "print_versions", lambda: None)
     patch.setattr(gates, "GATES", (Gate("a", "b", "c", (sys.executable, "-V"), 1, supplier="lab.supplied:example"),))
     assert gates.main(["a"]) == status
