@@ -237,7 +237,8 @@ def test_tests_are_never_cached():
     assert {one.group for one in GATES if one.inputs} == {"lint"}
 
 
-def test_the_manual_lists_the_scenarios():
+def test_the_manual_lists_the_scenarios(monkeypatch):
+    monkeypatch.undo()  # the table shows the real results
     assert scenario_docs.PAGE.read_text(encoding="utf-8") == scenario_docs.render(), "run: make docs"
 
 
