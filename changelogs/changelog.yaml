@@ -1006,6 +1006,7 @@ releases:
           name ``pods/*``. A rejoin, a reset, a containerd hand-over and a reboot
           without a drain stop applications in parallel, with their ``preStop`` hooks
           and grace periods, and unmount their volumes before the storage stops.
+        - Install - On new hosts, ``cluster.yml --check`` predicts the version label.
         - Install - Calico's pods have a network on nodes without an IPv4 default
           route. Unless the CNI plugin is flannel or Cilium, the first ``cluster.yml``
           adds a route to ``169.254.1.1`` on those nodes. A missing ``crictl`` no

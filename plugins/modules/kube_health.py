@@ -444,7 +444,8 @@ def check_health(module: AnsibleModule, kubectl: Kubectl, disk: Disk, containers
     """Wait for the conditions. In check mode, observe only once."""
     started = time.monotonic()
     if module.check_mode and not os.path.exists(module.params["kubeconfig"]):
-        return {"changed": False, "nodes": [], "missing": ["there is no cluster yet"], "elapsed": 0.0}
+        predicted = labeled() if module.params["record_version"] else {"changed": False}
+        return {**predicted, "nodes": [], "missing": ["there is no cluster yet"], "elapsed": 0.0}
     required = requirements_from_params(module, disk)
     monitor = heartbeats.Monitor(kubectl, fields=required.node_fields)
     new_kubelet = kubelet.NewVersion(SubprocessRunner(), disk) if module.params["node_versions"] else None
@@ -467,7 +468,7 @@ def check_health(module: AnsibleModule, kubectl: Kubectl, disk: Disk, containers
     if required.needs_objects:
         result["nodes"] = [nodes.summary(node) for node in state.nodes.values()]
         result["next"] = health.next_steps(required, state)
-    result["changed"] = bool(moved)
+    result["changed"] = bool(moved or (new_kubelet and new_kubelet.restarted))
     if module.params["record_version"]:
         result.update(record_version(kubectl, state, module.check_mode))
     return dict(result, elapsed=round(time.monotonic() - started, 1))
@@ -477,10 +478,12 @@ def record_version(kubectl: Kubectl, state: Observation, check_mode: bool) -> Re
     """A failure is only a warning, because an admission policy may forbid the label."""
     try:
         summaries = [nodes.summary(node) for node in state.nodes.values() or kubectl.nodes()]
-        if not collection_version.record(kubectl, summaries, check_mode):
-            return {}
+        return labeled() if collection_version.record(kubectl, summaries, check_mode) else {}
     except QuorumError as error:
         return {"warnings": [f"the collection's version was not recorded: {error.problem}"]}
+
+
+def labeled() -> Result:
     label = f"{collection_version.LABEL}={collection_version.CURRENT}"
     return {"changed": True, "diff": {"before": "", "after": f"control plane label {label}\n"}}
 

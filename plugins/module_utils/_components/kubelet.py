@@ -20,7 +20,7 @@ import time
 from collections.abc import Callable, Sequence
 
 from .._api.schema import Container, ContainerStatus, Pod
-from .._core import paths
+from .._core import paths, progress
 from .._core.disk import Disk
 from .._core.runner import Runner
 from .._host import tls, web
@@ -116,10 +116,10 @@ class NewVersion:
 
     def __init__(self, runner: Runner, disk: Disk, sleep: Callable[[float], None] = time.sleep) -> None:
         self._runner, self._disk, self._sleep = runner, disk, sleep
-        self._pause, self._restarted = REPLACEMENT_SECONDS, False
+        self._pause, self.restarted = REPLACEMENT_SECONDS, False
 
     def poll(self) -> None:
-        if self._restarted:
+        if self.restarted:
             return
         self._sleep(self._pause)
         self._pause, containers = 0, static_pods.Containers(self._runner)
@@ -128,8 +128,9 @@ class NewVersion:
         if drift.ETCD in down:
             containers.stop([paths.API_SERVER], grace=0)  # it would let the starting kubelet's requests hang
         if down:
+            progress.report(f"Restarting the kubelet, because {', '.join(down)} did not start")
             restart(self._runner)
-            self._restarted = True
+            self.restarted = True
 
 
 def not_ready_reasons(kubelet_pods: Sequence[Pod], name: str, settings: Sequence[str]) -> list[str]:

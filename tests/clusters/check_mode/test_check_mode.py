@@ -223,7 +223,7 @@ def test_another_runtime_on_a_running_node_is_refused(build: Ran, rehearsal: Reh
 def test_drift_that_a_build_leaves_alone_is_listed(
     build: Ran, rehearsal: Rehearsal, wish: dict[str, Any], figure: Figure
 ) -> None:
-    ran = rehearsal.check(**wish, kube_cluster_configuration={"caCertificateValidityPeriod": "1000h"})
+    ran = rehearsal.check(**wish, kube_cluster_configuration={"caCertificateValidityPeriod": "50000h"})
     figure(f"another CA validity: {', '.join(sorted(ran.codes))}")
     assert ran.outcome.rc == 0, ran.printed
     assert ran.codes - build.codes == {"W1025"}

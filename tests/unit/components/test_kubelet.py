@@ -160,3 +160,4 @@ def test_a_new_kubelet_is_restarted_once_if_a_static_pod_stays_down(tmp_path, ru
     new.poll()
     assert re.findall("stop --timeout 0|restart kubelet", "\n".join(runner.lines())) == actions
     assert sum(pauses) == kubelet.REPLACEMENT_SECONDS
+    assert new.restarted == bool(actions)

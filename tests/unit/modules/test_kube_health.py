@@ -162,6 +162,21 @@ def test_check_mode_observes_once_and_never_fails(tmp_path: Path) -> None:
     assert check_health(tmp_path, FakeRunner(), check=True, kubeconfig="/none")["nodes"] == []
 
 
+@pytest.mark.parametrize("record", [True, False])
+def test_check_mode_predicts_the_version_label_of_a_new_cluster(tmp_path, record):
+    result = check_health(tmp_path, FakeRunner(), check=True, kubeconfig="/none", record_version=record)
+    assert (result["changed"], "diff" in result) == (record, record)
+
+
+@pytest.mark.parametrize("restarted", [True, False])
+def test_the_restart_of_an_upgraded_kubelet_is_a_change(tmp_path, monkeypatch, restarted):
+    monkeypatch.setattr(kubelet, "NewVersion", lambda *_arguments: SimpleNamespace(restarted=restarted))
+    upgraded = node("a")
+    runner = FakeRunner().on("get", listing(upgraded, coredns(), pod("p", "a")))
+    versions = {"a": upgraded["status"]["nodeInfo"]["kubeletVersion"]}
+    assert check_health(tmp_path, runner, node_versions=versions)["changed"] == restarted
+
+
 def test_a_replica_is_moved_once_and_awaited() -> None:
     together = [node("a"), node("b"), coredns(), pod("p", "a"), pod("q", "a")]
     observations = [
