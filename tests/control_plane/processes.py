@@ -111,14 +111,15 @@ class ControlPlane:
             rooted = [self.disk.path(word) if word.startswith("/etc/") else word for word in argv]
             return SubprocessRunner().run(rooted, stdin, env, timeout)
         if "stop" in argv:
-            self.stop(argv[-1])
-            self.start(argv[-1])
+            name = argv[-1].partition("@")[0]
+            self.stop(name)
+            self.start(name)
         elif "restart" in argv:
             self.start_all()
         labels = {"io.kubernetes.pod.namespace": "kube-system"}
         containers = [
-            {"id": name, "metadata": {"name": name}, "labels": labels, "createdAt": self.started[name]}
-            for name in self.running()
+            {"id": f"{name}@{pid}", "metadata": {"name": name}, "labels": labels, "createdAt": self.started[name]}
+            for name, pid in self.running().items()
         ]
         return Result(0, json.dumps({"containers": containers}) if "ps" in argv else "")
 

@@ -35,14 +35,24 @@ class Application:
         if kind == "StatefulSet":
             claim = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
             spec["volumeClaimTemplates"] = [{"metadata": {"name": "data"}, "spec": claim}]
+            self.apply("v1", "PersistentVolumeClaim", metadata={"name": f"data-{self.name}"}, spec=claim)
         self.pod = self.apply("v1", "Pod", spec=pod)
         if kind == "StatefulSet":
             container["volumeMounts"] = [{"name": "data", "mountPath": "/data"}]
         version = "example.com/v1" if kind == "Database" else "apps/v1"
-        if kind != "Database":
-            self.apply(version, kind, spec={**spec, "replicas": 0})
+        if kind == "Database":
+            self.define_database()
+        self.apply(version, kind, spec={} if kind == "Database" else {**spec, "replicas": 0})
         owner = {"apiVersion": version, "kind": kind, "name": self.name, "uid": "1", "controller": True}
         self.pod["metadata"]["ownerReferences"] = [owner]
+
+    def define_database(self):
+        schema = {"openAPIV3Schema": {"type": "object", "x-kubernetes-preserve-unknown-fields": True}}
+        spec = {"group": "example.com", "scope": "Namespaced", "names": {"kind": "Database", "plural": "databases"}}
+        spec["versions"] = [{"name": "v1", "served": True, "storage": True, "schema": schema}]
+        name = "databases.example.com"
+        self.apply("apiextensions.k8s.io/v1", "CustomResourceDefinition", metadata={"name": name}, spec=spec)
+        self.kubectl.checked(["wait", "--for=condition=Established", f"crd/{name}"])
 
     def apply(self, version, kind, *options, **parts):
         item = {"apiVersion": version, "kind": kind, "metadata": {"name": self.name}, **parts}

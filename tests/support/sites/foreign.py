@@ -107,7 +107,8 @@ def external_etcd(inventory: Inventory, script: str) -> str:
         text = documents(inventory, host, {"local": local})
         remote.output(host, f"{script}etcd_member {shlex.quote(authority)} {shlex.quote(text)}", timeout=STEP)
     first = inventory.control_planes[0]
-    client = remote.output(hosts[0], f"{script}etcd_client", timeout=STEP)  # once the members have formed a cluster
+    remote.on_all(hosts, f"{script}await_etcd", timeout=STEP)  # kubeadm's preflight check queries every member
+    client = remote.output(hosts[0], f"{script}etcd_client", timeout=STEP)
     remote.output(first, f"echo {shlex.quote(client)} | base64 -d | tar -C / -x")
     pki = "/etc/kubernetes/pki"
     files = {"caFile": "etcd/ca.crt", "certFile": "apiserver-etcd-client.crt", "keyFile": "apiserver-etcd-client.key"}

@@ -127,10 +127,13 @@ etcd_member() {  # certificate authority, kubeadm's configuration
   kubeadm init phase etcd local --config=/root/kubeadmcfg.yaml
 }
 
-etcd_client() {
+await_etcd() {
   pki=/etc/kubernetes/pki/etcd
   until curl -fs --cacert $pki/ca.crt --cert $pki/healthcheck-client.crt --key $pki/healthcheck-client.key \
     https://127.0.0.1:2379/health >/dev/null; do sleep 1; done
+}
+
+etcd_client() {
   tar -C / -c etc/kubernetes/pki/etcd/ca.crt etc/kubernetes/pki/apiserver-etcd-client.crt \
     etc/kubernetes/pki/apiserver-etcd-client.key | base64 -w 0
 }
