@@ -251,8 +251,9 @@ def down(name: str) -> None:
         known = _state(name)
         # Without its directory the topology is unknown. Leftover volumes would be reused by the next cluster.
         topologies = [TOPOLOGIES[known["topology"]]] if known else TOPOLOGIES.values()
-        nodes.remove(name, list({node.name: node for one in topologies for node in one.nodes}.values()))
-        networks.remove(name)
+        if known or shutil.which("podman"):  # on a new machine, a scenario runs this before `up` installs podman
+            nodes.remove(name, list({node.name: node for one in topologies for node in one.nodes}.values()))
+            networks.remove(name)
         shutil.rmtree(CLUSTERS / name, ignore_errors=True)
     mirror.stop_if_unused()
 

@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import subprocess
+import sys
 from ipaddress import IPv4Network
 from pathlib import Path
 
@@ -42,6 +43,13 @@ def test_names_that_podman_would_reject(name: str) -> None:
 def test_a_cluster_must_be_named(capsys: pytest.CaptureFixture[str]) -> None:
     assert main(["down"]) == 1
     assert "what to do: " in capsys.readouterr().err
+
+
+def test_down_has_nothing_to_do_on_a_machine_without_podman(tmp_path):
+    environment = {"PATH": str(tmp_path), "QUORUM_LAB_CACHE": str(tmp_path)}
+    argv, root = [sys.executable, "-m", "lab", "down", "--topology=ha"], Path(cluster.__file__).parents[1]
+    ran = subprocess.run(argv, cwd=root, env=environment, capture_output=True, text=True, check=False)
+    assert ran.returncode == 0, ran.stderr
 
 
 def test_kubernetes_version_is_one_the_lab_can_build() -> None:
