@@ -1006,6 +1006,9 @@ releases:
           name ``pods/*``. A rejoin, a reset, a containerd hand-over and a reboot
           without a drain stop applications in parallel, with their ``preStop`` hooks
           and grace periods, and unmount their volumes before the storage stops.
+        - Install - With ansible-core 2.21 and later, a host on which a module fails
+          is no longer reported as unreachable, SSH and sudo errors are printed once,
+          and the ``cost`` callback causes no deprecation warning.
         - Install - On new hosts, ``cluster.yml --check`` predicts the version label.
         - Install - Calico's pods have a network on nodes without an IPv4 default
           route. Unless the CNI plugin is flannel or Cilium, the first ``cluster.yml``

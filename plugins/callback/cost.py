@@ -76,7 +76,7 @@ class CallbackModule(CallbackBase):
 
     def v2_runner_item_on_ok(self, result: CallbackTaskResult) -> None:
         """Count the round trip of a loop item. Each item can have its own delegate."""
-        host = result.task_fields.get("delegate_to") or result.host.get_name()
+        host = result.task.delegate_to or result.host.get_name()
         if is_remote(host, result):
             self._cost.round_trips[host] += 1
 
@@ -95,13 +95,13 @@ class CallbackModule(CallbackBase):
     def _count(self, result: CallbackTaskResult, ran: bool = True) -> None:
         """Count the result for the host that ran the task, which may be a delegate."""
         ran = ran and not (result.task.loop or result.task.loop_with)  # a loop's items are already counted
-        host = (result.task_fields.get("delegate_to") if ran else "") or result.host.get_name()
+        host = (result.task.delegate_to if ran else "") or result.host.get_name()
         self._cost.add(host, result.result, connected=ran and is_remote(host, result))
 
 
 def is_remote(host: str, result: CallbackTaskResult) -> bool:
     """Return whether the task ran over a connection to `host`."""
-    local = host in LOCAL_HOSTS or result.task_fields.get("connection") == "local"
+    local = host in LOCAL_HOSTS or result.task.connection == "local"
     return not local and needs_connection(result.task.action)
 
 

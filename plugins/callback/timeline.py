@@ -82,6 +82,11 @@ def _is_loop_summary(result: CallbackTaskResult) -> bool:
     return bool(result.task.loop) and "results" in result.result
 
 
+def _is_reported_later(task: Task) -> bool:
+    names = task.register if isinstance(task.register, dict) else [task.register]  # a dict from ansible-core 2.21 on
+    return any(name in text.REPORTED_LATER for name in names)
+
+
 def _concerns_cluster(result: CallbackTaskResult) -> bool:
     runs_once = bool(result.task.run_once) or "record_version" in result.task.args  # the final health check
     return text.concerns_cluster(result.task.action, runs_once, result.result)
@@ -261,7 +266,7 @@ class CallbackModule(CallbackBase):
             # After a failed task, the plan runs only if a host is left. Without --limit, the validation has found one.
             continues = is_skipped or (self._layout.playbook and not (item or context.CLIARGS.get("subset")))
             is_repeated = is_skipped and failure.cause in self._causes
-            if is_repeated or (continues and result.task.register in text.REPORTED_LATER):
+            if is_repeated or (continues and _is_reported_later(result.task)):
                 return
             self._causes.add(failure.cause)
         if is_skipped:

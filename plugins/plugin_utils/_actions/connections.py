@@ -13,6 +13,7 @@ from ...module_utils._core import log_lines
 from ...module_utils._core.module import Json
 from .._inventory import access
 from .._output.timeline_text import SUDO_TIMEOUT
+from .._sources.ansible_types import UnifiedTaskResult
 from . import forks
 
 DEFAULT_TIMEOUT = 10
@@ -30,7 +31,14 @@ class Unusable(AnsibleConnectionFailure):  # type: ignore[misc]  # its base is u
 
     @property
     def result_contribution(self) -> Json:
+        """Up to ansible-core 2.20."""
         return {"unreachable": True, **asdict(self.failure)}
+
+    def as_task_result(self, utr: UnifiedTaskResult) -> UnifiedTaskResult:
+        """From ansible-core 2.21 on."""
+        utr.unreachable = True
+        utr.result_data.update(asdict(self.failure))
+        return utr
 
 
 def timeout(action: ActionBase) -> int:

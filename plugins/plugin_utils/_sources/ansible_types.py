@@ -22,6 +22,13 @@ class HostVars(Protocol):
         """All variables of a host, including registered results. Templates are not rendered."""
 
 
+class UnifiedTaskResult(Protocol):
+    """A task's result while ansible-core 2.21 or later builds it. The class is private."""
+
+    unreachable: bool | None
+    result_data: dict[str, object]
+
+
 class TaskVars(TypedDict, total=False):
     """The special variables that this collection reads from `task_vars`. `get` also returns any other variable."""
 

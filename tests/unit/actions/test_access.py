@@ -141,6 +141,7 @@ def play(tmp_path):
     ("playbook", "script", "code", "fix"),
     [
         ("cluster", SUDO, "E1012", "-K"),
+        ("cluster", "echo 'Input/output error' >&2; exit 1", "E1012", "sudo python3 -V"),  # matches no pattern
         ("patch", DENIED, "E2650", "ssh-add"),
         ("reset", SUDO, "E1015", "-K"),
         ("kubeconfig", SUDO, "E2650", "-K"),

@@ -48,8 +48,9 @@ for address in sys.argv[2:]:
 
 
 def test_only_another_machines_address_has_an_owner() -> None:
-    if subprocess.run([*ISOLATED, "ip link add type veth"], capture_output=True, check=False).returncode:
-        pytest.skip("needs ip and user namespaces")
+    probe = "mount -t tmpfs none /run; ip link add type veth; ip netns add other; ip netns exec other true"
+    if subprocess.run([*ISOLATED, probe], capture_output=True, check=False).returncode:
+        pytest.skip("needs ip, and user namespaces that may mount /sys, which a container forbids")
     expected = {"192.0.2.100": MAC, "2001:db8::100": MAC}
     expected |= dict.fromkeys(("192.0.2.101", "2001:db8::101", "192.0.2.5", "2001:db8::5"), "")
     argv = [*ISOLATED, NETWORK + 'exec "$@"', "-", sys.executable, "-c", PROBE, str(ensure_link()), *expected]

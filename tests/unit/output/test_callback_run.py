@@ -152,6 +152,13 @@ def test_an_unreachable_delegate_in_a_loop_is_printed_once(run, tmp_path):
     ], output.stdout
 
 
+def test_the_cost_of_a_loop_goes_to_each_delegate(run, tmp_path):
+    tasks = [{"ping": {}, "delegate_to": "{{ item }}", "loop": ["h2", "h2", "h1"], "run_once": True}]
+    finished = run(plays=[{"tasks": tasks}])
+    assert "DEPRECATION" not in finished.stderr
+    assert json.loads(tmp_path.joinpath("cost.json").read_text())["round_trips"] == {"h1": 1, "h2": 2}
+
+
 def test_a_slow_phase_is_in_the_log_while_its_task_runs(run: Run, tmp_path: Path) -> None:
     wait = {"raw": f"timeout 30 sh -c 'until grep -q Slow {tmp_path}/log; do sleep 0.2; done'", "changed_when": False}
     plays = [{"name": "Idle", "tasks": [{"debug": {"msg": []}}]}, {"name": "Slow", "tasks": [wait]}]
