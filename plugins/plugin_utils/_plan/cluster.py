@@ -11,6 +11,7 @@ from typing import cast
 from ...module_utils._core import versions
 from ...module_utils._core.addresses import etcd_client_url, etcd_peer_url
 from ...module_utils._drain.batches import ZONE
+from ...module_utils._etcd.corruption import ALARMED
 from ...module_utils._etcd.release import default_version
 from ...module_utils._facts.model import HostFacts
 from ...module_utils._kubeadm import drift
@@ -515,6 +516,8 @@ class _Planner:
         facts, first = self.facts.get(host), self.facts.get(self.first_host)
         if not (facts and facts.state == PARTIAL and not facts.leftovers and first) or self.inventory.is_for_restore:
             return False
+        if any(one.data_loss == ALARMED for one in self.facts.values()):
+            return False  # its workloads cannot be recorded: etcd rejects writes until that member is replaced
         return any(node["ready"] and node["name"] == self.inventory.node_name(host) for node in first.cluster_nodes)
 
     def _keeps_node(self, host: str) -> bool:

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import pytest
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd import corruption
 from ansible_collections.quorum.kubernetes.tests.unit.checks.cases.containerd_edits import EDITED
 from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import reset
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import bare, behind_a_vip, deployed, world
@@ -91,3 +93,11 @@ def test_a_repair_is_not_gated_and_keeps_the_node_of_a_member_without_data():
     made.facts["cp2"]["cluster"]["api_ready"] = False
     assert gated(made, "quorum_restart_disturbs_pods") == ["cp1", "w1", "w2"]
     assert [host for host, one in made.plan()["hosts"].items() if one["keeps_node"]] == ["cp3"]
+
+
+@pytest.mark.parametrize(("loss", "recorded"), [(corruption.DATABASE, ["cp3", "w1"]), (corruption.ALARMED, [])])
+def test_no_workloads_are_recorded_before_a_rejoin_while_etcd_rejects_writes(loss, recorded):
+    made = deployed()
+    made.facts["cp3"]["kubeadm"].update(state="partial", data_loss=loss)
+    made.facts["w1"]["kubeadm"].update(state="partial")
+    assert gated(made, "quorum_rejoin_disturbs_pods") == recorded
