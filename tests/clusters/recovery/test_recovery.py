@@ -71,7 +71,7 @@ def test_control_planes_are_restored_while_external_etcd_is_intact(
     lose_control_planes(restore_site.inventory)
     refused, _errors = restore_site.run("cluster.yml")
     assert refused.rc != 0
-    assert "with restore.yml" in restore_site.last_log()
+    assert "-e kube_restore_keep_etcd=true" in restore_site.last_log()
     outcome = restore_site.restore(backup, "--extra-vars=kube_restore_keep_etcd=true")
     writes = f"{len(restore_site.saved)} writes are there, those since the backup too"
     figure(f"all control planes lost, etcd intact: healthy {outcome.seconds:.0f} s after restore.yml began; {writes}")
