@@ -11,8 +11,9 @@ skipped for this topology.
 from __future__ import annotations
 
 import os
+import re
 import sys
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Generator, Iterator
 from pathlib import Path
 from typing import Any
 
@@ -80,6 +81,19 @@ def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
         except InventoryError:
             hosts = []
         metafunc.parametrize(name, hosts or [None], ids=[host.name for host in hosts] or ["no-host"])
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_runtest_makereport() -> Generator[None, pytest.TestReport, pytest.TestReport]:
+    """Add the errors and warnings of the last playbook to a failure. Its log is deleted with the cluster."""
+    report = yield
+    folder = os.environ.get("MOLECULE_EPHEMERAL_DIRECTORY")
+    logs = list(Path(folder).glob("*.log")) if folder and report.failed else []
+    if logs:
+        log = max(logs, key=lambda one: one.stat().st_mtime)
+        messages = re.findall(r"\b[EW]\d{4} .{0,600}", log.read_text(encoding="utf-8", errors="replace"))
+        report.sections.append((log.name, "\n".join(list(dict.fromkeys(messages))[-20:])))
+    return report
 
 
 @pytest.fixture(scope="session")

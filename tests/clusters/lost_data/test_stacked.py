@@ -91,7 +91,7 @@ def test_a_second_empty_cluster_is_reported_and_removed(site: Site, figure: Figu
     )
     outcome, _errors = site.run("cluster.yml")
     assert (outcome.rc != 0, outcome.changed) == (True, {})
-    assert f"run reset.yml --limit {host.name}, then cluster.yml" in site.last_log()
+    assert f"run reset.yml --limit {host.name}, then run cluster.yml" in site.last_log()
     _outcome, errors = site.run("reset.yml", "--limit", host.name, CONFIRMED)
     assert errors == ""
     repair = site.succeed("cluster.yml")
