@@ -33,12 +33,23 @@ ELECTION = 90.0  # seconds
 API_SERVER_MANIFEST = "/etc/kubernetes/manifests/kube-apiserver.yaml"
 ADDRESSES = 100  # above the addresses of the lab's nodes
 
-# Change the source address too: peers check it against the member's certificate.
+# Change the source address too: peers check it against the member's certificate. Later tests reboot the host.
 MOVE = """
 set -e
 set -- $(ip -o -4 address show | grep ' OLD/')
-ip address add NEW/${4#*/} dev $2
-ip route change $(ip -4 route show dev $2 proto kernel scope link | grep 'src OLD' | cut -d ' ' -f 1) dev $2 src NEW
+subnet=$(ip -4 route show dev $2 proto kernel scope link | grep 'src OLD' | cut -d ' ' -f 1)
+cat >/etc/systemd/system/second-address.service <<END
+[Unit]
+Before=etcd.service
+[Service]
+Type=oneshot
+ExecStart=ip address add NEW/${4#*/} dev $2
+ExecStart=ip route change $subnet dev $2 src NEW
+[Install]
+WantedBy=multi-user.target
+END
+systemctl enable --quiet second-address.service
+systemctl start second-address.service
 """
 
 # The state after a run was killed between adding the member and starting it.
