@@ -122,14 +122,16 @@ def data_problem(disk: Disk, manifest: str) -> str:
 def _crash_loop_cause(disk: Disk) -> str:
     """The `crash_cause` in the log of the member's container.
 
-    A container that has just restarted may not have reached the leader yet, so the previous log is read too.
+    A container that has just restarted may not have reached the leader yet, so the previous log is read too,
+    unless it is older than the manifest: a replacement of the member writes that anew.
     """
     pods = [f"{POD_LOGS}/{name}/etcd" for name in disk.names(POD_LOGS) if _STATIC_POD.fullmatch(name)]
     logs = [f"{pod}/{name}" for pod in pods for name in disk.names(pod) if name.endswith(".log")]
     latest = sorted(logs, key=disk.modified)[-2:]
     if not latest:
         return ""
-    just_restarted = disk.modified(latest[-1]) - disk.modified(latest[0]) < _RESTART_WINDOW
+    previous, current = disk.modified(latest[0]), disk.modified(latest[-1])
+    just_restarted = previous > max(current - _RESTART_WINDOW, disk.modified(MANIFEST))
     return crash_cause("\n".join(disk.tail(path) for path in (latest if just_restarted else latest[-1:])))
 
 

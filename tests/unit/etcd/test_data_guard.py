@@ -188,6 +188,15 @@ def test_stale_data_is_detected_from_the_crash_log(
     assert data_guard.data_problem(host.disk, "x") == (data_guard.STALE_DATA if outdated else "")
 
 
+@pytest.mark.parametrize(("written", "problem"), [(50, data_guard.STALE_DATA), (105, "")])
+def test_the_crash_of_a_replaced_member_is_not_data_loss(tmp_path: Path, written: float, problem: str) -> None:
+    host = Host(tmp_path).write(f"{WAL}/0.wal").write(data_guard.MANIFEST)
+    os.utime(host.disk.path(data_guard.MANIFEST), (written, written))
+    _log(host, 0, PANIC, 100)
+    _log(host, 1, "serving\n", 110)
+    assert data_guard.data_problem(host.disk, "x") == problem
+
+
 def test_the_crash_of_another_etcd_pod_is_not_data_loss(tmp_path: Path) -> None:
     log = f"{data_guard.POD_LOGS}/kube-system_etcd-0_0b0c3f5e-7a11-4c52-9d3e-5f6a7b8c9d0e/etcd/0.log"
     assert data_guard.data_problem(Host(tmp_path).write(f"{WAL}/0.wal").write(log, PANIC).disk, "x") == ""
