@@ -172,11 +172,12 @@ def ssh_options() -> list[str]:
 
 
 def wait(name: str, address: str) -> None:
-    """Wait until systemd has finished booting and ssh works."""
+    """Wait until systemd has finished booting and ssh works. Without quorum, etcd never finishes its start."""
+    script = "timeout 5 systemctl is-system-running --wait || systemctl list-jobs | awk '$4 == \"running\" {print $2}'"
     deadline = time.monotonic() + _SSH_SECONDS
     while True:
-        result = attempt([*ssh_command(address), "systemctl", "is-system-running", "--wait"], timeout=_SSH_SECONDS)
-        if result.stdout.strip() in ("running", "degraded"):
+        result = attempt([*ssh_command(address), script], timeout=_SSH_SECONDS)
+        if result.stdout.startswith(("running", "degraded")) or result.stdout == "etcd.service\n":
             return
         if time.monotonic() > deadline:
             seen = (result.stdout + result.stderr).strip() or "nothing"
