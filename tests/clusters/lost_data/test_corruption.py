@@ -19,6 +19,7 @@ from tests.support.sites.site import Site, wait_acknowledged
 from tests.support.waiting import wait_until
 
 OVERWRITE = f"dd if=/dev/urandom of={DATA}/member/snap/db bs=4096 seek=2 count=500 conv=notrunc status=none\n"
+SIGNAL_KUBELET = "systemctl kill kubelet --signal="
 RAISE_ALARM = etcd.script("""
 member = ask("maintenance/status", {})["header"]["member_id"]
 ask("maintenance/alarm", {"action": "ACTIVATE", "memberID": member, "alarm": "CORRUPT"})
@@ -36,8 +37,10 @@ def corrupt(site: Site, host: Host, kind: str) -> None:
     if kind == "alarm":
         remote.output(host, RAISE_ALARM)
         return
-    unit, stop = ("etcd", "") if site.inventory.group("etcd") else ("kubelet", END_CONTAINER)
-    remote.output(host, f"systemctl stop {unit}\n{stop}{OVERWRITE}systemctl start --no-block {unit}")
+    if site.inventory.group("etcd"):
+        remote.output(host, f"systemctl stop etcd\n{OVERWRITE}systemctl start --no-block etcd")
+    else:  # a restarted kubelet may wait two minutes for its API server before it starts etcd
+        remote.output(host, f"{SIGNAL_KUBELET}STOP\n{END_CONTAINER}{OVERWRITE}{SIGNAL_KUBELET}CONT")
     wait_until(lambda: "" if remote.output(host, PANIC) else "no panic", timeout=120, what="etcd's crash", interval=2)
 
 
