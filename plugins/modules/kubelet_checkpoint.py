@@ -17,8 +17,9 @@ options:
     description:
       - V(restored) puts the files back and restarts the kubelet. Install its previous package first.
       - V(absent) deletes the checkpoint.
+      - V(failed) deletes it too, but records that the upgrade failed. The next one then applies corrected settings.
     type: str
-    choices: [restored, absent]
+    choices: [restored, absent, failed]
     required: true
 attributes:
   check_mode:
@@ -58,6 +59,8 @@ def restore(check_mode: bool, runner: Runner, disk: Disk) -> Result:
         run_checked(runner, ["systemctl", *arguments], "E2567", "read journalctl -u kubelet", timeout=120)
 
     saved, log = upgrade_kubelet.load(disk), services.log_tail(runner, "kubelet")
+    if saved == upgrade_kubelet.ROLLED_BACK:
+        saved = None
     if saved and not check_mode:
         systemctl("daemon-reload")
         systemctl("reset-failed", "kubelet")
@@ -69,7 +72,12 @@ def restore(check_mode: bool, runner: Runner, disk: Disk) -> Result:
     return {**changed([f"restore the files of kubelet {saved.version}"] if saved else []), "log": log}
 
 
-def discard(check_mode: bool, disk: Disk) -> Result:
+def discard(check_mode: bool, disk: Disk, failed: bool = False) -> Result:
+    if failed:
+        is_due = upgrade_kubelet.load(disk) != upgrade_kubelet.ROLLED_BACK
+        if is_due and not check_mode:
+            upgrade_kubelet.write(disk, upgrade_kubelet.ROLLED_BACK)
+        return changed(["record that the upgrade failed"] if is_due else [])
     exists = disk.exists(upgrade_kubelet.CHECKPOINT)
     if not check_mode:
         disk.remove(upgrade_kubelet.CHECKPOINT)
@@ -78,13 +86,13 @@ def discard(check_mode: bool, disk: Disk) -> Result:
 
 def main() -> None:
     module = AnsibleModule(
-        argument_spec={"state": {"type": "str", "choices": ["restored", "absent"], "required": True}},
+        argument_spec={"state": {"type": "str", "choices": ["restored", "absent", "failed"], "required": True}},
         supports_check_mode=True,
     )
     if module.params["state"] == "restored":
         finish(module, lambda: restore(module.check_mode, SubprocessRunner(), Disk()))
     else:
-        finish(module, lambda: discard(module.check_mode, Disk()))
+        finish(module, lambda: discard(module.check_mode, Disk(), module.params["state"] == "failed"))
 
 
 if __name__ == "__main__":

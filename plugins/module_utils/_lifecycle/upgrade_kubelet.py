@@ -37,11 +37,19 @@ class Checkpoint(NamedTuple):
     failed: bool = True  # 1.1.0 did not record it
 
 
+# Remains after a rollback. The files would become stale, but the next run must know of the failure.
+ROLLED_BACK = Checkpoint("", "", {})
+
+
 def load(disk: Disk) -> Checkpoint | None:
     try:
         return Checkpoint(**json.loads(disk.read(CHECKPOINT)))
     except (ValueError, TypeError):
         return None
+
+
+def write(disk: Disk, checkpoint: Checkpoint) -> None:
+    Journal(disk).write(CHECKPOINT, json.dumps(checkpoint._asdict()))
 
 
 def previous_version(disk: Disk, target: str) -> str:
@@ -56,14 +64,14 @@ def save(disk: Disk, version: str, target: str) -> None:
     if old and new and old != new and not previous_version(disk, target):
         names = _CONFIGURATION + (_STATE if old.line != new.line else ())
         files = {path: disk.read(path) if disk.exists(path) else None for path in names}
-        Journal(disk).write(CHECKPOINT, json.dumps(Checkpoint(version, target, files, failed=False)._asdict()))
+        write(disk, Checkpoint(version, target, files, failed=load(disk) == ROLLED_BACK))
 
 
 def record_failure(disk: Disk) -> None:
     """Let the next run take corrected settings from the inventory."""
     if saved := load(disk):
         with contextlib.suppress(QuorumError):  # a full disk must not hide the failure itself
-            Journal(disk).write(CHECKPOINT, json.dumps(saved._replace(failed=True)._asdict()))
+            write(disk, saved._replace(failed=True))
 
 
 def restore(disk: Disk, saved: Checkpoint) -> None:

@@ -64,5 +64,5 @@
 
 - name: Kubelet | Discard the files of the previous version
   quorum.kubernetes.kubelet_checkpoint:
-    state: absent
+    state: "{{ 'absent' if __upgrade_kubelet.missing is defined else 'failed' }}"
   when: not __upgrade_keeps_kubelet

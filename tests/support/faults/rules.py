@@ -155,7 +155,7 @@ def _stopped(operation: Operation, run: Run, fatal: Call) -> Iterator[str]:
 
     def ends_rollback(call: Call) -> bool:
         restored = {one.host for one in run.changes if one.action == "kubelet_checkpoint.restored"}
-        return call.action == "kubelet_checkpoint.absent" and call.host in restored
+        return call.action == "kubelet_checkpoint.failed" and call.host in restored
 
     # A broken worker must not block the recovery of the control plane, nor a damaged host the reset of the others.
     recovers_worker = fatal.owner[0] == "w" and fatal.action.startswith(("restore_kubelet", "kubelet_certificate"))

@@ -4,6 +4,7 @@ import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core import paths
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.disk import Disk
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
+from ansible_collections.quorum.kubernetes.plugins.module_utils._facts.gather import _begun_upgrade
 from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm.journal import Journal
 from ansible_collections.quorum.kubernetes.plugins.module_utils._lifecycle import upgrade_kubelet
 from ansible_collections.quorum.kubernetes.plugins.modules.kubelet_checkpoint import discard, restore
@@ -48,6 +49,26 @@ def test_a_rollback_marks_the_upgrade_as_failed_until_the_node_is_done(tmp_path)
     restore(False, FakeRunner().on("systemctl", Result(0)).on("journalctl", Result(0)), disk)
     upgrade_kubelet.save(disk, "1.36.3", "1.37.3")
     assert upgrade_kubelet.load(disk).failed
+
+
+def test_only_the_failure_outlasts_a_finished_rollback(tmp_path):
+    disk = Disk(str(tmp_path))
+    Journal(disk).write(FILES[1], "before the first attempt")
+    upgrade_kubelet.save(disk, "1.36.3", "1.37.3")
+    assert [discard(check_mode, disk, failed=True)["changed"] for check_mode in (True, False, False)] == [
+        True,
+        True,
+        False,
+    ]
+    assert _begun_upgrade(disk) == ("", True)
+    assert not restore(False, FakeRunner().on("journalctl", Result(0)), disk)["changed"]
+
+    Journal(disk).write(FILES[1], "before the second attempt")
+    upgrade_kubelet.save(disk, "1.36.3", "1.37.3")
+    assert _begun_upgrade(disk) == ("1.37.3", True)
+    assert upgrade_kubelet.load(disk).files[FILES[1]] == "before the second attempt"
+    discard(False, disk)
+    assert _begun_upgrade(disk) == ("", False)
 
 
 def test_a_checkpoint_of_6b798027_counts_as_failed(tmp_path):

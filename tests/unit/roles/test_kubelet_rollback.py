@@ -31,6 +31,7 @@ MODULES = ("host_setup", "kube_drain", "kube_health", "kube_lock", "kubeadm_upgr
 FORWARD = ["host_setup 1.37.3-*", "restart restarted", "kube_health 1.37.3"]
 BACK = ["host_setup 1.36.3-* downgrade", "kubelet_checkpoint restored", "kube_health 1.36.3"]
 END = ["kubelet_checkpoint absent", "kube_drain schedulable"]
+FAILED = ["kubelet_checkpoint failed", END[1]]
 
 
 @pytest.fixture
@@ -81,14 +82,14 @@ def upgrade(tmp_path):
 def test_the_first_node_is_rolled_back_with_one_error(upgrade, kind):
     calls, (error,) = upgrade(kind, ["1.37.3"])
     assert re.search("E2566 .* on a: no heartbeat. .*unknown flag.*1.36.3", error)
-    assert calls == FORWARD + BACK + END
+    assert calls == FORWARD + BACK + FAILED
 
 
 def test_a_broken_kubelet_of_an_interrupted_run_is_rolled_back_before_any_gate(upgrade):
     saved = {"previous_kubelet": "1.36.3", "kubelet_is_broken": True}
     calls, (error,) = upgrade("control_plane", ["1.37.3"], entry="recover", saved=saved)
     assert "E2566" in error
-    assert calls == FORWARD + BACK + END
+    assert calls == FORWARD + BACK + FAILED
 
 
 def test_a_failed_rollback_keeps_the_cordon_and_the_checkpoint(upgrade):
