@@ -394,6 +394,7 @@ IN_TASKS: dict[str, tuple[str, ...]] = {
         "control_plane/files.yml: Files | Write the configuration files of the control plane",
         "backup/main.yml: Install etcdutl, which verifies the snapshot",
         "backup/schedule.yml: Schedule | Install etcdutl, which verifies snapshots",
+        "backup/schedule.yml: Schedule | Install or remove the etcd snapshot timer",
         "etcd/install.yml: Install | Install etcd",
         "etcd/reset.yml: Reset | Remove etcd from the host",
         "kube_packages/absent.yml: Remove | Purge the packages, their leftovers and their repositories",
@@ -410,6 +411,8 @@ IN_TASKS: dict[str, tuple[str, ...]] = {
         "upgrade/kubelet.yml: Kubelet | Discard the files of the previous version",
         "upgrade/control_plane.yml: Control plane | Discard the files of the previous version",
         "upgrade/snapshot.yml: Snapshot | Install etcdutl, which verifies the snapshot",
+        "upgrade/trial_fetch.yml: Trial | Pull the images and validate the manifests",
+        "upgrade/trial.yml: Trial | Restart the API server, controller manager and scheduler",
     ),
     "No file, but the lock of this run, or a member or node that was asked for by name.": (
         "control_plane/join_control_plane.yml: "
@@ -480,4 +483,4 @@ def costs(entry: tuple[str, object]) -> bool:
     if ACTIONS.fullmatch(action):
         return True
     own = action.startswith("quorum.kubernetes.") and isinstance(options, dict)
-    return own and (options.get("state") == "absent" or bool(OPTIONS & set(options)))
+    return own and ("absent" in str(options.get("state")) or bool(OPTIONS & set(options)))
