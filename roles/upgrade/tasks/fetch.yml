@@ -29,6 +29,12 @@
   changed_when: false
   when: __upgrade_step.kind == 'control_plane'
 
+# Otherwise later upgrades would take the failure for their own, and apply pending settings.
+- name: Fetch | Discard the record of an abandoned upgrade
+  quorum.kubernetes.kubelet_checkpoint:
+    state: absent
+  when: __upgrade_step.kind == 'done' and not __upgrade_keeps_kubelet
+
 - name: Fetch | Install kubeadm and download the other packages
   ansible.builtin.include_role:
     name: quorum.kubernetes.kube_packages

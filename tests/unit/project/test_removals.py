@@ -408,6 +408,7 @@ IN_TASKS: dict[str, tuple[str, ...]] = {
         "restore/data.yml: Data | Restore this member from the snapshot",
         "restore/open.yml: Unpack | Install etcdutl, which restores the snapshot",
         "restore/secrets.yml: Secrets | Restore the private keys",
+        "upgrade/fetch.yml: Fetch | Discard the record of an abandoned upgrade",
         "upgrade/kubelet.yml: Kubelet | Discard the files of the previous version",
         "upgrade/control_plane.yml: Control plane | Discard the files of the previous version",
         "upgrade/snapshot.yml: Snapshot | Install etcdutl, which verifies the snapshot",

@@ -47,7 +47,7 @@ def upgrade(tmp_path):
         .replace("quorum.kubernetes.builtin_systemd_service", "quorum.kubernetes.restart"),
         "roles/container_runtime/tasks/main.yml": "[]",
         **{f"roles/control_plane/tasks/{name}.yml": "[]" for name in ("leave", "come_back")},
-        **{f"plugins/action/{name}.py": ACTION for name in MODULES},
+        **{f"plugins/action/{name}.py": ACTION for name in (*MODULES, "container_images")},
     }
     for name, text in files.items():
         (collection / name).parent.mkdir(parents=True, exist_ok=True)
@@ -72,7 +72,7 @@ def upgrade(tmp_path):
         plays = [{**play, "tasks": [{"ansible.builtin.import_role": role}]}]
         done = run_plays(plays, inventory, tmp_path, ANSIBLE_COLLECTIONS_PATH=str(tmp_path))
         assert bool(done.returncode) is bool(bad), done.stdout + done.stderr
-        calls = (tmp_path / "calls").read_text().partition("kubeadm_upgrade\n")[2].splitlines()
+        calls = (tmp_path / "calls").read_text().split("kubeadm_upgrade\n", 1)[-1].splitlines()
         return [call for call in calls if call != "kube_health"], re.findall("^fatal: .*", done.stdout, re.MULTILINE)
 
     return run
@@ -102,6 +102,12 @@ def test_without_a_checkpoint_the_health_check_fails(upgrade):
     calls, (error,) = upgrade("control_plane", ["1.37.3"], saved={})
     assert "E2211" in error
     assert calls == [*FORWARD, END[1]]
+
+
+@pytest.mark.parametrize(("kind", "discards"), [("done", 2), ("control_plane", 0)])
+def test_abandoning_an_upgrade_removes_the_record_of_its_failure(upgrade, kind, discards):
+    calls, _errors = upgrade(kind, [], entry="fetch", quorum_runtime={"socket": ""}, __upgrade_pulls_alone=False)
+    assert calls.count(END[0]) == discards
 
 
 def test_a_downgrade_may_install_older_packages(upgrade):

@@ -10,12 +10,14 @@ import re
 from lab import mirror
 from lab.sources import ETCD_PATCHED, release_of
 from tests.support.figures import Figure
+from tests.support.hosts import remote
 from tests.support.recovery import printed
 from tests.support.sites import stacked_etcd
 from tests.support.sites.trial import COMMIT
 from tests.support.sites.versions import BETA_API, VersionsSite
 
 OLDEST, PATCH, LATER_PATCH = "1.35.12", "1.37.1", "1.37.3"
+CHECKPOINT = "/etc/kubernetes/tmp/quorum-kubelet.json"
 SETTINGS = {"kube_apiserver_extra_args": [{"name": "runtime-config", "value": f"{BETA_API}=true"}]}
 
 
@@ -48,6 +50,7 @@ def test_the_stopped_upgrade_is_undone(site: VersionsSite) -> None:
     site.set_version(PATCH)
     site.succeed("upgrade.yml", COMMIT)
     site.assert_at(PATCH)
+    assert remote.run(site.host("cp1"), f"test -e {CHECKPOINT}").rc == 1
 
 
 def test_a_patch_release_is_installed(site: VersionsSite, figure: Figure) -> None:
