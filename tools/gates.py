@@ -74,7 +74,9 @@ def main(arguments: Sequence[str] | None = None) -> int:
     """Run the selected gates, and return 0 only if each passed or was skipped."""
     options = parse(arguments)
     gates = shard(select(options.gates), *options.shard)
-    resumed = passed_before(gates) if options.resume else []
+    # Read the results in any case: a damaged file must stop the run before a stage has taken an hour.
+    passed = passed_before(gates) if any(map(is_recorded, gates)) else []
+    resumed = passed if options.resume else []
     gates = [gate for gate in gates if gate not in resumed]
     started = time.monotonic()
     deadline = started + options.budget * 60
@@ -112,10 +114,23 @@ def outcome_of(gate: Gate, deadline: float) -> Outcome:
         return Outcome(gate, CACHED, 0.0)
     source = results.source() if is_recorded(gate) else None
     outcome = unsupplied(gate) or attempt(gate, deadline)
-    if source and outcome.seconds and (now := results.source()) and now.product == source.product:
-        results.record(gate.name, results.Result(*source, outcome.verdict, math.ceil(outcome.seconds / 60)))
+    if outcome.seconds and is_recorded(gate):
+        outcome = record(outcome, source)
     if inputs and outcome.passed and fingerprint(gate, ROOT) == inputs:  # nothing was edited meanwhile
         stamp.write_text(inputs, encoding="utf-8")
+    return outcome
+
+
+def record(outcome: Outcome, source: results.Source | None) -> Outcome:
+    """Store the result. A pass counts as a second attempt if the same product has failed this gate before."""
+    name, now = outcome.gate.name, results.source()
+    if not (source and now and now.product == source.product):
+        print(f"    {name}: not recorded, because the product is uncommitted or has changed during the stage")
+        return outcome
+    last = results.read().get(name)
+    if outcome.passed and last and last.product == source.product and last.verdict not in (PASSED, SKIPPED):
+        outcome = replace(outcome, verdict=PASSED_AGAIN)
+    results.record(name, results.Result(*source, outcome.verdict, math.ceil(outcome.seconds / 60)))
     return outcome
 
 
@@ -209,7 +224,10 @@ def run(gate: Gate, deadline: float, log: Path) -> Outcome:
         verdict = wait(process, limit)
     lines = log.read_text(encoding="utf-8", errors="replace").splitlines()
     error = next((line for line in lines if line.startswith(FAILURES)), "")
-    outcome = Outcome(gate, verdict, time.monotonic() - started, error, count_tests(lines))
+    tests = count_tests(lines)
+    if verdict == PASSED and tests["skipped"] and not tests["passed"]:
+        verdict = SKIPPED
+    outcome = Outcome(gate, verdict, time.monotonic() - started, error, tests)
     outcome = replace(outcome, may_retry=verdict != TIMEOUT and is_blameless(lines, outcome.tests["failed"]))
     with PRINTING:
         show(outcome, log, lines)

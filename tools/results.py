@@ -13,7 +13,7 @@ from typing import NamedTuple
 from tools.collection_link import ROOT
 
 FILE = ROOT / "tests" / "results.json"
-PRODUCT = ("plugins", "roles", "playbooks")
+PRODUCT = ("plugins", "roles", "playbooks", "meta")
 
 
 class Source(NamedTuple):
@@ -34,17 +34,23 @@ def source(root: Path = ROOT) -> Source | None:
     """None outside a clone, or if the product has uncommitted changes."""
 
     def git(*arguments: str) -> str:
-        return subprocess.run(["git", *arguments], cwd=root, capture_output=True, text=True, check=False).stdout
+        return subprocess.run(["git", *arguments], cwd=root, capture_output=True, text=True, check=True).stdout
 
-    trees = git("ls-tree", "HEAD", *PRODUCT)
-    if not trees or git("status", "--porcelain", "--", *PRODUCT):
+    try:
+        trees = git("ls-tree", "HEAD", *PRODUCT)
+        if not trees or git("status", "--porcelain", "--", *PRODUCT):
+            return None
+    except (OSError, subprocess.CalledProcessError):
         return None
     return Source(git("rev-parse", "--short=8", "HEAD").strip(), hashlib.sha256(trees.encode()).hexdigest()[:12])
 
 
 def read() -> dict[str, Result]:
-    stored = json.loads(FILE.read_text(encoding="utf-8")) if FILE.exists() else {}
-    return {name: Result(**fields) for name, fields in stored.items()}
+    try:
+        stored = json.loads(FILE.read_text(encoding="utf-8")) if FILE.exists() else {}
+        return {name: Result(**fields) for name, fields in stored.items()}
+    except (ValueError, TypeError, AttributeError) as error:
+        raise SystemExit(f"{FILE} is damaged ({error}). After a merge, keep the newest line of each stage.") from error
 
 
 def record(stage: str, result: Result) -> None:

@@ -293,6 +293,41 @@ def test_a_long_run_resumes_until_the_product_changes(monkeypatch, logs):
     assert results.read() == {"a": ("c3", "p2", "passed", 1), "b": ("c3", "p2", "failed", 1)}
 
 
+@pytest.fixture
+def resume(monkeypatch):
+    def run(code, product="p"):
+        monkeypatch.setattr(results, "source", lambda: product and results.Source("c", product))
+        monkeypatch.setattr(gates, "GATES", [replace(gate("a", code), group="long")])
+        gates.main(["long", "--resume"])
+        return results.read()["a"].verdict if product else ""
+
+    return run
+
+
+@pytest.mark.parametrize(("product", "verdict"), [("p", gates.PASSED_AGAIN), ("fixed", gates.PASSED)])
+def test_resuming_does_not_hide_a_failure_of_the_same_product(resume, product, verdict):
+    assert (resume("exit(1)"), resume("pass", product)) == ("failed", verdict)
+
+
+def test_a_stage_that_skipped_all_its_tests_has_not_passed(resume):
+    assert resume("print('== 2 skipped in 0.1s ==')") == gates.SKIPPED
+    assert resume("print('== 1 passed, 1 skipped in 0.1s ==')") == gates.PASSED
+
+
+def test_a_result_that_is_not_recorded_is_reported(resume, capsys):
+    resume("pass", product=None)
+    assert "a: not recorded" in capsys.readouterr().out
+
+
+@pytest.mark.parametrize("text", ["<<<<<<< HEAD", "[]", '{"a": {}}'])
+def test_damaged_results_are_refused_before_a_stage_runs(monkeypatch, logs, text):
+    results.FILE.write_text(text)
+    monkeypatch.setattr(gates, "GATES", [replace(gate("a", "open('ran', 'w')"), group="long")])
+    with pytest.raises(SystemExit, match=r"results\.json is damaged"):
+        gates.main(["long"])
+    assert not (logs / "ran").exists()
+
+
 def test_only_committed_changes_to_the_product_make_another_source(tmp_path):
     def commit(path):
         (tmp_path / path).parent.mkdir(exist_ok=True)
@@ -304,6 +339,9 @@ def test_only_committed_changes_to_the_product_make_another_source(tmp_path):
 
     first, documented, changed = map(commit, ("roles/a", "docs/a", "roles/b"))
     assert (documented, changed[0], changed[1] == first[1]) == ((True, first[1]), False, False)
+    assert commit("meta/runtime.yml")[1] != changed[1]
+    (tmp_path / ".git/index").write_text("damaged")
+    assert results.source(tmp_path) is None
 
 
 def test_the_shards_have_each_release_gate_once():
