@@ -93,21 +93,21 @@ def test_the_upgrade_has_no_downtime_despite_killed_runs_and_a_blocked_drain(lif
         assert running == set(intermediate_etcd(release_of("before")))
         left_out = {host.name: [node_name(first)] for host in life.inventory.load_balancers}
         assert balancers.drained(life.inventory) == left_out
-        blocked, _errors = life.run("upgrade.yml", "--extra-vars=kube_drain_timeout=15", minutes=20)
+        blocked, _errors = life.run("upgrade.yml", minutes=20)
         assert blocked.rc != 0
-        assert "E2502" in life.last_log()
-        assert "blocked by PodDisruptionBudget quorum-workload/web" in life.last_log()
+        assert f"E2502 cannot drain {first_worker.name}: " in life.last_log()
+        assert "PodDisruptionBudget quorum-workload/web requires 2 of 2 pods to stay ready" in life.last_log()
         assert not life.node(first_worker)["spec"].get("unschedulable")
         assert workload.serving() == 2
+        workload.allow(may_miss=1)
         drained = kill_at(moment(first, CORDONED.format(node_name(first_worker))), life, "upgrade.yml")
         assert life.node(first_worker)["spec"]["unschedulable"]
-        workload.allow(may_miss=1)
         last = life.succeed("upgrade.yml")
         assert f"{second_worker.name}  will be drained:" in life.last_log()
         seen = watch.seen()
     figure(
         f"upgrade.yml killed in the first control plane after {upgraded:.0f} s, {blocked.seconds:.0f} s to the blocked "
-        f"drain, killed in it after {drained:.0f} s, {last.seconds:.0f} s for the rest: {seen}"
+        f"drain, killed at that worker after {drained:.0f} s, {last.seconds:.0f} s for the rest: {seen}"
     )
     assert seen.acknowledged
     assert seen.lost == ()
