@@ -28,7 +28,7 @@ KEPT_WITHOUT_PACKAGES = (
 )
 
 # Firewall rules and user-defined chains, without built-in chains and counters.
-# systemd mounts /sys/fs/bpf on every machine, but not in a container.
+# systemd mounts /sys/fs/bpf on every machine, but not in a container. Those in /run/credentials vary between boots.
 SCRIPT = r"""
 ip -o link show | awk -F': ' '{sub(/@.*/, "", $2); print "interface " $2}'
 ip route show | sed 's/^/route /'
@@ -42,7 +42,7 @@ ip rule show | sed 's/^/routing /'
 ipset list -name 2>/dev/null | sed 's/^/ipset /'
 for link in $(ls /sys/class/net); do tc filter show dev "$link" ingress 2>/dev/null | sed "s/^/$link /"; done
 find /sys/fs/bpf -mindepth 1 ! -name '*.debug' 2>/dev/null | sed 's/^/pinned /'
-awk '$5 != "/sys/fs/bpf" {print "mount " $5}' /proc/self/mountinfo
+awk '$5 != "/sys/fs/bpf" && $5 !~ "^/run/credentials/" {print "mount " $5}' /proc/self/mountinfo
 find /sys/fs/cgroup -type d -path '*kube*' -printf 'cgroup %p\n'
 find /etc /opt /root /run /srv /usr/local /var /var/lib/etcd /var/lib/kubelet -xdev ! -type d 2>/dev/null \
   | grep -vE '^(KEPT)' | sort -u > /tmp/quorum-files
