@@ -139,5 +139,5 @@ def test_a_run_after_it_changes_nothing(life: Life, playbook: str) -> None:
 
 
 def moment(host: Host, condition: str) -> Moment:
-    """Wait for a condition that stays true. It is polled rarely, so as not to disturb the clients."""
+    """Wait for a condition that holds for seconds. It is polled rarely, so as not to disturb the clients."""
     return Moment(host, condition, every=0.5, timeout=900)

@@ -29,6 +29,8 @@ LEASE_HOLDER = f"{KUBECTL} -n kube-system get lease quorum-cluster-lock -o jsonp
 #: Like a CI job, it kills all processes when the first one exits. Like macOS, it has no /proc.
 CONTAINER = ["unshare", "--pid", "--kill-child", "--mount", "sh", "-c", 'mount -t tmpfs none /proc && "$@"; exit', "-"]
 CHANGE = {"quorum.kubernetes.kubeadm_token": {"state": "absent"}}
+#: With display_skipped_hosts off, as in Molecule, the task's name is printed only with its result.
+WAITING = "modules/wait_for.py"
 Start = Callable[..., PlaybookRun]
 
 
@@ -118,7 +120,7 @@ def test_one_of_two_runs_holds_the_lock_through_a_reboot_until_it_is_broken(
     wait_for(lambda: not all(run.running for run in runs), "the refusal of one run")
     loser, winner = sorted(runs, key=lambda run: run.running)
     break_lock = refusal(loser)
-    wait_for(lambda: "TASK [wait_for]" in winner.text(), "the other run's first task")
+    wait_for(lambda: WAITING in winner.text(), "the other run's first task")
     (holder,) = holders(inventory)
     assert f":{winner.pid}:" in holder
 
@@ -143,7 +145,7 @@ def test_one_of_two_runs_holds_the_lock_through_a_reboot_until_it_is_broken(
 
 def test_the_lock_is_released_if_only_ansible_playbook_is_killed(inventory: Inventory, start: Start) -> None:
     run = start("killed", [on_controller("wait_for", {"timeout": 600})])
-    wait_for(lambda: "TASK [wait_for]" in run.text(), "the run's first task")
+    wait_for(lambda: WAITING in run.text(), "the run's first task")
     assert "" not in holders(inventory)
     run.end(signal.SIGKILL)
     wait_for(lambda: holders(inventory) == {""}, "the release")
