@@ -42,7 +42,7 @@ test: venv  ## Run lint, type checks, unit tests and playbooks on simulated host
 test-clusters: venv  ## Run packaging, sanity, real etcd and real cluster tests (as root; builds Kubernetes first)
 	@$(GATES) clusters $(OPTIONS)
 
-test-long: test-lab-mirror  ## Run the long scenarios: recovery, upgrades, interrupted runs, the newest Ansible (about 15 hours; it resumes)
+test-long: test-lab-mirror  ## Run the long scenarios: recovery, upgrades, interrupted runs (about 15 hours; it resumes)
 	@$(GATES) long --resume $(OPTIONS)
 
 test-release: test-lab-mirror  ## Run every playbook on real clusters (about five hours; it resumes; OPTIONS=--shard=1/4)
@@ -122,7 +122,7 @@ site: venv  ## Build the manual as a static site in build/site; a broken link fa
 	sphinx-build --quiet --fail-on-warning --fresh-env --conf-dir tools/manual --doctree-dir build/doctrees . build/site
 	@echo 'Open build/site/index.html'
 
-lock: venv  ## Pin the newest allowed version of every tool, for each Python version (locks/)
+lock: venv  ## Pin the newest allowed version of every tool (locks/)
 	@.venv/bin/python -m tools.lock
 
 release: venv  ## Add a Kubernetes release, read from its Go source (VERSION=1.37.1)

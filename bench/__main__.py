@@ -7,8 +7,6 @@ On the last cluster it also measures how long changed settings take.
 python -m bench [--pairs 5]
 """
 
-from __future__ import annotations
-
 import argparse
 import os
 import subprocess

@@ -5,8 +5,6 @@
 python -m bench.backup [--mib 300]
 """
 
-from __future__ import annotations
-
 import argparse
 import subprocess
 import sys

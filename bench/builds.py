@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """The two ways to build the same cluster, and later runs on it, each measured from outside."""
 
-from __future__ import annotations
-
 import json
 import os
 import shlex

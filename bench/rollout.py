@@ -7,8 +7,6 @@ python -m bench.rollout [--against CHECKOUT]
 This tree runs with kube_upgrade_batch: auto, and the other checkout with its default.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import re

@@ -7,8 +7,6 @@ The baseline is Ansible running as many tasks without arguments on the same host
 python -m bench.scale [--hosts 50 --hosts 200]
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import os

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Simulate a running cluster of any size: an inventory, and each host's module results."""
 
-from __future__ import annotations
-
 import base64
 import json
 import sys

@@ -5,8 +5,6 @@
 python -m bench.unchanged [--commit 8a4800f6] [--pairs 5]
 """
 
-from __future__ import annotations
-
 import argparse
 import sys
 import tempfile

@@ -10,8 +10,6 @@ With --workers-against, it compares the workers' phase on `nine-workers`: auto h
 On two cores, clients at the default --interval can leave almost no CPU time for the upgrade.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import statistics

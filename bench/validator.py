@@ -5,8 +5,6 @@
 python -m bench.validator [--runs 3]
 """
 
-from __future__ import annotations
-
 import argparse
 import os
 import subprocess

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """The release archives that roles download, and their checksum files."""
 
-from __future__ import annotations
-
 import hashlib
 import tarfile
 from collections.abc import Mapping

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Builds components with Go, and caches the binaries by recipe."""
 
-from __future__ import annotations
-
 import contextlib
 import json
 import os
@@ -17,7 +15,7 @@ from lab.process import attempt, bound, run, tail
 from lab.progress import say, step
 from lab.sources import Component
 
-MINIMUM_GO = (1, 26)
+MINIMUM_GO = (1, 27)
 _ATTEMPTS = 3
 _SELDOM_COLLECT = {"GOGC": "400", "GOMEMLIMIT": "2GiB"}  # the compiler spends much time on garbage collection
 _DOWNLOAD_TROUBLE = re.compile(r"dial tcp|timeout|connection (reset|refused)|unexpected EOF|: 50[234]\b|TLS handshake")
@@ -27,7 +25,7 @@ def parse_go_version(text: str) -> tuple[int, int, int]:
     """Parse the version in the output of `go version`, or in a go.mod, which may omit the patch number."""
     found = re.search(r"\bgo ?(\d+)\.(\d+)(?:\.(\d+))?", text)
     if not found:
-        raise LabError(f"`go version` printed {text.strip()!r}", "Install Go 1.26 or later")
+        raise LabError(f"`go version` printed {text.strip()!r}", "Install Go 1.27 or later")
     return int(found[1]), int(found[2]), int(found[3] or 0)
 
 
@@ -41,11 +39,7 @@ def ensure_go() -> None:
 
 
 def go_environment(module: Path) -> dict[str, str]:
-    """Return the environment that `go` needs to build the module in this directory.
-
-    A module that requires a newer Go gets exactly that version, as in its own releases. Built with Go 1.27,
-    metrics-server 0.9.1 would serve a different API, which breaks `kubectl apply`.
-    """
+    """Return the environment in which `go` fetches the toolchain of a module that requires a newer one."""
     wanted = parse_go_version((module / "go.mod").read_text(encoding="utf-8"))
     own = parse_go_version(run(["go", "version"]))
     return {"GOTOOLCHAIN": f"go{'.'.join(map(str, wanted))}+auto"} if wanted > own else {}

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """The lab's cache: one directory that holds all of its files."""
 
-from __future__ import annotations
-
 import fcntl
 import hashlib
 import json
@@ -83,6 +81,6 @@ def read_state(path: Path) -> dict[str, str]:
     """Return the content of a JSON state file, which is empty if the file is missing or corrupt."""
     try:
         state: dict[str, str] = json.loads(path.read_text(encoding="utf-8"))
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return {}
     return state

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Calico on demand: the images and the manifest of its release archive."""
 
-from __future__ import annotations
-
 import gzip
 import json
 import tarfile

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """cert-manager's release manifest, rendered from source and identical to that of its own `make`."""
 
-from __future__ import annotations
-
 import re
 import shutil
 from pathlib import Path

@@ -5,8 +5,6 @@
 Envoy cannot be built from Go modules, so layer 7 policies do not work here.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from pathlib import Path
 

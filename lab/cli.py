@@ -2,17 +2,14 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """The lab's command line."""
 
-from __future__ import annotations
-
 import argparse
 import re
 import sys
 from collections.abc import Sequence
 
-from lab import cluster, controller, mirror, public, system, traits
+from lab import cluster, mirror, public, system, traits
 from lab.debian import DEFAULT_SYSTEM, SYSTEMS
 from lab.errors import LabError
-from lab.podman import command
 from lab.progress import say
 from lab.sources import CONTAINERD, CONTAINERD_BEFORE, DEFAULT_KUBERNETES, RELEASES, release_of
 from lab.topology import TOPOLOGIES
@@ -56,7 +53,6 @@ def parser() -> argparse.ArgumentParser:
     fill.add_argument(
         "--containerd", choices=(CONTAINERD, CONTAINERD_BEFORE), default=CONTAINERD, help="which containerd to add"
     )
-    verbs.add_parser("controller", help="run a command with the newest Ansible: controller -- ansible --version")
     verbs.add_parser("status", help="list the mirror, clusters, nodes and addresses")
     return top
 
@@ -88,9 +84,6 @@ def dispatch(options: argparse.Namespace, passed_on: Sequence[str]) -> None:
     """Run the subcommand."""
     if options.verb == "status":
         cluster.status()
-    elif options.verb == "controller":
-        system.ensure()
-        cluster.become(command(*controller.run_arguments(controller.ensure(), passed_on)))
     elif options.verb == "mirror":
         system.ensure()
         mirror.ensure(release_of(options.kubernetes), options.containerd)

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """The commands that act on a whole cluster."""
 
-from __future__ import annotations
-
 import json
 import os
 import shutil
@@ -297,7 +295,7 @@ def execute(name: str, node: str, arguments: Sequence[str]) -> NoReturn:
     """Replace this process with a command that runs as root in a node."""
     container = nodes.container_name(name, _known(load(name), node).name)
     terminal = ["--interactive"] + (["--tty"] if sys.stdin.isatty() and sys.stdout.isatty() else [])
-    become(command("exec", *terminal, container, *arguments))
+    _become(command("exec", *terminal, container, *arguments))
 
 
 def kubectl(name: str, arguments: Sequence[str]) -> NoReturn:
@@ -307,7 +305,7 @@ def kubectl(name: str, arguments: Sequence[str]) -> NoReturn:
     if fetched and not is_public(name):
         release = sources.release_of(_state(name)["kubernetes"])
         program = build.programs(sources.kubernetes(release)) / "kubectl"
-        become([str(program), f"--kubeconfig={fetched[0]}", *arguments])
+        _become([str(program), f"--kubeconfig={fetched[0]}", *arguments])
     first = next(node for node in cluster.topology.nodes if CONTROL_PLANE in node.groups)
     if try_podman("exec", nodes.container_name(name, first.name), "test", "-e", _ADMIN_CONFIG).returncode != 0:
         fix = f"Build one: ansible-playbook -i {cluster.inventory} playbooks/cluster.yml"
@@ -350,7 +348,7 @@ def _state(name: str) -> dict[str, str]:
     return read_state(CLUSTERS / name / _STATE_FILE)
 
 
-def become(argv: Sequence[str]) -> NoReturn:
+def _become(argv: Sequence[str]) -> NoReturn:
     """Replace this process with a command."""
     sys.stdout.flush()
     try:

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """CloudNativePG and an image with Debian's PostgreSQL, built on demand."""
 
-from __future__ import annotations
-
 from lab import build, images, rootfs
 from lab.cache import locked
 from lab.debian import architecture

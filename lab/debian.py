@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Which Debian the nodes run and where its packages come from."""
 
-from __future__ import annotations
-
 import os
 import re
 from dataclasses import dataclass, replace

@@ -5,8 +5,6 @@
 Docker's static binaries are packed under the names of its packages, in a repository of their own with containerd.io.
 """
 
-from __future__ import annotations
-
 import sys
 import tarfile
 from pathlib import Path

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Kubernetes' end-to-end test suites, and stand-ins for the images that the conformance tests run."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from pathlib import Path
 

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """The lab's exception."""
 
-from __future__ import annotations
-
 INSTALL = "Install the package that provides it, and run the same command again"
 
 

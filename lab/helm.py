@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """helm, which renders charts and is a tool for administrators."""
 
-from __future__ import annotations
-
 from lab import archives, build, sources
 from lab.cache import locked
 from lab.debian import architecture

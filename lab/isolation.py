@@ -9,8 +9,6 @@ public repositories may also use HTTPS (public.py). An air-gapped cluster has no
 from this machine too.
 """
 
-from __future__ import annotations
-
 import re
 import socket
 from collections.abc import Iterable, Iterator, Sequence

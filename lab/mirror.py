@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """The mirror: builds what a release needs and serves it as images, packages and archives."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from lab import archives, images, repository

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """One network per cluster, in a subnet that nothing else on the machine uses."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable
 from ipaddress import IPv4Network, ip_address

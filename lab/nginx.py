@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """An nginx image, built on demand: kubespray's workers reach the API servers through it."""
 
-from __future__ import annotations
-
 from lab import images, rootfs
 from lab.cache import locked
 from lab.debian import architecture

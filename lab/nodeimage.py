@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """The nodes' root file system: Debian as an installer leaves it, with systemd and sshd."""
 
-from __future__ import annotations
-
 import shlex
 from pathlib import Path
 

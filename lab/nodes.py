@@ -2,9 +2,8 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Nodes: containers that behave like machines, with their own systemd, sshd and cgroups."""
 
-from __future__ import annotations
-
 import contextlib
+import itertools
 import os
 import resource
 import signal
@@ -143,7 +142,7 @@ def _remove_containers(names: Sequence[str]) -> None:
 
 
 def _values_of(option: str, arguments: Sequence[str]) -> list[str]:
-    return [value for name, value in zip(arguments, arguments[1:], strict=False) if name == option]
+    return [value for name, value in itertools.pairwise(arguments) if name == option]
 
 
 def _kill_children(process: Path) -> None:

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """OCI images, built without a container engine and pushed to a registry over HTTP."""
 
-from __future__ import annotations
-
 import hashlib
 import http.client
 import io

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """The signing keys of the lab's package repositories."""
 
-from __future__ import annotations
-
 import shutil
 import time
 from pathlib import Path

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Older Kubernetes releases, which the lab downloads from conda-forge instead of compiling them."""
 
-from __future__ import annotations
-
 import hashlib
 import http.client
 import urllib.request

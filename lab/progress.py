@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Progress output: one line when a long step starts, and one with its duration when it finishes."""
 
-from __future__ import annotations
-
 import sys
 import threading
 import time

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """The public repositories, which are the collection's defaults: whether nodes reach them, and what that requires."""
 
-from __future__ import annotations
-
 import contextlib
 import time
 from ipaddress import IPv4Network

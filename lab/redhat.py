@@ -5,8 +5,6 @@
 dnf, rpm, NetworkManager, haproxy and keepalived are Debian's builds. There is no SELinux and no Red Hat kernel.
 """
 
-from __future__ import annotations
-
 import platform
 import shlex
 from collections.abc import Iterable

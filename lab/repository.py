@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Signed apt repositories with the upstream layouts: a flat one for Kubernetes, and Docker's for containerd."""
 
-from __future__ import annotations
-
 import gzip
 import hashlib
 import shutil

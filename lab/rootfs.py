@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Small Debian base layers for images, built by mmdebstrap."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from pathlib import Path
 

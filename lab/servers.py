@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """The mirror's two background processes: an image registry and a file server."""
 
-from __future__ import annotations
-
 import contextlib
 import json
 import os
@@ -83,7 +81,7 @@ class Server:
     def _read(self) -> dict[str, int]:
         try:
             state: dict[str, int] = json.loads(self._state.read_text(encoding="utf-8"))
-        except (OSError, ValueError):
+        except OSError, ValueError:
             return {}
         return state
 

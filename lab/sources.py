@@ -6,8 +6,6 @@ Every component has a directory `modules/<name>-<version>` with its go.mod and g
 Kubernetes release and its components.
 """
 
-from __future__ import annotations
-
 import sys
 from dataclasses import dataclass, field
 from pathlib import Path

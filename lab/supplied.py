@@ -6,8 +6,6 @@ A scenario that needs such files has a function that calls `artefact` for each. 
 that function, so that the scenario is reported as skipped, before any node starts, if a file is unavailable.
 """
 
-from __future__ import annotations
-
 import hashlib
 import http.client
 import os

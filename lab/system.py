@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """The lab's prerequisites. They are installed where possible, and reported otherwise."""
 
-from __future__ import annotations
-
 import os
 import platform
 import shutil

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """The lab's own Go, for machines without a recent one. It is a Go module, so GOPROXY can name a mirror of it."""
 
-from __future__ import annotations
-
 import base64
 import hashlib
 import http.client
@@ -20,11 +18,11 @@ from lab.debian import architecture
 from lab.errors import LabError
 from lab.progress import step
 
-VERSION = "1.26.10"
+VERSION = "1.27.5"
 #: "Sum" of `go mod download -json golang.org/toolchain@v0.0.1-goVERSION.linux-ARCH`, which asks Go's checksum database.
 SUMS = {
-    "amd64": "h1:5VAGHlY8yl8pTPVSNIez3SNMy6fWabs+QMR25f3oMT0=",
-    "arm64": "h1:TuAzKmE5TqYnXpnhgY3GtBJCVg4AfNDA/K1gLyX5Hig=",
+    "amd64": "h1:sPYjVmg/vHAi/rEghTfQ5CSKqd8QbAv6L5gH4KGPkms=",
+    "arm64": "h1:xqtd9UKflCdYzddKKf91/hK230lMTqlPHPimV/aLMlw=",
 }
 TOOLCHAINS = CACHE / "go"
 _MODULE = "golang.org/toolchain"

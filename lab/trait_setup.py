@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Gives a cluster's nodes their traits."""
 
-from __future__ import annotations
-
 import shlex
 from collections.abc import Sequence
 

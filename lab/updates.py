@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """A repository with two versions of a package. Like a microcode update, the second one requests a reboot."""
 
-from __future__ import annotations
-
 from lab import repository
 from lab.cache import locked
 from lab.debian import architecture

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Writes the lab's YAML files: mappings, lists, strings, numbers, booleans."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Mapping, Sequence

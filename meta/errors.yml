@@ -61,9 +61,6 @@ Groups and hosts:
   W0127:
     title: An inventory source has no hosts
     explanation: The other sources have hosts, so the run continues. Check that this is the file you meant.
-  W0128:
-    title: Skipped parts of the inventory cannot be detected
-    explanation: The check does not work with this version of ansible-core. Read Ansible's own warnings about the inventory.
 
 Names and addresses:
   E0201:
@@ -846,8 +843,8 @@ Variables and their values:
     title: A kubeconfig or a fetched backup will not be kept
     explanation: AWX, CI systems and execution environments delete a job's files when it finishes.
   E0922:
-    title: ansible-core is too old
-    explanation: Most distributions ship an older version. Install a supported one in a virtual environment.
+    title: Python or ansible-core is too old
+    explanation: Most distributions ship older versions. Install supported ones on the controller, in a virtual environment.
   E0923:
     title: An option of ansible-playbook is not supported here
     explanation: >-

@@ -1,5 +1,5 @@
 ---
-requires_ansible: ">=2.19.0,<2.23"
+requires_ansible: ">=2.22.0,<2.23"
 plugin_routing:
   modules:
     apt_packages:

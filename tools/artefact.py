@@ -1,7 +1,5 @@
 """Build the collection's archive, check its content, install it, and syntax-check its playbooks by FQCN."""
 
-from __future__ import annotations
-
 import os
 import re
 import shutil

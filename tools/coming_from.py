@@ -1,7 +1,5 @@
 """Write docs/coming-from.md from the tables of other tools' names, which the checks use too: `make docs`."""
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Iterator
 

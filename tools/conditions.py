@@ -1,7 +1,5 @@
 """Write docs/check.md, the page about check.yml with all of its conditions: `make docs`."""
 
-from __future__ import annotations
-
 import sys
 
 from tools.collection_link import ROOT, ensure_link

@@ -1,7 +1,5 @@
 """Write roles/decisions/defaults/main.yml, the defaults of all public variables, from their table: `make docs`."""
 
-from __future__ import annotations
-
 import json
 import sys
 

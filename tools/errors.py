@@ -1,7 +1,5 @@
 """Generate docs/errors.md from meta/errors.yml: `make docs`."""
 
-from __future__ import annotations
-
 import re
 import sys
 import textwrap

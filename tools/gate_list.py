@@ -1,7 +1,5 @@
 """The test stages, called gates: what each proves, its command and its timeout."""
 
-from __future__ import annotations
-
 import sys
 from dataclasses import dataclass
 
@@ -260,14 +258,6 @@ GATES: tuple[Gate, ...] = (
         expensive=True,
     ),
     *(_scenario(name, "molecule", *about) for name, about in SCENARIOS.items()),
-    Gate(
-        "controller",
-        "long",
-        "the newest supported Ansible builds a cluster without deprecation warnings",
-        (PYTHON, "-m", "pytest", "tests/controller", "-q", "-s"),
-        55,
-        expensive=True,
-    ),
     Gate(
         "control-plane",
         "long",

@@ -11,8 +11,6 @@ expectation that depends on timing. The first failure is printed, and the summar
 The results of the gates outside `make test` and `make test-clusters` are recorded (tools/results.py).
 """
 
-from __future__ import annotations
-
 import argparse
 import math
 import os

@@ -1,7 +1,5 @@
 """Identify everything that a linter's result depends on, so that it need not run again on the same inputs."""
 
-from __future__ import annotations
-
 import hashlib
 import os
 import subprocess

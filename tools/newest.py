@@ -1,9 +1,7 @@
 """Test with the newest version of every tool, ignoring the requirements' bounds, and report what breaks.
 
-The environment is `build/newest`; `.venv` stays as it is. The newest versions are those for the Python of `.venv`.
+The environment is `build/newest`; `.venv` stays as it is.
 """
-
-from __future__ import annotations
 
 import re
 import subprocess
@@ -13,8 +11,7 @@ from packaging.requirements import Requirement
 from packaging.utils import canonicalize_name
 
 from tools.gate_list import GATES
-from tools.lock import ROOT, lock_file
-from tools.venv import PYTHON
+from tools.venv import LOCK, ROOT
 
 NEWEST = ROOT / "build" / "newest"
 BIN = NEWEST / "bin"
@@ -31,7 +28,7 @@ def main() -> int:
     for gate in (each for each in GATES if each.group in ("lint", "unit")):
         if subprocess.run([str(BIN / "python"), "-m", "tools.gates", gate.name], cwd=ROOT, check=False).returncode:
             broken.append(f"{gate.name} did not pass, see above")
-    for line in differences(lock_file(PYTHON).read_text(encoding="utf-8"), installed):
+    for line in differences(LOCK.read_text(encoding="utf-8"), installed):
         print(f"figure: differs from the lock file: {line}")
     for line in broken or ["nothing"]:
         print(f"figure: will break: {line}")

@@ -3,8 +3,6 @@
 A module pins the versions and checksums of a binary's dependencies.
 """
 
-from __future__ import annotations
-
 import json
 import re
 import shutil

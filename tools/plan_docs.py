@@ -1,7 +1,5 @@
 """Generate the return value `plan` of the module cluster_plan from plugins/plugin_utils/_plan/model.py: `make docs`."""
 
-from __future__ import annotations
-
 import inspect
 import re
 import sys

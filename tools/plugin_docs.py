@@ -3,8 +3,6 @@
 The sources are parsed, not loaded through ansible-core, so the pages do not depend on its version.
 """
 
-from __future__ import annotations
-
 import ast
 import json
 import re

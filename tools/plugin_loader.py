@@ -1,7 +1,5 @@
 """Start Ansible's plugin loader in a process that has imported the collection as plain Python packages."""
 
-from __future__ import annotations
-
 import importlib
 from functools import cache
 

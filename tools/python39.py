@@ -3,8 +3,7 @@
 Arguments replace the default test directories.
 """
 
-from __future__ import annotations
-
+import ast
 import os
 import shutil
 import subprocess
@@ -50,6 +49,29 @@ def interpreter() -> str:
     return str(conda)
 
 
+def without_new_syntax(source: str) -> str:
+    """Return controller code in the syntax of Python 3.9. Tests use some of it to prepare what a host receives."""
+    tree = ast.parse(source)
+    tree.body = [
+        ast.parse(f"{node.name.id} = object").body[0] if isinstance(node, ast.TypeAlias) else node for node in tree.body
+    ]
+    for node in ast.walk(tree):
+        if isinstance(node, ast.Import | ast.ImportFrom):
+            node.is_lazy = 0
+    return f"from __future__ import annotations\n{ast.unparse(tree)}\n"
+
+
+def copy_clone() -> Path:
+    """Return a copy of the clone in which only the controller's code differs."""
+    copy = WORK / "clone"
+    shutil.rmtree(copy, ignore_errors=True)
+    for name in ("docs", "meta", "playbooks", "plugins", "roles", "tests", "tools"):
+        shutil.copytree(ROOT / name, copy / name)
+    for path in (*copy.glob("plugins/plugin_utils/**/*.py"), *copy.glob("plugins/filter/*.py")):
+        path.write_text(without_new_syntax(path.read_text(encoding="utf-8")), encoding="utf-8")
+    return copy
+
+
 def main(arguments: list[str]) -> int:
     python, link = WORK / "venv/bin/python", WORK / "venv/lib/python3.9/site-packages/ansible"
     if not link.exists():
@@ -62,7 +84,7 @@ def main(arguments: list[str]) -> int:
     options = ["-q", f"--config-file={os.devnull}", "--rootdir=.", "--confcutdir=.", "--import-mode=importlib"]
     options += [f"--ignore=tests/unit/{name}.py" for name in EXCLUDED]
     options += [f"--deselect=tests/unit/{name}" for name in DESELECTED]
-    return subprocess.run([python, "-m", "pytest", *options, *tests], cwd=ROOT).returncode
+    return subprocess.run([python, "-m", "pytest", *options, *tests], cwd=copy_clone()).returncode
 
 
 if __name__ == "__main__":

@@ -4,8 +4,6 @@ release.go inspects the release's types, flags and constants, in a Go module tha
 tables and the lab's Go modules for the release's components are generated from its output.
 """
 
-from __future__ import annotations
-
 import json
 import re
 import shutil
@@ -14,7 +12,6 @@ import tempfile
 import textwrap
 from collections.abc import Mapping, Sequence
 from pathlib import Path
-from typing import TypeVar
 
 import yaml
 
@@ -53,8 +50,6 @@ Each section lists configuration fields, flags, feature gates or admission plugi
 
 The oldest release is listed in full. Each later release lists only its changes from the previous one.
 """
-
-from __future__ import annotations
 '''
 WANTED_FILE = '''\
 # Copyright: (c) 2026, quorum.kubernetes contributors
@@ -83,7 +78,6 @@ KUBEADM: dict[str, tuple[str, ...]] = {{
 WIDTH = 120
 WRAPPER = textwrap.TextWrapper(WIDTH - len('""",'), break_long_words=False, break_on_hyphens=False)
 
-T = TypeVar("T")
 Wants = tuple[str, ...]
 """kubeadm's versions and constraints, in the order of KUBEADM in releases.py."""
 
@@ -176,7 +170,7 @@ def render_wanted(read_from: Mapping[str, str], ends: Mapping[str, str], wanted:
     return WANTED_FILE.format(*written)
 
 
-def in_order(table: Mapping[str, T]) -> list[tuple[str, T]]:
+def in_order[T](table: Mapping[str, T]) -> list[tuple[str, T]]:
     """Return the entries of a table by version, the oldest first."""
     return sorted(table.items(), key=lambda entry: [int(number) for number in entry[0].split(".")])
 

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """The last result of each long test stage, with the commit that it tested: tests/results.json."""
 
-from __future__ import annotations
-
 import hashlib
 import json
 import subprocess
@@ -40,7 +38,7 @@ def source(root: Path = ROOT) -> Source | None:
         trees = git("ls-tree", "HEAD", *PRODUCT)
         if not trees or git("status", "--porcelain", "--", *PRODUCT):
             return None
-    except (OSError, subprocess.CalledProcessError):
+    except OSError, subprocess.CalledProcessError:
         return None
     return Source(git("rev-parse", "--short=8", "HEAD").strip(), hashlib.sha256(trees.encode()).hexdigest()[:12])
 

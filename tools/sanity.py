@@ -5,8 +5,6 @@ To work without that server, a script that uses Python's `ensurepip` is put into
 All files are written below `build/`.
 """
 
-from __future__ import annotations
-
 import os
 import shutil
 import subprocess

@@ -1,7 +1,5 @@
 """Write the table of scenarios in docs/testing.md: `make docs`."""
 
-from __future__ import annotations
-
 import yaml
 
 from tools import results

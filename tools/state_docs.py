@@ -1,7 +1,5 @@
 """Write the playbooks that any error stops, and the table of unfinished operations, in docs/safety.md: `make docs`."""
 
-from __future__ import annotations
-
 import re
 import sys
 

@@ -1,7 +1,5 @@
 """Update the version numbers in files that are otherwise not generated: `make docs`."""
 
-from __future__ import annotations
-
 import re
 import sys
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Print the test environment: the machine, and the versions of the tools and of the clusters' software."""
 
-from __future__ import annotations
-
 import os
 import platform
 from importlib.metadata import version

@@ -1,7 +1,5 @@
 """Write docs/variables.md and docs/roles.md from the table of public variables and the argument specs: `make docs`."""
 
-from __future__ import annotations
-
 import json
 import re
 import sys

@@ -1,6 +1,7 @@
 """Create or update `.venv` and the collection link, using only the standard library.
 
-The environment stores its lock file's checksum, so a run without changes is fast.
+The environment stores its lock file's checksum, so a run without changes is fast. Older Pythons must be able to parse
+this file, to be told which version is needed.
 """
 
 from __future__ import annotations
@@ -17,17 +18,17 @@ ROOT = Path(__file__).resolve().parent.parent
 sys.path.insert(0, str(ROOT))
 
 from tools.collection_link import ensure_link  # noqa: E402  (the path above makes it importable)
-from tools.lock import PYTHONS, lock_file  # noqa: E402  (the same)
 
 VENV = ROOT / ".venv"
 STAMP = VENV / "lock.sha256"
-PYTHON = f"{sys.version_info[0]}.{sys.version_info[1]}"
+PYTHON = (ROOT / ".python-version").read_text(encoding="utf-8").strip()
+LOCK = ROOT / "locks" / f"python{PYTHON}.txt"
 
 
 def main() -> int:
     """Bring `.venv` up to date; return the exit status."""
-    if PYTHON not in PYTHONS:
-        print(f"There are lock files for Python {', '.join(PYTHONS)}, not for {PYTHON}: make venv PYTHON=python3.13")
+    if (running := f"{sys.version_info[0]}.{sys.version_info[1]}") != PYTHON:
+        print(f"This is Python {running}. Install Python {PYTHON}, and add PYTHON=python{PYTHON} to the make command.")
         return 1
     ensure_link()
     if is_current():
@@ -37,8 +38,8 @@ def main() -> int:
     print("Installing the tools into .venv", flush=True)
     make_empty()
     pip = [str(VENV / "bin" / "python"), "-m", "pip", "install", "--quiet", "--disable-pip-version-check"]
-    if subprocess.run([*pip, "-r", str(lock_file(PYTHON))], check=False).returncode:
-        print(f"pip could not install {lock_file(PYTHON).relative_to(ROOT)}: see its message above")
+    if subprocess.run([*pip, "-r", str(LOCK)], check=False).returncode:
+        print(f"pip could not install {LOCK.relative_to(ROOT)}: see its message above")
         return 1
     STAMP.write_text(wanted_stamp(), encoding="utf-8")
     return 0
@@ -53,7 +54,7 @@ def make_empty() -> None:
 
 def wanted_stamp() -> str:
     """Return the environment's fingerprint: this Python and its lock file."""
-    return f"{PYTHON} {hashlib.sha256(lock_file(PYTHON).read_bytes()).hexdigest()}\n"
+    return f"{PYTHON} {hashlib.sha256(LOCK.read_bytes()).hexdigest()}\n"
 
 
 def is_current() -> bool:

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """A callback that prints the number of module calls on a run's longest sequential path."""
 
-from __future__ import annotations
-
 import math
 from collections import Counter
 from typing import Any

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """A simulated connection: each module returns the result of a host that is in the desired state."""
 
-from __future__ import annotations
-
 import json
 import re
 import time

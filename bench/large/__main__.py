@@ -6,8 +6,6 @@ The cluster is kept with --keep or after a failure, and the next run continues w
 grow. Delete it with `make lab-down CLUSTER=bench-large`.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import sys

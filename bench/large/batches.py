@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Time the choice of batches for 500 nodes and 15,000 pods, from API objects in memory. Fail above the target."""
 
-from __future__ import annotations
-
 import random
 import sys
 import time

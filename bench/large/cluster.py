@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """The benchmark's cluster: it grows, and returns to a checkpoint after the steps that change it."""
 
-from __future__ import annotations
-
 import json
 import time
 from functools import cached_property

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """The API objects of the simulated cluster, each derived from its number."""
 
-from __future__ import annotations
-
 import base64
 import hashlib
 import os

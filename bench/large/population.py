@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Creates the simulated objects through the API. Every step skips what exists, so an interrupted run can resume."""
 
-from __future__ import annotations
-
 import contextlib
 import http.client
 import json

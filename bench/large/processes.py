@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Samples the processes of a lab node from the host, where they are all visible."""
 
-from __future__ import annotations
-
 import re
 import time
 from collections import Counter

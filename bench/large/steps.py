@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Runs the playbooks of a checkout, and measures them."""
 
-from __future__ import annotations
-
 import contextlib
 import json
 import os

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """GRUB on a disk image. It boots the kernel that Debian installed last, so a kernel update takes effect at a reboot."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from lab.process import run

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """The Vagrant box: Debian as an installer leaves it on a disk, with a swap partition and the images of a release."""
 
-from __future__ import annotations
-
 import json
 import shlex
 from pathlib import Path

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """The command line of the virtual machines."""
 
-from __future__ import annotations
-
 import argparse
 from collections.abc import Sequence
 

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Uses this host's libvirt, or starts the daemons if no service manager has."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 import signal

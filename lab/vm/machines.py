@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Creates and removes a topology's virtual machines and their inventory."""
 
-from __future__ import annotations
-
 import json
 import shutil
 from collections.abc import Mapping

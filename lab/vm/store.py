@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Preloads containerd's store in the box, because an emulated machine needs seven minutes to unpack the images."""
 
-from __future__ import annotations
-
 import contextlib
 import subprocess
 import time

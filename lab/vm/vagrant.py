@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Runs Vagrant with its home directory in the cache, and with the project's Vagrantfile."""
 
-from __future__ import annotations
-
 import os
 import re
 from collections.abc import Mapping

@@ -5,6 +5,7 @@ ansible:
     LAB_TOPOLOGY: ha
     LAB_TRAITS: ordinary
     ANSIBLE_CALLBACKS_ENABLED: quorum.kubernetes.cost
+    ANSIBLE_LOG_PATH: ${MOLECULE_EPHEMERAL_DIRECTORY}/ansible.log
     QUORUM_COST_FILE: ${MOLECULE_EPHEMERAL_DIRECTORY}/cost.json
 scenario:
   test_sequence:

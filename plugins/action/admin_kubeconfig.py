@@ -3,8 +3,6 @@
 
 """Fetches the admin kubeconfig to the controller. The host is not contacted if the local copy is up to date."""
 
-from __future__ import annotations
-
 import base64
 from pathlib import Path
 

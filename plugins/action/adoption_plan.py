@@ -2,16 +2,14 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Checks and describes the cluster that `adoption_info` has surveyed. Does not connect to any host."""
 
-from __future__ import annotations
-
 import contextlib
 import shlex
 import time
+import tomllib
 from dataclasses import replace
 from datetime import date
 from typing import ClassVar
 
-import tomllib
 import yaml
 
 from ..module_utils._adoption.survey import Survey

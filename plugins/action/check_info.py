@@ -3,8 +3,6 @@
 
 """Action plugin of quorum.kubernetes.check_info: reports an unreachable host as a result instead of failing."""
 
-from __future__ import annotations
-
 import re
 import time
 

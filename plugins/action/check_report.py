@@ -3,8 +3,6 @@
 
 """Action plugin of quorum.kubernetes.check_report: evaluates the results of check_info on the controller."""
 
-from __future__ import annotations
-
 import json
 import os
 import time

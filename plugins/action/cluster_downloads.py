@@ -2,12 +2,10 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Lists everything that the hosts download. Connects only to registries, for image digests."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Callable
 from contextlib import suppress
-from typing import ClassVar, TypeVar
+from typing import ClassVar
 
 from ansible.utils.display import Display
 
@@ -24,7 +22,6 @@ from ..plugin_utils._sources import manifest_files, packages, play_variables
 from ..plugin_utils._sources.ansible_types import TaskVars
 
 _display = Display()
-_Item = TypeVar("_Item")
 
 
 class ActionModule(ControllerAction):
@@ -55,7 +52,7 @@ class ActionModule(ControllerAction):
         return {"changed": False}
 
 
-def _of_all(steps: list[Inventory], find: Callable[[Inventory], list[_Item]]) -> list[_Item]:
+def _of_all[Item](steps: list[Inventory], find: Callable[[Inventory], list[Item]]) -> list[Item]:
     return list(dict.fromkeys(item for step in steps for item in find(step)))
 
 

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Checks the facts that `kubeadm_info` gathered, and computes the plan. Does not connect to any host."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Sequence
 from dataclasses import replace
@@ -22,6 +20,7 @@ from ..plugin_utils._output import output
 from ..plugin_utils._plan import cluster, deadline, identity, restore
 from ..plugin_utils._sources import manifest_files
 from ..plugin_utils._sources.ansible_types import HostVars, TaskVars
+lazy from ..plugin_utils._bundle import needs  # runs without a bundle need not load it
 
 INFO_VARIABLE = "__preflight_info"
 """The registered result of `kubeadm_info` on each host."""
@@ -57,8 +56,6 @@ class ActionModule(ControllerAction):
         facts = cluster.correct_states(inventory, gathered | delegated)
         inventory = identity.as_joined(inventory, facts)
         if inventory.etcd_hosts and inventory.text("kube_bundle") and purpose in (BUILD, RESTORE):
-            from ..plugin_utils._bundle import needs  # other runs need not load it
-
             inventory = needs.with_bundled_etcd(inventory, facts)
         in_play = set(task_vars["ansible_play_hosts_all"])
         failure_reasons = {
@@ -109,8 +106,6 @@ class ActionModule(ControllerAction):
 
 
 def _with_bundle(context: Context, result: Json, later_steps: Sequence[str] = ()) -> Result:
-    from ..plugin_utils._bundle import needs  # other runs need not load it
-
     plan, hosts = result["plan"], [host for host in context.facts if host not in context.delegates]
     is_restored = context.operation == scope.AFTER_RESTORE
     # Other playbooks run although a manifest file is missing.

@@ -3,8 +3,6 @@
 
 """The action plugin of modules without their own (meta/runtime.yml), so that each call is a RemoteAction."""
 
-from __future__ import annotations
-
 from ..module_utils._core.module import Result
 from ..plugin_utils._actions import remote_action, transfers
 from ..plugin_utils._sources.ansible_types import TaskVars

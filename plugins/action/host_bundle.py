@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Action plugin of quorum.kubernetes.host_bundle: describes the bundle to the host, and uploads what it asks for."""
 
-from __future__ import annotations
-
 import json
 import shlex
 import time

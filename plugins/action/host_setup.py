@@ -3,8 +3,6 @@
 
 """Action plugin of quorum.kubernetes.host_setup: skips a host whose facts show that it has nothing to do."""
 
-from __future__ import annotations
-
 from typing import cast
 
 from ..module_utils._core.module import Json, Result

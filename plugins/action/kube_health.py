@@ -3,10 +3,8 @@
 
 """Action plugin of quorum.kubernetes.kube_health: adds the diagnosis of check.yml to a failed health check."""
 
-from __future__ import annotations
-
 import time
-from typing import TYPE_CHECKING, cast
+from typing import cast
 
 from ..module_utils._core.module import Result
 from ..plugin_utils._actions.controller_action import read_inventory
@@ -14,8 +12,7 @@ from ..plugin_utils._actions.remote_action import RemoteAction
 from ..plugin_utils._sources.ansible_types import TaskVars
 
 # The conditions take long to import, and only a failure needs them.
-if TYPE_CHECKING:
-    from ..plugin_utils._conditions.model import Cluster
+lazy from ..plugin_utils._conditions import diagnosis, model, report
 
 
 class ActionModule(RemoteAction):
@@ -36,17 +33,13 @@ class ActionModule(RemoteAction):
 
     def _cause(self, variables: TaskVars) -> str:
         """The first error that check_info finds on this host, or ""."""
-        from ..plugin_utils._conditions import model
-
         info = self.run_action("quorum.kubernetes.check_info", {}, variables)
         facts = {self.target(variables): cast("model.CheckInfo", info)}
         return cause_of(model.cluster_of(read_inventory(self, variables), facts, time.time()))
 
 
-def cause_of(cluster: Cluster) -> str:
+def cause_of(cluster: model.Cluster) -> str:
     """The cause and fix to append to the failure message."""
-    from ..plugin_utils._conditions import diagnosis, model, report
-
     errors = (problem for problem in diagnosis.diagnose(cluster) if problem.fault.state == model.ERROR)
     first = next(errors, None)
     if first is None:

@@ -3,8 +3,6 @@
 
 """Action plugin of quorum.kubernetes.kube_lock: holds the cluster lock for as long as the run lives."""
 
-from __future__ import annotations
-
 import atexit
 import time
 

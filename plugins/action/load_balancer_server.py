@@ -7,8 +7,6 @@ Task keywords cannot: Ansible blames an unreachable delegate on the task's own h
 With `ignore_unreachable`, a play with `any_errors_fatal` still ends there, and reports success.
 """
 
-from __future__ import annotations
-
 from typing import cast
 
 from ansible.errors import AnsibleConnectionFailure

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Decides which hosts reset.yml wipes. Does not connect to any host."""
 
-from __future__ import annotations
-
 import time
 from typing import ClassVar, cast
 

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Makes Ansible count a host as unreachable. Does not connect to it."""
 
-from __future__ import annotations
-
 from ..module_utils._core.module import Result
 from ..plugin_utils._actions.controller_action import ControllerAction
 from ..plugin_utils._sources.ansible_types import TaskVars

@@ -3,8 +3,6 @@
 
 """Action plugin of quorum.kubernetes.user_kubeconfig: keeps the private key and the file on the controller."""
 
-from __future__ import annotations
-
 import base64
 import re
 import secrets

@@ -1,8 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-from __future__ import annotations
-
 DOCUMENTATION = r"""
 name: cost
 type: aggregate
@@ -33,16 +31,13 @@ import re
 import resource
 import time
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from ansible.executor.stats import AggregateStats
+from ansible.executor.task_result import CallbackTaskResult
 from ansible.plugins.callback import CallbackBase
 from ansible.plugins.loader import action_loader
 
 from ..plugin_utils._output.cost import Cost
-
-if TYPE_CHECKING:  # an older ansible-core lacks it, and must get as far as the version check
-    from ansible.executor.task_result import CallbackTaskResult
 
 LOCAL_HOSTS = frozenset({"localhost", "127.0.0.1", "::1"})
 # Actions that Ansible's strategy runs itself.
@@ -111,7 +106,7 @@ def needs_connection(action: str) -> bool:
     if STRATEGY_ACTIONS.fullmatch(action):
         return False
     plugin = action_loader.get(action, class_only=True)
-    return bool(getattr(plugin, "_requires_connection", True))
+    return plugin is None or bool(plugin._requires_connection)
 
 
 def cpu_seconds() -> float:

@@ -1,8 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-from __future__ import annotations
-
 DOCUMENTATION = r"""
 name: timeline
 type: stdout
@@ -31,11 +29,11 @@ import threading
 import time
 from collections.abc import Iterable, Mapping
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from ansible import constants as C
 from ansible import context
 from ansible.executor.stats import AggregateStats
+from ansible.executor.task_result import CallbackTaskResult
 from ansible.inventory.host import Host
 from ansible.playbook import Playbook
 from ansible.playbook.play import Play
@@ -56,9 +54,6 @@ from ..plugin_utils._output.timeline import (
     Timeline,
 )
 
-if TYPE_CHECKING:  # an older ansible-core lacks it, and must get as far as the version check
-    from ansible.executor.task_result import CallbackTaskResult
-
 COLORS = {
     OK: C.COLOR_OK,
     CHANGED: C.COLOR_CHANGED,
@@ -74,17 +69,12 @@ ALLOWED_STATISTIC = "quorum_allowed"
 DEBUG_ACTIONS = ("debug", "ansible.builtin.debug", "ansible.legacy.debug")
 
 
-def _task_id(task: Task) -> str:
-    return getattr(task, "_uuid", "")  # a private attribute; without it, a result is attributed to the current task
-
-
 def _is_loop_summary(result: CallbackTaskResult) -> bool:
     return bool(result.task.loop) and "results" in result.result
 
 
 def _is_reported_later(task: Task) -> bool:
-    names = task.register if isinstance(task.register, dict) else [task.register]  # a dict from ansible-core 2.21 on
-    return any(name in text.REPORTED_LATER for name in names)
+    return any(name in text.REPORTED_LATER for name in task.register or ())
 
 
 def _concerns_cluster(result: CallbackTaskResult) -> bool:
@@ -108,11 +98,11 @@ class CallbackModule(CallbackBase):
         self._layout = Layout()
         self._timer: threading.Timer | None = None
         # The timer prints from a thread. Ansible holds this lock while it forks, so no worker inherits a locked stream.
-        self._lock = getattr(self._display, "_lock", None) or threading.RLock()
+        self._lock = self._display._lock
 
     def v2_playbook_on_start(self, playbook: Playbook) -> None:
         """Announce check mode and start the status line."""
-        path = Path(getattr(playbook, "_file_name", "")).resolve()
+        path = Path(playbook._file_name).resolve()
         name = path.stem if path.parent == PLAYBOOKS else ""
         self._quiet = name in QUIET_PLAYBOOKS
         Layout.current = self._layout = Layout.of_terminal(name, context.CLIARGS)
@@ -137,7 +127,7 @@ class CallbackModule(CallbackBase):
         if task.action == "ansible.builtin.validate_argument_spec":
             return
         with self._lock:
-            self._print_progress(self._timeline.start_task(_task_id(task), task.get_name()))
+            self._print_progress(self._timeline.start_task(task._uuid, task.get_name()))
         if self._timer is None:  # Ansible sends no event while a slow task runs
             self._timer = threading.Timer(SLOW_TASK_SECONDS, self._announce)
             self._timer.daemon = True
@@ -151,15 +141,15 @@ class CallbackModule(CallbackBase):
         self.v2_playbook_on_task_start(task, False)
 
     def v2_runner_on_start(self, host: Host, task: Task) -> None:
-        self._timeline.begin(host.get_name(), _task_id(task))
+        self._timeline.begin(host.get_name(), task._uuid)
 
     def v2_runner_on_ok(self, result: CallbackTaskResult) -> None:
         """Record a result; show the message of a debug task."""
         self._record_result(result, CHANGED if result.result.get("changed") else OK)
         is_empty = result.result.get("msg") in ("", [])
         if result.task.action in DEBUG_ACTIONS and not is_empty and not result.result.get("_ansible_no_log"):
-            self._base_helper("_clean_results", result.result, result.task.action)
-            message = result.result.get("msg") or self._base_helper("_dump_results", result.result)
+            self._clean_results(result.result, result.task.action)
+            message = result.result.get("msg") or self._dump_results(result.result)
             lines = [str(line) for line in message] if isinstance(message, list) else str(message).splitlines() or [""]
             self._announce()
             self._print([text.note("" if _concerns_cluster(result) else self.host_label(result), lines)])
@@ -181,7 +171,7 @@ class CallbackModule(CallbackBase):
     def v2_runner_item_on_failed(self, result: CallbackTaskResult) -> None:
         """Show which item of a loop failed and why."""
         state = UNREACHABLE if result.result.get("unreachable") else FAILED
-        self._report_failure(result, state, f" (item {self._base_helper('_get_item_label', result.result)})")
+        self._report_failure(result, state, f" (item {self._get_item_label(result.result)})")
 
     def v2_runner_retry(self, result: CallbackTaskResult) -> None:
         remaining = result.result.get("retries", 0) - result.result.get("attempts", 0)
@@ -191,7 +181,7 @@ class CallbackModule(CallbackBase):
     def v2_on_file_diff(self, result: CallbackTaskResult) -> None:
         """Show differences. Ansible calls this only with --diff, and never for a task with no_log."""
         for item in result.result["results"] if _is_loop_summary(result) else [result.result]:
-            if item.get("diff") and item.get("changed") and (diff := self._base_helper("_get_diff", item["diff"])):
+            if item.get("diff") and item.get("changed") and (diff := self._get_diff(item["diff"])):
                 self._announce()
                 self._print_verbatim(
                     [f"--- {self.host_label(result)}: {text.task_title(result.task_name)}", diff.rstrip()]
@@ -241,13 +231,13 @@ class CallbackModule(CallbackBase):
     def _record_result(self, result: CallbackTaskResult, state: str) -> None:
         """Record a result, print its warnings, and with -v the result itself."""
         host = result.host.get_name()
-        self._timeline.finish(host, _task_id(result.task), state)
+        self._timeline.finish(host, result.task._uuid, state)
         if result.result.get("warnings") or self._display.verbosity >= 1:
             self._announce()
         self._status.pause()
         for warning in result.result.pop("warnings", ()) if self._layout.width else ():
             self._display.warning(self._layout.format(f"{WARNING_LABEL}{warning}").removeprefix(WARNING_LABEL))
-        self._base_helper("_handle_warnings", result.result)
+        self._handle_warnings(result.result)
         self._status.resume()
         if self._display.verbosity >= 1 and state not in (FAILED, STOPPED, UNREACHABLE):
             line = f"          {state}: {self.host_label(result)}: {text.task_title(result.task_name)}"
@@ -288,11 +278,7 @@ class CallbackModule(CallbackBase):
     def _format_result(self, result: CallbackTaskResult) -> str:
         """Return the values of a result without the module's arguments. Ansible has censored secrets."""
         shown = {name: value for name, value in result.result.items() if name != "invocation"}
-        return self._base_helper("_dump_results", shown, indent=2)
-
-    def _base_helper(self, name: str, *args: object, **kwargs: object) -> str:
-        """Call a private method of CallbackBase. Return "" if this ansible-core version does not have it."""
-        return str(getattr(self, name)(*args, **kwargs)) if hasattr(self, name) else ""
+        return str(self._dump_results(shown, indent=2))
 
     def _announce(self) -> None:
         """Print the heading of the phase, unless it has one."""

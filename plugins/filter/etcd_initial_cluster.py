@@ -1,8 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-from __future__ import annotations
-
 DOCUMENTATION = r"""
 name: etcd_initial_cluster
 short_description: Format a list of etcd members as the value of --initial-cluster
@@ -31,7 +29,7 @@ _value:
   sample: etcd1=https://10.0.0.41:2380
 """
 
-from typing import Callable
+from collections.abc import Callable
 
 from ansible.errors import AnsibleFilterError
 

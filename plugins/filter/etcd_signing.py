@@ -1,8 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-from __future__ import annotations
-
 DOCUMENTATION = r"""
 name: etcd_signing
 short_description: Choose the host that signs the certificate signing requests for etcd
@@ -40,7 +38,7 @@ _value:
   type: dict
 """
 
-from typing import Callable
+from collections.abc import Callable
 
 from ansible.errors import AnsibleFilterError
 

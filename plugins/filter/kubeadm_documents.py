@@ -1,8 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-from __future__ import annotations
-
 DOCUMENTATION = r"""
 name: kubeadm_documents
 short_description: Build the kubeadm configuration from settings
@@ -50,7 +48,7 @@ _value:
   elements: dict
 """
 
-from typing import Callable
+from collections.abc import Callable
 
 from ansible.errors import AnsibleFilterError
 

@@ -1,8 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-from __future__ import annotations
-
 DOCUMENTATION = r"""
 name: after_variables
 short_description: Return a task file name after checking that all variable files can be parsed
@@ -12,7 +10,7 @@ description:
   - Ansible loads C(group_vars) and C(host_vars) before the first task, and aborts without naming the invalid file.
   - The file name of C(import_tasks) is evaluated before that, so this lookup can report each invalid file and line.
 notes:
-  - It stops the run if ansible-core is too old to parse the playbooks, or if they do not support the selected tags.
+  - It stops the run if the playbooks do not support the selected tags.
   - To save CPU time, it also makes the Python garbage collector of the C(ansible-playbook) process run less often.
 options:
   _terms:
@@ -39,7 +37,7 @@ from datetime import date
 from ansible import context
 from ansible.plugins.lookup import LookupBase
 
-from ..plugin_utils._actions import ansible_version, command_line, workers
+from ..plugin_utils._actions import command_line, workers
 from ..plugin_utils._checks import report
 from ..plugin_utils._inventory.model import RawInventory
 from ..plugin_utils._output import output
@@ -51,7 +49,6 @@ from ..plugin_utils._sources.ansible_types import TaskVars
 class LookupModule(LookupBase):
     def run(self, terms: list[str], variables: TaskVars | None = None, **_options: object) -> list[str]:
         """Print the errors and return the terms. Ansible aborts by itself when it loads an invalid file."""
-        ansible_version.require_supported()
         command_line.require_supported(self._loader)
         workers.tune()  # called here because every playbook runs this lookup before its first task
         errors = tuple(broken_variables.find(variables or {}, self._loader))

@@ -1,8 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-from __future__ import annotations
-
 DOCUMENTATION = r"""
 name: forget_groups
 short_description: Remove the groups that an earlier playbook of this collection has created (internal)
@@ -42,8 +40,8 @@ is_own = re.compile(
 
 class LookupModule(LookupBase):
     def run(self, _terms: list[str], variables: TaskVars | None = None, **_options: object) -> list[str]:
-        # Before the first play there is no hostvars. W0128 reports an ansible-core without this attribute.
-        if (inventory := getattr(variables and variables.get("hostvars"), "_inventory", None)) is not None:
+        if variables and "hostvars" in variables:  # not before the first play
+            inventory = variables["hostvars"]._inventory
             for group in map(inventory.groups.pop, list(filter(is_own, inventory.groups))):
                 for host in list(group.hosts):
                     group.remove_host(host)

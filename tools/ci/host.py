@@ -1,7 +1,5 @@
 """A job's disposable host, and a user's setup for it: installed archive, sample ansible.cfg, known host key."""
 
-from __future__ import annotations
-
 import argparse
 import json
 import os

@@ -1,7 +1,5 @@
 """Install, check, upgrade, back up, restore and reset a single-node cluster from the default sources: `make native`."""
 
-from __future__ import annotations
-
 import os
 import re
 import secrets

@@ -3,8 +3,6 @@
 The host makes all requests, with its own package manager and trust store.
 """
 
-from __future__ import annotations
-
 import json
 import math
 import re

@@ -1,7 +1,5 @@
 """A Sphinx extension that builds the site's navigation from the README's table of pages."""
 
-from __future__ import annotations
-
 import re
 import shutil
 from pathlib import Path

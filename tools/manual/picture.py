@@ -1,7 +1,5 @@
 """Render a recorded run as the README's picture: `python -m tools.manual.picture < LOG > docs/images/run.svg`."""
 
-from __future__ import annotations
-
 import html
 import re
 import sys

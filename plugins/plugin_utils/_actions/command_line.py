@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Checks --tags, --skip-tags and --start-at-task while the playbook is parsed, because they can skip any task."""
 
-from __future__ import annotations
-
 import sys
 from pathlib import Path
 

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """What an action learns from its connection: how slow it may be, and why a call has failed."""
 
-from __future__ import annotations
-
 from dataclasses import asdict
 
 from ansible.errors import AnsibleConnectionFailure, AnsibleError
@@ -29,13 +27,7 @@ class Unusable(AnsibleConnectionFailure):  # type: ignore[misc]  # its base is u
         super().__init__(f"it {failure.problem} ({failure.evidence}). Fix: {failure.fix}")
         self.failure = failure
 
-    @property
-    def result_contribution(self) -> Json:
-        """Up to ansible-core 2.20."""
-        return {"unreachable": True, **asdict(self.failure)}
-
     def as_task_result(self, utr: UnifiedTaskResult) -> UnifiedTaskResult:
-        """From ansible-core 2.21 on."""
         utr.unreachable = True
         utr.result_data.update(asdict(self.failure))
         return utr

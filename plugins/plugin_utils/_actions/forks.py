@@ -3,8 +3,6 @@
 
 """Background processes that are forked from an Ansible worker, and inherit its connection and become settings."""
 
-from __future__ import annotations
-
 import os
 import signal
 from collections.abc import Callable

@@ -3,8 +3,6 @@
 
 """Kubeconfig files on the controller, and the keys of personal ones."""
 
-from __future__ import annotations
-
 import base64
 import json
 import os
@@ -12,6 +10,11 @@ import tempfile
 from pathlib import Path
 
 import yaml
+
+# ansible-core depends on cryptography, but ansible-test imports plugins without it.
+lazy from cryptography import x509
+lazy from cryptography.hazmat.primitives import hashes, serialization
+lazy from cryptography.hazmat.primitives.asymmetric import ec
 
 PRIVATE_MODE = 0o600
 
@@ -41,11 +44,6 @@ def write(path: Path, text: str) -> None:
 
 def key_and_request(username: str) -> tuple[str, str]:
     """A new private key and its certificate request, in PEM format."""
-    # ansible-core depends on cryptography, but ansible-test imports plugins without it.
-    from cryptography import x509
-    from cryptography.hazmat.primitives import hashes, serialization
-    from cryptography.hazmat.primitives.asymmetric import ec
-
     key, pem = ec.generate_private_key(ec.SECP256R1()), serialization.Encoding.PEM
     subject = x509.Name([x509.NameAttribute(x509.NameOID.COMMON_NAME, username)])
     request = x509.CertificateSigningRequestBuilder().subject_name(subject).sign(key, hashes.SHA256())

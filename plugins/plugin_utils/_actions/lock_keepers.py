@@ -14,8 +14,6 @@ The processes of a run communicate through files in a private directory:
     lost          why the run has lost the lock, which is final
 """
 
-from __future__ import annotations
-
 import contextlib
 import fcntl
 import json

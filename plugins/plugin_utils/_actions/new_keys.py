@@ -2,14 +2,16 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Generate the new keys of a rotation on the controller, and sign the hosts' new certificates. Nothing is stored."""
 
-from __future__ import annotations
-
-import contextlib
 import ipaddress
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
-from datetime import datetime, timedelta, timezone
-from typing import Union, cast
+from datetime import datetime, timedelta
+from typing import cast
+
+# ansible-core depends on cryptography, but ansible-test imports plugins without it.
+lazy from cryptography import x509
+lazy from cryptography.hazmat.primitives import hashes, serialization
+lazy from cryptography.hazmat.primitives.asymmetric import ec, rsa
 
 from ...module_utils._core.errors import QuorumError
 from ...module_utils._encryption import secret_encryption
@@ -17,14 +19,8 @@ from ...module_utils._rotation import layout, stages
 from ...module_utils._rotation.host import Request
 from ...module_utils._rotation.layout import Pair
 
-# ansible-core depends on cryptography, but ansible-test imports plugins without it.
-with contextlib.suppress(ImportError):
-    from cryptography import x509
-    from cryptography.hazmat.primitives import hashes, serialization
-    from cryptography.hazmat.primitives.asymmetric import ec, rsa
-
-    PrivateKey = Union[ec.EllipticCurvePrivateKey, rsa.RSAPrivateKey]
-    PublicKey = Union[ec.EllipticCurvePublicKey, rsa.RSAPublicKey]
+type PrivateKey = ec.EllipticCurvePrivateKey | rsa.RSAPrivateKey
+type PublicKey = ec.EllipticCurvePublicKey | rsa.RSAPublicKey
 
 CA_LIFETIME = timedelta(days=3650)
 BACKDATE = timedelta(minutes=5)
@@ -120,7 +116,7 @@ class _Signer:
         for extension in self._certificate.extensions:
             if isinstance(extension.value, x509.SubjectKeyIdentifier):
                 extensions.append(x509.AuthorityKeyIdentifier.from_issuer_subject_key_identifier(extension.value))
-        end = min(self._start + _lifetime(old), _validity(self._certificate, "after"))
+        end = min(self._start + _lifetime(old), self._certificate.not_valid_after_utc)
         builder = _builder(subject, self._certificate.subject, public_key, self._start, end)
         builder = builder.add_extension(x509.BasicConstraints(ca=False, path_length=None), critical=True)
         builder = builder.add_extension(_key_usage(is_ca=False), critical=True)
@@ -160,10 +156,4 @@ def _key_like(public_key: object) -> PrivateKey:
 
 
 def _lifetime(certificate: x509.Certificate) -> timedelta:
-    return _validity(certificate, "after") - _validity(certificate, "before")
-
-
-def _validity(certificate: x509.Certificate, end: str) -> datetime:
-    """cryptography 42 deprecated the attributes without _utc, which are all that older versions have."""
-    value: datetime = getattr(certificate, f"not_valid_{end}_utc", None) or getattr(certificate, f"not_valid_{end}")
-    return value.replace(tzinfo=timezone.utc)
+    return certificate.not_valid_after_utc - certificate.not_valid_before_utc

@@ -7,8 +7,6 @@ with later plays even with `any_errors_fatal`, and exits with status 4. So in th
 failure, and no later call starts unless its task sets `__quorum_cleanup`.
 """
 
-from __future__ import annotations
-
 import contextlib
 import os
 import signal

@@ -3,8 +3,6 @@
 
 """Identifies a run by its process on the controller, so that a later run can detect a stale cluster lock."""
 
-from __future__ import annotations
-
 import getpass
 import os
 import socket
@@ -19,7 +17,7 @@ def _stat_field(pid: int, number: int) -> str:
         with open(f"/proc/{pid}/stat") as stream:
             # The name in parentheses may contain spaces; the fields after it do not.
             return stream.read().rpartition(")")[2].split()[number - 3]
-    except (OSError, IndexError):
+    except OSError, IndexError:
         return ""
 
 
@@ -63,7 +61,7 @@ def who() -> str:
     """User and host, for messages."""
     try:
         user = getpass.getuser()
-    except (KeyError, OSError):
+    except KeyError, OSError:
         user = str(os.getuid())
     return f"{user}@{HOST_NAME}"
 

@@ -5,8 +5,6 @@
 Each task runs in a forked process, so the record is a set of files in Ansible's temporary directory.
 """
 
-from __future__ import annotations
-
 import hashlib
 import multiprocessing
 import os

@@ -10,8 +10,6 @@ Connection and become plugins are not thread-safe, so each read happens in a for
 never waits for it.
 """
 
-from __future__ import annotations
-
 import contextlib
 import contextvars
 import os

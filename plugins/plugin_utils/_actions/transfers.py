@@ -6,8 +6,6 @@ sftp and scp fail if the shell's startup files print anything. Ansible's last re
 memory, and takes that output for a part of the file.
 """
 
-from __future__ import annotations
-
 import contextlib
 import os
 import shlex

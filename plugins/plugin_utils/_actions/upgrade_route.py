@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """What cluster_plan tells upgrade.yml about a route. The playbook plans once in each round, and takes one step."""
 
-from __future__ import annotations
-
 from typing import cast
 
 from ...module_utils._core.module import Json
@@ -11,6 +9,7 @@ from .._checks.route import Decision
 from .._inventory.model import Inventory
 from .._plan import state, upgrade
 from .._sources.ansible_types import TaskVars
+lazy from .._plan.route_preview import Preview  # every playbook loads this module, but only a route needs that one
 
 ROUND = "__upgrade_round"
 
@@ -40,8 +39,6 @@ def describe(inventory: Inventory, decision: Decision, task_vars: TaskVars) -> J
     }
     if number:
         return found
-    from .._plan.route_preview import Preview  # every playbook loads this module, but only a route needs that one
-
     preview = Preview(inventory, facts, decision.steps)
     # A node may be out of service since the interruption, and the first run has tried the downloads.
     resumes = decision.context.state == state.State.UPGRADING and not _only_plans(task_vars)

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Reduces the CPU time of Ansible's workers, which are forked for each task on each host."""
 
-from __future__ import annotations
-
 import gc
 import os
 from functools import cache

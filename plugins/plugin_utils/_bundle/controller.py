@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Adds what installs the controller: the running collection, and the wheels of the running ansible-core and of pip."""
 
-from __future__ import annotations
-
 import json
 import shutil
 import sys

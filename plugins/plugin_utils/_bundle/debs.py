@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Adds a system's debs as a flat apt repository. apt resolves them as if nothing were installed, and verifies them."""
 
-from __future__ import annotations
-
 import hashlib
 import re
 import shutil

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Adds archives, charts and manifests, and finds the images that only their content reveals."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Mapping

@@ -6,8 +6,6 @@ skopeo's `oci:` transport converts Docker manifests, which changes their digests
 directory unchanged, and its files become the layout's blobs.
 """
 
-from __future__ import annotations
-
 import hashlib
 import json
 import os
@@ -112,7 +110,7 @@ def _pull(
             return _copy(workspace, reference, _source(workspace, reference, url, registries), architectures)
         except _PullError as error:
             reasons.append(str(error))
-        except (ValueError, KeyError, TypeError):
+        except ValueError, KeyError, TypeError:
             reasons.append("its manifest is neither OCI nor Docker schema 2")
     fix = "check its name, kube_registry_mirrors and kube_registries"
     if any(map(_RATE_LIMIT.search, reasons)):

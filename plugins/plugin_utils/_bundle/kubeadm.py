@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Asks the bundle's kubeadm for its images. A patch release may use other tags than the ones this collection knows."""
 
-from __future__ import annotations
-
 import json
 import subprocess
 import tarfile

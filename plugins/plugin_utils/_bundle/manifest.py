@@ -12,8 +12,6 @@
 A reader ignores unknown keys. Raise FORMAT for any change that an older reader would misinterpret.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 from pathlib import Path

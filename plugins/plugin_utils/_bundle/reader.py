@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Reads a bundle in place. Nothing is extracted, so a member's name never becomes a path on the controller."""
 
-from __future__ import annotations
-
 import hashlib
 import json
 import os

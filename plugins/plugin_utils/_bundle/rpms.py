@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Adds the Kubernetes and runtime rpms. Their dependencies come from the site, so no resolver is needed."""
 
-from __future__ import annotations
-
 import bz2
 import gzip
 import lzma

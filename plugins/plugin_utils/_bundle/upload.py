@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """The controller's side of a delivery: what the bundle offers a host, and the pieces that the host asks for."""
 
-from __future__ import annotations
-
 import re
 import tempfile
 from collections import deque

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """What all parts of a build share: its directories, programs, downloads and errors."""
 
-from __future__ import annotations
-
 import os
 import re
 import shutil

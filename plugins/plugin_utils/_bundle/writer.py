@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Packs a directory into a bundle. The same content always gives the same bytes."""
 
-from __future__ import annotations
-
 import hashlib
 import io
 import json

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Checks of add-ons: their names, and their compatibility with the Kubernetes version and other settings."""
 
-from __future__ import annotations
-
 import ipaddress
 from collections.abc import Iterator
 from dataclasses import replace
@@ -86,7 +84,7 @@ def _networks_of(text: str) -> tuple[IPNetwork, ...]:
             ends = ipaddress.ip_address(first), ipaddress.ip_address(last)
             return tuple(ipaddress.summarize_address_range(*ends))
         return (ipaddress.ip_network(text),) if "/" in text else ()
-    except (TypeError, ValueError):
+    except TypeError, ValueError:
         return ()
 
 
@@ -132,7 +130,7 @@ def check_strict_arp(inventory: Inventory) -> Iterator[Finding]:
 def check_host_port_conflicts(inventory: Inventory) -> Iterator[Finding]:
     """Check that no API port is also a hostPort of an add-on, which would receive all its connections."""
     local = inventory.nodes if endpoint.kind_of(inventory) == endpoint.LOCAL else ()
-    listening = zip(PORTS, (inventory.control_planes, inventory.load_balancers, local))
+    listening = zip(PORTS, (inventory.control_planes, inventory.load_balancers, local), strict=True)
     for name, hosts in listening:
         port = inventory.number(name)
         if any(port in addons.host_ports(inventory, host) for host in hosts):

@@ -6,14 +6,12 @@ The limits are kubeadm's: a service CIDR has at least 10 addresses and at most 2
 at most 16 bits longer than the pod CIDR's prefix.
 """
 
-from __future__ import annotations
-
 import ipaddress
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from functools import lru_cache
 from itertools import islice
-from typing import Callable, NamedTuple
+from typing import NamedTuple
 
 from ...module_utils._facts.model import HostFacts
 from .._inventory.model import Inventory, IPAddress, IPNetwork, parse_address, split_list

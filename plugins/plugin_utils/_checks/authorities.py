@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Checks of kube_certificate_authorities, and of clusters whose CA has no private key."""
 
-from __future__ import annotations
-
 import contextlib
 import re
 import time

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Checks the settings of the restic repository. No value is shown, because each may contain a credential."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from ...module_utils._backup import restic

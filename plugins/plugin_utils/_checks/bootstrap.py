@@ -3,8 +3,6 @@
 
 """Checks of kube_manifests and kube_cloud_provider."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from ...module_utils._kubeadm import drift

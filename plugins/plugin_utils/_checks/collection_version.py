@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Keeps an older version of this collection from reverting the settings of a newer one."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from ...module_utils._api.collection_version import CURRENT, recorded

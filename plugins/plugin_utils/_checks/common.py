@@ -2,26 +2,20 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Helpers shared by the rules: findings about variables, duplicate detection, and the syntax of names and URLs."""
 
-from __future__ import annotations
-
 import re
-from collections.abc import Hashable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Hashable, Iterable, Iterator, Mapping
 from dataclasses import dataclass
-from typing import Callable, Generic, TypeVar
 
 from .._inventory.model import Inventory, parse_address
 from .._inventory.values import show
 from .findings import Finding
-
-Subject = TypeVar("Subject")
-Value = TypeVar("Value", bound=Hashable)
 
 _LABEL = re.compile(r"[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?")
 _URL = re.compile(r"(https?)://([^/\s@]+@)?(\[[0-9A-Fa-f:.]+\]|[A-Za-z0-9._-]+)(:[0-9]+)?(/(\S*[^\s,;'\"])?)?")
 
 
 @dataclass(frozen=True)
-class Rule(Generic[Subject]):
+class Rule[Subject]:
     """A check, and the code that identifies it if it raises an exception."""
 
     code: str
@@ -43,7 +37,7 @@ def about(
     return Finding(code, name, observed, problem, fix, host, inventory.origin(name, host))
 
 
-def duplicates(values: Iterable[tuple[str, Value]]) -> Iterator[tuple[str, str, Value]]:
+def duplicates[Value: Hashable](values: Iterable[tuple[str, Value]]) -> Iterator[tuple[str, str, Value]]:
     """Yield (host, earlier host, value) for each value that an earlier host also has. Empty values are ignored."""
     first: dict[Value, str] = {}
     for host, value in values:

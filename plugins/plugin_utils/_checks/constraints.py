@@ -8,8 +8,6 @@ Names with dashes are command-line flags, and names in camel case are configurat
 feature gate are omitted.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from fnmatch import fnmatchcase

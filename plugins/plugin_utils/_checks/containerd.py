@@ -6,8 +6,6 @@ The keys are those of cmd/containerd/server/config and internal/cri/config in co
 warning, because a later release may have it. Values are not shown: this variable can hold registry credentials.
 """
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Iterator, Mapping
 from typing import NamedTuple

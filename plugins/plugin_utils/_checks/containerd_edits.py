@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Checks for manual changes to containerd's configuration that a run would discard."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 

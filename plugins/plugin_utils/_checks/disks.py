@@ -3,8 +3,6 @@
 
 """Checks that the nodes' data disks are mounted, and that the downloads of a run fit."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 
 from ...module_utils._core import versions

@@ -3,8 +3,6 @@
 
 """Checks of the CoreDNS settings."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping
 

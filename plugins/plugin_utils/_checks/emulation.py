@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Checks of the settings of a control plane that emulates an older version, in a trial or through the user's flag."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Checks of encryption at rest: every API server must remain able to decrypt all Secrets."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from ...module_utils._api.nodes import CONTROL_PLANE_ROLE

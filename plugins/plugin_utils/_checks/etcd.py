@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Checks of the number of etcd members and of etcd settings. The limits come from the etcd documentation."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

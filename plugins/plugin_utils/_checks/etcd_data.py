@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Checks of etcd data on control planes: split clusters, data that a rejoin replaces, and leftover copies."""
 
-from __future__ import annotations
-
 import shlex
 from collections.abc import Iterator
 

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Checks of inventory groups: their names, their sizes, and conflicts between the roles of a host."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from ...module_utils._core.advice import HostAction, Route, Run, advise

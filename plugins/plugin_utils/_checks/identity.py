@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Checks that each host is one node, with the role and the name that the inventory asks for."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from ...module_utils._core.advice import Advice, HostAction, Route, Run, SetVariable, Step, advise

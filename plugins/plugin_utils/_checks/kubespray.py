@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Checks of kubespray's inventories and clusters. Such a cluster is adopted before a playbook reconfigures it."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 
 from ...module_utils._distro.kubespray import ADOPTING

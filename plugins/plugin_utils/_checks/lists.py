@@ -5,8 +5,6 @@
 Where possible, _kubeadm/defaults.py adds the omitted defaults back.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from ...module_utils._kubeadm import defaults, disk_limits

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Checks of etcd's majority: a backup from a member's data, unrepairable corruption, and members that are cut off."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from ...module_utils._core.addresses import ETCD_CLIENT_PORT, etcd_peer_url

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Checks of the hosts: operating system, memory, CPUs, disks, swap, cgroups, clocks, ports, unique names."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping
 

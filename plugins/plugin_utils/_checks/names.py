@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Checks of node names and addresses, the cluster name and DNS domain, labels and taints."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

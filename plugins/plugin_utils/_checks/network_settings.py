@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Checks that CNI settings apply to the selected plugin and are consistent with the other variables."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Guards against data loss: unrelated files are not overwritten, and destructive operations are confirmed per run."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from ...module_utils._core import paths

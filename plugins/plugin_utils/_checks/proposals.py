@@ -2,10 +2,8 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Suggests a correction for an invalid address or host name."""
 
-from __future__ import annotations
-
 import re
-from typing import Callable
+from collections.abc import Callable
 
 # Common extras around an address or name: whitespace, quotes and commas, a scheme, a user, a path or prefix length,
 # a trailing dot, a port, IPv6 brackets, and leading zeros.

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Checks of the pod and Service CIDRs: syntax, size, and addresses that they must not contain."""
 
-from __future__ import annotations
-
 import ipaddress
 import re
 from collections.abc import Iterator

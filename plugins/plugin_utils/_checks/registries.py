@@ -5,8 +5,6 @@
 Messages quote only valid names and keys, because invalid ones may contain a password.
 """
 
-from __future__ import annotations
-
 import re
 import ssl
 from collections.abc import Iterator, Mapping

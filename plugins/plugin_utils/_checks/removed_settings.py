@@ -5,8 +5,6 @@
 upgrade.yml applies no settings, so it is not enough that the inventory no longer has them.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 
 from ...module_utils._core import versions

@@ -3,8 +3,6 @@
 
 """Checks of the certificate renewal timer."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from .._inventory.model import Inventory

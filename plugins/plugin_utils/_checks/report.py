@@ -2,12 +2,9 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Runs all checks and sorts their findings. A check that crashes becomes a finding and does not stop the others."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
-from typing import TypeVar
 
 from .._inventory.codes import ERROR, number, severity
 from .._inventory.model import ALWAYS, Deferred, Inventory, RawInventory
@@ -182,7 +179,6 @@ HOST_RULES: tuple[HostRule, ...] = (
     *control_plane_files.HOST_RULES,
 )
 
-Subject = TypeVar("Subject")
 
 _NEEDS_QUOTES_CODE = "E0919"
 
@@ -237,7 +233,7 @@ class Report:
         return [f"{number(one.code)} {one.place} is allowed by {one.override}" for one in self.allowed]
 
 
-def run_rules(rules: Sequence[Rule[Subject]], subject: Subject) -> list[Finding]:
+def run_rules[Subject](rules: Sequence[Rule[Subject]], subject: Subject) -> list[Finding]:
     """Run the rules that apply, and return their findings."""
     found: list[Finding] = []
     for rule in rules:

@@ -3,8 +3,6 @@
 
 """Checks that a restore leaves no server running with the old data, and that none returns with it."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from urllib.parse import urlsplit
 

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Checks of rotate.yml's variables."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from ...module_utils._rotation import stages

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Checks that protect running nodes: from a reset, and from a kubelet restart that would fail."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 
 from ...module_utils._api.kubelet_tls import DEFAULT_PORT

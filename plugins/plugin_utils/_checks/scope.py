@@ -5,8 +5,6 @@
 Playbooks that apply no settings have an explicit list of errors, so a new check only stops them once it is added here.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
 

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Checks of kube_oidc, kube_audit_policy and kube_hardening, and of the flags that conflict with them."""
 
-from __future__ import annotations
-
 import re
 import ssl
 from collections.abc import Iterator, Mapping
@@ -29,7 +27,7 @@ def _is_certificate(value: object) -> bool:
         ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT).load_verify_locations(
             cadata=str(value).encode("ascii", "ignore").decode()
         )
-    except (ssl.SSLError, ValueError):
+    except ssl.SSLError, ValueError:
         return False
     return "PRIVATE KEY" not in str(value)
 

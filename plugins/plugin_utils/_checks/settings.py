@@ -6,8 +6,6 @@ The kubelet accepts most settings both as a field and as a flag. Such flags are 
 rule covers both.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Mapping
 from typing import NamedTuple

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Reports the inventory files that Ansible skipped or misread, as found by _sources/inventory_sources.py."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from .._inventory.model import RawInventory

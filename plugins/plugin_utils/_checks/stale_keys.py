@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Checks of hosts that missed a restore or a part of a key rotation."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from ...module_utils._facts.records import Unknown

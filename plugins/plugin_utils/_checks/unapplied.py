@@ -3,8 +3,6 @@
 
 """Reports the fields of pass-through variables that cluster.yml does not apply."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 
 from ...module_utils._kubeadm import cluster_objects, drift

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Applies the table in _plan/state.py: what a playbook may do while another operation is unfinished."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import replace
 

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Checks for unknown facts and missing kubeadm objects, which must not be mistaken for "nothing to do"."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 
 from ...module_utils._kubeadm.cluster_objects import ADMIN_BINDING, KUBEADM_CONFIG_MAP, KUBELET_CONFIG_MAP

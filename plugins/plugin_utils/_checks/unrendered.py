@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Recognizes files that would have to be rendered or decrypted, but are used as they are."""
 
-from __future__ import annotations
-
 import re
 
 _TEMPLATE_SUFFIXES = (".j2", ".jinja", ".jinja2")

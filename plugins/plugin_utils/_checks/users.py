@@ -3,8 +3,6 @@
 
 """Checks of the variables of kubeconfigs."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Checks the names, types and values of variables, and that cluster-wide ones are the same on all hosts."""
 
-from __future__ import annotations
-
 import posixpath
 import re
 import time

@@ -3,8 +3,6 @@
 
 """Conditions for API server dependencies: admission webhooks, aggregated APIs, kubelets and controllers."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from .machines import MACHINE_CAUSES, duration

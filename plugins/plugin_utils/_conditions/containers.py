@@ -3,8 +3,6 @@
 
 """Conditions of containers. The facts come from the container runtime, so they are available while the API is down."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from functools import partial
 from itertools import chain

@@ -3,8 +3,6 @@
 
 """Conditions of the control plane: etcd, the API servers, and the API endpoint."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import chain
 

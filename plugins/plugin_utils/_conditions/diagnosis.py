@@ -3,8 +3,6 @@
 
 """Evaluate all conditions, and group their faults by root cause."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
 

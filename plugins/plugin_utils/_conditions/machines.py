@@ -3,8 +3,6 @@
 
 """Conditions of individual hosts: reachability, disks, clocks, swap, memory, certificates and services."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from functools import partial
 from itertools import chain

@@ -3,8 +3,6 @@
 
 """The types of a health check: the observed cluster, a condition, and a fault (a violation of a condition)."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field

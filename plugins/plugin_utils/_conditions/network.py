@@ -3,8 +3,6 @@
 
 """Conditions of pod connectivity: the pod network, DNS, NetworkPolicies, and the Service in kube_check_service."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from ...module_utils._api.service_path import Diagnosis

@@ -3,8 +3,6 @@
 
 """Conditions of nodes and pods: readiness, versions, incomplete joins, and pods that do not start."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from itertools import chain
 

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Format the result of a check in Prometheus' text exposition format."""
 
-from __future__ import annotations
-
 from .model import ERROR, WARNING
 from .report import Report
 

@@ -3,8 +3,6 @@
 
 """Format the result of a check as terminal lines and as a JSON report."""
 
-from __future__ import annotations
-
 import time
 from collections import Counter
 from collections.abc import Collection, Sequence

@@ -3,8 +3,6 @@
 
 """Health conditions that compare the cluster with the inventory: nodes, version, settings and CNI plugin."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 
 from ...module_utils._core import log_lines, paths, versions

@@ -3,8 +3,6 @@
 
 """Conditions for facts that could not be gathered (failed probes), and for deleted kubeadm objects."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 
 from ...module_utils._facts.health_model import ClusterHealth

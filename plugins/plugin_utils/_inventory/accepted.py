@@ -2,13 +2,13 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """What each Kubernetes release accepts: configuration fields, flags, feature gates and admission plugins."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from functools import cache
 from math import inf
 from typing import NamedTuple
+
+lazy from .kubernetes import CHANGES  # most inventories do not need this large table
 
 Table = Mapping[str, Mapping[str, str]]
 """The value type of each field or flag, by section and name. The data is in kubernetes.py."""
@@ -104,8 +104,6 @@ def _matches_type(value_type: ValueType, value: object) -> bool:
 @cache
 def accepted(minor: str) -> Table:
     """The fields and flags that a minor release such as ``1.37`` accepts; empty for an unknown release."""
-    from .kubernetes import CHANGES  # imported lazily: most inventories do not need this large table
-
     return replay(CHANGES, minor)
 
 
@@ -128,6 +126,4 @@ def replay(changes: Mapping[str, Mapping[str, str]], minor: str) -> dict[str, di
 
 def removed_in(section: str, name: str) -> str:
     """The minor release that removed a name, "" if none did."""
-    from .kubernetes import CHANGES  # imported lazily because of its size
-
     return next((minor for minor, sections in CHANGES.items() if f"-{name}" in sections.get(section, "").split()), "")

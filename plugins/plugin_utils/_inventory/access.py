@@ -5,8 +5,6 @@
 Ansible reports these only as text. It is classified once, and task results then carry the `cause` and its `evidence`.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
@@ -112,8 +110,7 @@ CAUSES = {
     ),
     SLOW_SUDO: Cause(
         "responds to SSH, but sudo times out",
-        "raise ansible_timeout, or fix what delays sudo, such as DNS or LDAP; on Ubuntu 25.10 and later, set "
-        "ansible_become_exe: sudo.ws",
+        "raise ansible_timeout, or fix what delays sudo, such as DNS or LDAP",
     ),
     OTHER: Cause(
         "responds to SSH, but a module fails on it",

@@ -5,8 +5,6 @@
 All codes are declared in meta/errors.yml. That file exists only on the controller, so it is loaded lazily.
 """
 
-from __future__ import annotations
-
 from functools import cache
 from pathlib import Path
 

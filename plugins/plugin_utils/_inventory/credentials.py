@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Finds and masks credentials nested in a variable, such as a registry password in kube_containerd_config."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping
 

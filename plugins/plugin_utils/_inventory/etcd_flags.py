@@ -5,8 +5,6 @@
 Each entry is `name:type`, with a type from VALUE_TYPES in accepted.py. A flag without a type takes a string.
 """
 
-from __future__ import annotations
-
 _FLAG_SPECS = """
 advertise-client-urls auth-token auth-token-ttl:int auto-compaction-mode auto-compaction-retention auto-tls:bool
 backend-batch-interval:duration backend-batch-limit:int backend-bbolt-freelist-type bcrypt-cost:int

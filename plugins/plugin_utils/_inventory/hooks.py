@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """The hook points of kube_hooks, and their task files."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 VARIABLE = "kube_hooks"

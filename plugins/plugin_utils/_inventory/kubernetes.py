@@ -16,8 +16,6 @@ Each section lists configuration fields, flags, feature gates or admission plugi
 The oldest release is listed in full. Each later release lists only its changes from the previous one.
 """
 
-from __future__ import annotations
-
 CHANGES: dict[str, dict[str, str]] = {
     "1.31": {
         "APIServer": "certSANs:[] extraArgs:[]Arg extraEnvs:[]EnvVar extraVolumes:[]HostPathMount",

@@ -2,21 +2,19 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """The whole inventory for the checks and the plan: groups, hosts, and the typed values of the public variables."""
 
-from __future__ import annotations
-
 import ipaddress
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date
 from functools import lru_cache
-from typing import NamedTuple, TypedDict, Union
+from typing import NamedTuple, TypedDict
 
 from ...module_utils._core.module import Json
 from .codes import ERROR, severity
 from .variables import HOST, VARIABLES, default_of
 
-IPAddress = Union[ipaddress.IPv4Address, ipaddress.IPv6Address]
-IPNetwork = Union[ipaddress.IPv4Network, ipaddress.IPv6Network]
+type IPAddress = ipaddress.IPv4Address | ipaddress.IPv6Address
+type IPNetwork = ipaddress.IPv4Network | ipaddress.IPv6Network
 
 # The values of `Finding.blocks`, which says when an error stops a run. Some settings are rejected for a new cluster but
 # tolerated in a running one. The last two values differ only if no facts were gathered, so that it is unknown whether a

@@ -5,8 +5,6 @@
 If a later release of this collection defines a listed name, the user's variable is not mistaken for that setting.
 """
 
-from __future__ import annotations
-
 from .model import RawInventory
 from .reading import strings
 from .variables import VARIABLES

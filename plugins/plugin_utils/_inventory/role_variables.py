@@ -5,8 +5,6 @@
 They override the kube_* variable, as they do in the roles, so that checks, plan and drift detection see one value.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from . import own_variables

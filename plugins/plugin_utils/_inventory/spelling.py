@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Suggests the intended name for a misspelt variable or group."""
 
-from __future__ import annotations
-
 import difflib
 import re
 import unicodedata

@@ -5,15 +5,13 @@
 The checks, the plan, the roles' defaults and docs/variables.md all use this table.
 """
 
-from __future__ import annotations
-
-from typing import Literal, NamedTuple, Union
+from typing import Literal, NamedTuple
 
 from ...module_utils._kubeadm.documents import LEADER_ELECTION_FLAGS
 from . import cis
 from .codes import OVERRIDES, OVERWRITE
 
-Default = Union[str, int, bool, None, list[str], dict[str, object]]
+type Default = str | int | bool | list[str] | dict[str, object] | None
 
 _CALICO = "https://raw.githubusercontent.com/projectcalico/calico/v{version}/manifests/calico-vxlan.yaml"
 _HELM = "https://get.helm.sh/helm-v{version}-linux-{arch}.tar.gz"

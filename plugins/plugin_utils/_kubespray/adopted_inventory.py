@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Writes the inventory of an adopted cluster on the controller."""
 
-from __future__ import annotations
-
 import json
 import os
 import re

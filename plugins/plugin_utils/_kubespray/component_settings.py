@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Translates the settings of a control plane and of etcd into inventory variables."""
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Collection, Sequence
 from urllib.parse import urlsplit

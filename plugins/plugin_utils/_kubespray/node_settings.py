@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Translates the settings of a node's kubelet into inventory variables."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections import Counter

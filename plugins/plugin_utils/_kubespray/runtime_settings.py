@@ -5,8 +5,6 @@
 Those of an unmanaged containerd apply to new nodes, and to the node itself when it is handed over.
 """
 
-from __future__ import annotations
-
 import posixpath
 from urllib.parse import urlsplit
 

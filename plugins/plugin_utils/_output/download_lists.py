@@ -5,8 +5,6 @@
 Credentials in URLs are removed from both.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Mapping, Sequence
 from typing import NamedTuple

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Lays out messages for a terminal. They are parsed, because advice from a host or a role arrives only as text."""
 
-from __future__ import annotations
-
 import os
 import re
 import shlex

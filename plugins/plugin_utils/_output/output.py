@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Output of the action plugins: prints findings, builds the task result, and writes report files."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Callable
 

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """A status line at the bottom of the terminal that is updated every second."""
 
-from __future__ import annotations
-
 import os
 import shutil
 import sys
@@ -79,5 +77,5 @@ class StatusLine:
     def _write(self, text: str) -> None:
         try:
             os.write(self._stream.fileno(), text.encode("utf-8", errors="replace"))
-        except (OSError, ValueError):
+        except OSError, ValueError:
             return  # the terminal is gone; the run continues without a status line

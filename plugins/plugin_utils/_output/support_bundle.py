@@ -6,8 +6,6 @@ Logs are passed from check_info to check_report in private temporary files. As r
 printed with -v, and would all stay in memory.
 """
 
-from __future__ import annotations
-
 import io
 import json
 import os

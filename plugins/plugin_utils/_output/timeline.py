@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """The state of a run for the timeline callback: phases, tasks, hosts. Nothing is printed here."""
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Callable

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Text formatting for the timeline callback: durations, host lists, failures and the final summary."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Mapping, Sequence
 from typing import TypedDict
@@ -16,7 +14,7 @@ FAILURE_LINES = 40
 STDERR_LINES = 5
 # The password prompt of Ubuntu's new sudo: https://github.com/ansible/ansible/issues/86441
 SUDO_TIMEOUT = re.compile("waiting for (privilege escalation|become success)")
-SUDO_FIX = "Fix: on Ubuntu 25.10 and later, set ansible_become_exe: sudo.ws. If sudo is slow, raise ansible_timeout."
+SUDO_FIX = "Fix: raise ansible_timeout, or fix what delays sudo, such as DNS or LDAP."
 UNREACHABLE = "E2981 the host is unreachable. Fix: reconnect or replace it, then run the playbook again"
 AFTER_RESTORE = "; but do not repeat a restore that has finished: run cluster.yml"
 # The next task reports the causes in these registered results, each once for all its hosts.

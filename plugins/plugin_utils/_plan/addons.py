@@ -6,12 +6,9 @@ Determines the kubelet settings and host ports that add-ons need, and the hosts 
 decides which names and IPs may be approved in a kubelet's CSR, so that it cannot impersonate the API or a Service.
 """
 
-from __future__ import annotations
-
 from collections import Counter
-from collections.abc import Collection, Mapping
+from collections.abc import Callable, Collection, Mapping
 from fnmatch import fnmatchcase
-from typing import Callable
 
 from ...module_utils._core.addresses import canonical
 from ...module_utils._facts.model import HostFacts

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """The API server's audit, authentication and admission configuration, generated from the inventory."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping
 

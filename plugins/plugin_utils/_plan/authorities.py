@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Identifies a cluster across CA rotations."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from ...module_utils._facts.model import HostFacts

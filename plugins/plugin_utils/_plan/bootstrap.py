@@ -3,8 +3,6 @@
 
 """Plans the administrator's manifests and the flags for an external cloud provider."""
 
-from __future__ import annotations
-
 from ...module_utils._addons import user_manifests
 from ...module_utils._facts.model import HostFacts
 from .._inventory.codes import OVERWRITE

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Selects how Calico detects the IP address for traffic between nodes."""
 
-from __future__ import annotations
-
 from ...module_utils._facts.model import HostFacts
 from .._inventory.model import Inventory
 

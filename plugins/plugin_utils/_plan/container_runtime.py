@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """The container runtime that the inventory selects for each host, and what follows from it."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from ...module_utils._core import versions

@@ -6,8 +6,6 @@ kubeadm upgrades from its stored configuration, and cluster.yml does not change 
 version rejects a setting, the upgrade itself must therefore roll the correction out: node by node, with its rollbacks.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import replace

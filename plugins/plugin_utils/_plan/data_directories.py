@@ -3,8 +3,6 @@
 
 """The data directories of a node's kubelet and container runtime, and the drop-ins that require their disks."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from ...module_utils._core import paths

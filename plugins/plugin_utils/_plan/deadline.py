@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """kube_stop_after: the time after which upgrade.yml and patch.yml start no further host."""
 
-from __future__ import annotations
-
 import re
 from datetime import datetime, timedelta
 

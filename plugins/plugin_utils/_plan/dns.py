@@ -3,8 +3,6 @@
 
 """Plans the settings of CoreDNS. Invalid entries are skipped here, because a preflight check reports them."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from ...module_utils._api.schema import Resources

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Builds the kubeadm configuration from the inventory."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 
 from ...module_utils._core import paths

@@ -2,11 +2,9 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """The images and files that hosts download for an inventory."""
 
-from __future__ import annotations
-
 from collections import defaultdict
-from collections.abc import Collection, Sequence
-from typing import Callable, NamedTuple, cast
+from collections.abc import Callable, Collection, Sequence
+from typing import NamedTuple, cast
 
 from ...module_utils._addons import charts
 from ...module_utils._core.errors import QuorumError

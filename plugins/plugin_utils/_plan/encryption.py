@@ -10,8 +10,6 @@
 To disable encryption, steps 3 and 4 run with the identity provider. The key and flags are kept for older backups.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from ...module_utils._core.paths import API_SERVER

@@ -5,8 +5,6 @@
 No progress is stored: each run updates whatever still refers to an old endpoint.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 
 from ...module_utils._core.addresses import canonical, join_host_port

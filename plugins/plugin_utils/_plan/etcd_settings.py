@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """etcd's flags. extraArgs in kube_cluster_configuration override kube_etcd_config, which overrides other variables."""
 
-from __future__ import annotations
-
 from ...module_utils._etcd import quota
 from ...module_utils._kubeadm import drift
 from .._inventory.model import Inventory

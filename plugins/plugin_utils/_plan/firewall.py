@@ -3,8 +3,6 @@
 
 """Turns the port table into the firewall rules of each host with `kube_firewall: open`."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Mapping
 from urllib.parse import urlsplit
 

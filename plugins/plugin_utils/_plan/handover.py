@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Plans the final steps of a run: label and taint nodes, delete bootstrap tokens, fetch the admin kubeconfig."""
 
-from __future__ import annotations
-
 from collections.abc import Container, Sequence
 
 from ...module_utils._api.node_changes import LabelsAndTaints, NodeSettings, differs

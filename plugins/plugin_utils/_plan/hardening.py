@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Resolves which security features are enabled. Explicit settings take precedence over the kube_hardening profile."""
 
-from __future__ import annotations
-
 from ...module_utils._kubeadm import drift, manual_changes
 from .._inventory import cis
 from .._inventory.model import Inventory

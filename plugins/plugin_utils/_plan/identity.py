@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Finds out which node each host is: the name and the role that it has joined with."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from functools import cached_property
 

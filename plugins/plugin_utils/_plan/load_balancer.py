@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """haproxy and keepalived: which hosts run them, and with which settings."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from ...module_utils._core.addresses import join_host_port

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Parses manifests as kubectl does."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import cast
 

@@ -6,8 +6,6 @@ Only the pod specs of built-in workloads have a known schema. Custom resources, 
 name real images too, but there the key `image` may also mean a logo or the disk of a virtual machine.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from functools import cache, reduce

@@ -6,8 +6,6 @@ A cluster is identified by its CAs, including those that a rotation or a restore
 compared, as on a load balancer, a host belongs to the API servers that it works for, as long as they run.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from functools import cached_property
 

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """The settings with which kube_metrics moves the components' metrics from loopback to all addresses."""
 
-from __future__ import annotations
-
 from ...module_utils._core.addresses import ETCD_METRICS_PORT, join_host_port
 from ...module_utils._kubeadm.drift import ETCD
 from .._inventory.cis import CONTROLLER_MANAGER, SCHEDULER

@@ -5,8 +5,6 @@
 The comment after each field is its documentation: `make docs` copies it into the RETURN of cluster_plan.
 """
 
-from __future__ import annotations
-
 from typing import TypedDict
 
 

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Each host's node IPs. They are read from a joined host or from the cluster, and chosen only for a new host."""
 
-from __future__ import annotations
-
 import ipaddress
 import re
 from collections import Counter

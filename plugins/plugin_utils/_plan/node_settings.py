@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """What differs between nodes: their kubelet settings, and what their operating system lacks."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from ...module_utils._facts.model import HostFacts

@@ -3,8 +3,6 @@
 
 """Predicates that preflight checks and check.yml share. Each caller has its own codes, severities and messages."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterable, Mapping
 from typing import NamedTuple

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Builds `no_proxy` for hosts behind an HTTP proxy."""
 
-from __future__ import annotations
-
 import ipaddress
 from collections.abc import Collection, Iterable
 

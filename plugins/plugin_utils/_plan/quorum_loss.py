@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Lost etcd quorum and partitions. check.yml and the preflight checks give the same diagnosis and advice."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Sequence
 
 from ...module_utils._core.advice import Advice, HostAction, Route, Run, advise, restore_backup

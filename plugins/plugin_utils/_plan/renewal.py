@@ -3,8 +3,6 @@
 
 """Plans the certificate renewal timer."""
 
-from __future__ import annotations
-
 from ...module_utils._core import paths
 from ...module_utils._facts.model import HostFacts
 from ...module_utils._lifecycle import renewal_timer

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Which of kubeadm's objects cluster.yml has to restore."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 
 from ...module_utils._core import versions

@@ -3,8 +3,6 @@
 
 """The plan of restore.yml: which hosts take part in each phase."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import TypedDict
 

@@ -6,8 +6,6 @@ Every step upgrades the control plane components. A node keeps its kubelet for a
 allows. No route is stored: each step derives the remaining ones from the cluster.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 

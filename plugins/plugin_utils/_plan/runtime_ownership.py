@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Whose container runtime a node has. An unmanaged one is used only through the CRI, until it is handed over."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from ...module_utils._core import versions

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Derives containerd's settings, the node labels and the RuntimeClasses from kube_runtimes."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 
 from ...module_utils._addons import runtime_classes

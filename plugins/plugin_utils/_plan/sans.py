@@ -7,8 +7,6 @@ kubeadm itself adds the node's name and address, the host of controlPlaneEndpoin
 IP. These SANs cover every other route to the API. The node-local load balancer, for example, needs 127.0.0.1.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import TypedDict
 

@@ -6,8 +6,6 @@ A tag in the stored ClusterConfiguration overrides kubeadm's own in every join a
 set it: with stacked etcd, that variable selects the archive of the tools, and such a release need not have an image.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping
 from typing import NamedTuple
 

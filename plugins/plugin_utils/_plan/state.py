@@ -6,8 +6,6 @@ A repair brings a host to the version, keys and configuration that the cluster h
 the inventory. An unfinished operation postpones changes, but never repairs.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from dataclasses import replace
 from enum import Enum

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Compares a host's systemd timer with its desired state."""
 
-from __future__ import annotations
-
 from ...module_utils._facts.model import HostFacts
 from ...module_utils._facts.records import Unknown
 from ...module_utils._host import timers

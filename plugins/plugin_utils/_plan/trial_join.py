@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """How a control plane joins a cluster that is in an upgrade trial."""
 
-from __future__ import annotations
-
 from dataclasses import asdict
 
 from ...module_utils._kubeadm.trial import images

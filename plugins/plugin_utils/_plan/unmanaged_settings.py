@@ -7,8 +7,6 @@ A run removes every setting that the inventory lacks. In the first run on a clus
 collection, that would discard what its administrators had configured.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator, Mapping, Sequence
 

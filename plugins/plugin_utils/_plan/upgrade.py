@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """What upgrade.yml does: an upgrade, a step of a trial, or a downgrade. The checks decide whether it may."""
 
-from __future__ import annotations
-
 from dataclasses import asdict
 from enum import Enum
 

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Loads the add-on definitions of the addons role, one file per add-on."""
 
-from __future__ import annotations
-
 from functools import cache
 from pathlib import Path
 

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Types for the objects that Ansible passes to plugins. ansible-core ships no type information."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any, Protocol, TypedDict
 
@@ -23,7 +21,7 @@ class HostVars(Protocol):
 
 
 class UnifiedTaskResult(Protocol):
-    """A task's result while ansible-core 2.21 or later builds it. The class is private."""
+    """A task's result while ansible-core builds it. The class is private."""
 
     unreachable: bool | None
     result_data: dict[str, object]

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Finds files in group_vars and host_vars that Ansible cannot parse. Ansible's error omits the file and line."""
 
-from __future__ import annotations
-
 import os
 import re
 from collections.abc import Iterator, Mapping

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Finds misspelt connection variables, such as ansible_hosts for ansible_host."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from functools import cache
 

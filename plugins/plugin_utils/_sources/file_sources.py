@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Reads the `src` files of kube_control_plane_files on the controller. They may be encrypted with ansible-vault."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Iterable, Mapping
 

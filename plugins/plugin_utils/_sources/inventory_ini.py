@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Finds lines of an INI inventory that Ansible accepts but does not interpret as intended."""
 
-from __future__ import annotations
-
 import ast
 import re
 import shlex
@@ -65,6 +63,6 @@ def _is_literal(value: str) -> bool:
     try:
         with warnings.catch_warnings(action="ignore"):
             ast.literal_eval(value)
-    except (ValueError, SyntaxError):
+    except ValueError, SyntaxError:
         return False
     return True

@@ -2,14 +2,13 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Reports Ansible's error for a file that it cannot parse. Values are removed because they may be secrets."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 
 import yaml
 from ansible.inventory.data import InventoryData
 from ansible.parsing.dataloader import DataLoader
+from ansible.plugins.inventory import BaseInventoryPlugin
 from ansible.plugins.loader import inventory_loader
 
 from .._inventory.model import SkippedSource
@@ -26,7 +25,7 @@ def parse_error(parser: str, path: str, loader: DataLoader, groups: Iterable[str
         for group in known_groups:
             inventory.add_group(group)
         plugin = inventory_loader.get(parser)
-        lines = _record_failing_line(plugin)
+        lines = _record_failing_line(plugin) if parser == "ini" else []
         try:
             plugin.parse(inventory, loader, path)
         except Exception as error:  # inventory plugins may raise anything
@@ -50,18 +49,16 @@ def describe(path: str, error: Exception, line: int = 0) -> SkippedSource:
     return SkippedSource(path, line, f"cannot be parsed: {reason}", f"correct {'this line' if line else 'the file'}")
 
 
-def _record_failing_line(plugin: object) -> list[int]:
+def _record_failing_line(plugin: BaseInventoryPlugin) -> list[int]:
     """A list that receives the line at which the INI plugin fails. The plugin's error does not include it."""
     lines: list[int] = []
-    parse = getattr(plugin, "_parse", None)
-    if parse is None:  # a private method: without it the message has no line number
-        return lines
+    parse = plugin._parse
 
     def parse_and_record(*arguments: object) -> None:
         try:
             parse(*arguments)
         except Exception:
-            lines.append(getattr(getattr(plugin, "_origin", None), "line_num", None) or 0)
+            lines.append(plugin._origin.line_num or 0)
             raise
 
     vars(plugin)["_parse"] = parse_and_record

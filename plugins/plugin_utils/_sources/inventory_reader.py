@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Reads the whole inventory from Ansible's variables, without connecting to any host."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Iterable, Mapping
 from contextlib import suppress
@@ -147,7 +145,7 @@ def _kubeconfig_conflict(path: str, cluster: str) -> str:
         other_clusters = [str(entry["name"]) for entry in content["clusters"] if entry["name"] != cluster]
     except OSError:  # it does not exist, or this run cannot read and replace it
         return ""
-    except (ValueError, TypeError, KeyError, yaml.YAMLError):
+    except ValueError, TypeError, KeyError, yaml.YAMLError:
         return "is a file that is not a kubeconfig"
     return f"also contains other clusters: {', '.join(other_clusters)}" if other_clusters else ""
 

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """The secret values that the controller knows, so that they can be removed from logs without sending them to hosts."""
 
-from __future__ import annotations
-
 import base64
 import os
 import re

@@ -5,8 +5,6 @@
 Inventory scripts and plugins are never run a second time.
 """
 
-from __future__ import annotations
-
 import codecs
 import os
 import re
@@ -37,7 +35,7 @@ _NOT_AN_INVENTORY = re.compile(r"(^|/)README[^/]*$|\.j2$")
 def unread(
     task_vars: TaskVars, loader: DataLoader, variables_of: VariablesOf | None = None
 ) -> tuple[SkippedSource, ...]:
-    """Find the files and entries that Ansible skipped. Only warns if ansible-core lacks a required attribute."""
+    """Find the files and entries that Ansible skipped."""
     sources = [
         str(source) if "," in source else unfrackpath(str(source), follow=False)
         for source in task_vars.get("ansible_inventory_sources") or ()
@@ -45,41 +43,25 @@ def unread(
     if sources == [_DEFAULT_SOURCE] and task_vars["groups"].get("all") and not os.path.exists(_DEFAULT_SOURCE):
         sources = []  # no inventory was given, and the hosts come from add_host
     variables_of = variables_of or task_vars["hostvars"].raw_get
-    try:
-        checker = _Checker(task_vars["hostvars"]._inventory, loader)
-        problems = [problem for source in sources for problem in checker.check_source(source, sources)]
-        if task_vars["groups"].get("all"):  # an empty source is harmless if another one has hosts
-            problems = [
-                problem._replace(code="W0127") if problem.message == _NO_HOSTS else problem for problem in problems
-            ]
-        for further_problems in (
-            checker.invisible_characters(),
-            skipped_variables.next_to_playbook(task_vars, loader, sources, variables_of),
-            skipped_variables.find(task_vars, loader, sources, checker.parsed, variables_of),
-        ):
-            problems += [] if any(problem.is_fatal for problem in problems) else further_problems
-    except AttributeError as error:
-        message = (
-            "skipped inventory files cannot be detected with this "
-            f"ansible-core version (missing attribute {error.name})"
-        )
-        return (
-            SkippedSource(
-                "inventory", 0, message, "read Ansible's own warnings, or update this collection", code="W0128"
-            ),
-        )
+    checker = _Checker(task_vars["hostvars"]._inventory, loader)
+    problems = [problem for source in sources for problem in checker.check_source(source, sources)]
+    if task_vars["groups"].get("all"):  # an empty source is harmless if another one has hosts
+        problems = [problem._replace(code="W0127") if problem.message == _NO_HOSTS else problem for problem in problems]
+    for further_problems in (
+        checker.invisible_characters(),
+        skipped_variables.next_to_playbook(task_vars, loader, sources, variables_of),
+        skipped_variables.find(task_vars, loader, sources, checker.parsed, variables_of),
+    ):
+        problems += [] if any(problem.is_fatal for problem in problems) else further_problems
     return tuple(problem._replace(file=_relative(problem.file)) for problem in problems)
 
 
 def groups(task_vars: TaskVars) -> dict[str, list[str]]:
     """All groups, without the hosts that Ansible picked up from files it then rejected, such as a README."""
-    try:
-        inventory = task_vars["hostvars"]._inventory
-        parsed = (None, *inventory._inventory.processed_sources)
-        ungrouped = inventory.groups["ungrouped"].hosts
-        stray = {host.name for host in ungrouped if host.vars.get("inventory_file") not in parsed}
-    except AttributeError:  # unread() reports the missing attribute
-        stray = set()
+    inventory = task_vars["hostvars"]._inventory
+    parsed = (None, *inventory._inventory.processed_sources)
+    ungrouped = inventory.groups["ungrouped"].hosts
+    stray = {host.name for host in ungrouped if host.vars.get("inventory_file") not in parsed}
     return {name: [host for host in members if host not in stray] for name, members in task_vars["groups"].items()}
 
 

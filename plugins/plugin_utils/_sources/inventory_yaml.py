@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Mistakes in a YAML inventory, most of which Ansible skips silently. Messages show no values: they may be secrets."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 
 import yaml

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Finds characters that only look like YAML's space or colon, as in text that was copied from a web page."""
 
-from __future__ import annotations
-
 import re
 import sys
 import unicodedata

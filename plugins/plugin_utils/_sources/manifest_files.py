@@ -3,8 +3,6 @@
 
 """Reads and validates the files of kube_manifests. Messages never quote a file, because it may contain Secrets."""
 
-from __future__ import annotations
-
 import os
 from pathlib import Path
 

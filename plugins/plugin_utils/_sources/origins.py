@@ -2,41 +2,19 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Where an inventory value comes from: its file, its spelling there, and whether it is encrypted."""
 
-from __future__ import annotations
-
 import os
 import re
 from collections.abc import Mapping
-from typing import NamedTuple
 
 import yaml
 from ansible import context
+from ansible._internal._datatag._tags import Origin
 from ansible.errors import AnsibleError
 from ansible.parsing.dataloader import DataLoader
 from ansible.parsing.vault import EncryptedString, is_encrypted
 
-try:
-    from ansible._internal._datatag._tags import Origin
-except ImportError:
-    Origin = None
-
 _NUMBER = r"([-+.]?[0-9][\w.:+-]*)"
 _YAML_NUMBER = re.compile(r"(?:[&!]\S*\s+)*" + _NUMBER)  # after an optional anchor or tag
-
-
-class _Origin(NamedTuple):
-    path: str | None
-    line_num: int
-    col_num: int | None
-
-
-def _origin(value: object) -> _Origin | None:
-    """The file position of a value. None if it is unknown, or if Ansible's private Origin API has changed."""
-    try:
-        tag = Origin.get_tag(value)
-        return None if tag is None else _Origin(tag.path, tag.line_num or 0, tag.col_num)
-    except AttributeError:
-        return None
 
 
 class Origins:
@@ -52,7 +30,7 @@ class Origins:
     def _path(self, *candidates: object) -> str:
         """The file of the first candidate with a known origin. Values from the command line have no file."""
         for candidate in candidates:
-            if (tag := _origin(candidate)) is not None:
+            if (tag := Origin.get_tag(candidate)) is not None:
                 return str(tag.path or "")
         return ""
 
@@ -99,7 +77,7 @@ class Origins:
 
         For INI files Ansible records no column, so the value is found by the variable's name.
         """
-        tag = _origin(value)
+        tag = Origin.get_tag(value)
         if tag is None or not tag.line_num:
             return ""
         if tag.path:
@@ -117,7 +95,7 @@ class Origins:
         return self._lines[path]
 
 
-def _number_at(lines: list[str], tag: _Origin, name: str) -> str:
+def _number_at(lines: list[str], tag: Origin, name: str) -> str:
     line = lines[tag.line_num - 1] if tag.line_num <= len(lines) else ""
     if tag.col_num:
         match = _YAML_NUMBER.match(line, tag.col_num - 1)

@@ -2,8 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Finds orphans: entries of group_vars and host_vars that match no group or host of the inventory."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterator
 from functools import lru_cache
@@ -53,7 +51,7 @@ def _variable_names(path: Path) -> Iterator[str]:
     """The variable names in a file. The values are not loaded, because they may be encrypted."""
     try:
         document = yaml.compose(path.read_text(encoding="utf-8"))
-    except (OSError, ValueError, yaml.YAMLError):
+    except OSError, ValueError, yaml.YAMLError:
         return
     if isinstance(document, yaml.MappingNode):
         yield from (str(key.value) for key, _value in document.value)

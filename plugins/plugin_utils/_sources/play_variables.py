@@ -5,8 +5,6 @@
 `hostvars` lacks everything that a playbook sets: `vars` of a play or an import, `vars_files`, and role parameters.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Mapping
 from pathlib import Path
@@ -38,8 +36,6 @@ def of_task(task: Task, task_vars: TaskVars) -> VariablesOf:
         # Only the `vars` of an import can reach our plays, and precedence matters only if a name is set twice.
         if is_our_play and play.vars.keys().isdisjoint(inventory):
             return {**inventory, **play.vars}
-        if not hasattr(hostvars, "_inventory"):  # W0128 reports that this private attribute is gone
-            return {**inventory, **play.vars, **play.get_variable_manager().extra_vars}
         merged = play.get_variable_manager().get_vars(
             play=play, host=hostvars._inventory.get_host(host), task=task, include_hostvars=False
         )
@@ -56,7 +52,7 @@ def of_task(task: Task, task_vars: TaskVars) -> VariablesOf:
 
 def _role_defaults(task: Task) -> set[tuple[str, int]]:
     """The name and identity of each default. Checks and plan distinguish a default from an equal, explicit value."""
-    roles = filter(None, [getattr(task, "_role", None), *task.get_play().get_roles()])
+    roles = filter(None, [task._role, *task.get_play().get_roles()])
     return {
         (name, id(value))
         for parent in roles

@@ -8,7 +8,7 @@ The tests run in order on one cluster.
 from __future__ import annotations
 
 import ssl
-from datetime import datetime, timedelta, timezone
+from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
 import pytest
@@ -50,7 +50,7 @@ def expire(host: Host, path: str, signer: Host, pki: str) -> None:
     old = x509.load_pem_x509_certificate(remote.output(host, f"openssl x509 -in {path}").encode())
     key = load_pem_private_key(remote.output(signer, f"cat {pki}/ca.key").encode(), None)
     assert isinstance(key, RSAPrivateKey | EllipticCurvePrivateKey)
-    start, end = (datetime.now(timezone.utc) - timedelta(days=days) for days in (366, 1))
+    start, end = (datetime.now(UTC) - timedelta(days=days) for days in (366, 1))
     copy = x509.CertificateBuilder(old.issuer, old.subject, old.public_key(), 1, extensions=list(old.extensions))
     pem = copy.not_valid_before(start).not_valid_after(end).sign(key, SHA256()).public_bytes(Encoding.PEM).decode()
     remote.output(host, f"key=$(sed -n '/BEGIN.*KEY/,$p' {path}); cat >{path} <<PEM\n{pem.strip()}\n$key\nPEM")

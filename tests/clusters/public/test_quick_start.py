@@ -35,14 +35,13 @@ FILES = "find /etc /var/lib/apt /var/lib/dpkg -type f -printf '%p %T@\\n' | sort
 STRICT_UPDATE = "apt-get update --error-on=any"
 
 
-def commands() -> list[str]:
-    """The quick start, with the path and the lock file that it tells its reader to choose."""
+def quick_start(language: str) -> str:
+    """The first code block in that language."""
     section = (ROOT / "README.md").read_text(encoding="utf-8").partition("\n## Quick start\n")[2]
-    block = section.partition("```sh\n")[2].partition("```")[0].replace("/path/to/this/clone", shlex.quote(str(ROOT)))
-    return re.sub(r"python3\.\d+\.txt", f"python3.{sys.version_info.minor}.txt", block).splitlines()
+    return section.partition(f"```{language}\n")[2].partition("```")[0]
 
 
-*SETUP, INSTALL, GET_NODES = commands()
+*SETUP, INSTALL, GET_NODES = quick_start("sh").splitlines()
 
 
 def write_edits(inventory: Inventory, directory: Path, known_hosts: Path) -> None:
@@ -82,6 +81,8 @@ def reader(inventory: Inventory, lab: Lab) -> Iterator[Reader]:
     home = directory / "home"
     shutil.rmtree(home, ignore_errors=True)  # it exists only in a rerun
     write_edits(inventory, home / "edits", home / "known_hosts")
+    # Git installs the last commit, without uncommitted changes.
+    write_file(home / "requirements.yml", re.sub(r"https://\S+", ROOT.as_uri(), quick_start("yaml")))
     write_file(home / "bin/edit", "#!/bin/sh\ncp -r ~/edits/. .\n", 0o755)
     (home / "bin/python3").symlink_to(Path(sys.executable).resolve())
     workstation = Workstation(inventory, home, [home / "bin", build.programs(sources.kubernetes(RELEASE))])

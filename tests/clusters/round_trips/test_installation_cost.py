@@ -18,3 +18,9 @@ def test_round_trips_are_within_the_budget(inventory: Inventory, scenario_direct
     round_trips = max(counts["round_trips"].values())
     figure(f"installation: {round_trips} round trips on the busiest host")
     assert 0 < round_trips <= budget.INSTALLATION
+
+
+def test_ansible_deprecates_nothing_that_the_installation_uses(scenario_directory: Path) -> None:
+    log = (scenario_directory / "ansible.log").read_text(encoding="utf-8")
+    assert "quorum.kubernetes.control_plane : " in log
+    assert [line for line in log.splitlines() if "DEPRECATION" in line] == []

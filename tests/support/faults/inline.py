@@ -22,19 +22,16 @@ from ansible._internal._datatag._tags import Origin
 from ansible._internal._task import TaskContext
 from ansible._internal._templating._engine import TemplateEngine
 from ansible.cli.playbook import PlaybookCLI
-from ansible.executor import task_queue_manager, task_result
+from ansible.executor import task_queue_manager
 from ansible.executor.task_executor import TaskExecutor
 from ansible.module_utils._internal._datatag import _AnsibleTaggedStr
 from ansible.parsing.vault import VaultSecretsContext
 from ansible.playbook.role import Role
 from ansible.plugins import strategy
-from ansible.release import __version__
 from ansible.utils.collection_loader._collection_finder import _AnsibleCollectionLoader
 from ansible.utils.context_objects import GlobalCLIArgs
 from ansible.utils.display import Display
 from ansible.utils.vars import load_options_vars
-
-_IS_SINCE_2_21 = not __version__.startswith(("2.19.", "2.20."))
 
 
 class _Queue(task_queue_manager.FinalQueue):
@@ -73,11 +70,6 @@ class _Worker(SimpleNamespace):
         task.loop_control = copy.copy(task.loop_control)
         shared = self.loader, self.shared_loader_obj, self.final_q, self.variable_manager
         variables, play_context = dict(self.task_vars), copy.copy(self.play_context)
-        if not _IS_SINCE_2_21:
-            with TaskContext(task):
-                result = TaskExecutor(self.host, task, variables, play_context, *shared).run()
-                self.final_q.send_task_result(task_result._RawTaskResult(self.host, task, result, task.dump_attrs()))
-            return
         with TaskContext.create(task=task, task_vars=variables, host_name=self.host.name):
             task.squash()
             result = TaskExecutor(self.host, play_context, *shared).run()
@@ -131,8 +123,7 @@ def install() -> None:
     task_queue_manager.FinalQueue = _Queue
     strategy.WorkerProcess = _Worker
     strategy.threading = SimpleNamespace(**{**vars(threading), "Thread": _ResultsThread})
-    if _IS_SINCE_2_21:
-        _call_inventory_directly()
+    _call_inventory_directly()
     # These only save time.
     for method in ("_compile_template", "_compile_expression"):
         _cache(

@@ -28,7 +28,10 @@ from tools import venv
 
 CLONE = "/root/clone"
 TOPOLOGY = "single"
-_SOURCES = ("Makefile", "ansible.cfg", "galaxy.yml", "lab", "locks", "meta", "playbooks", "plugins", "roles", "tools")
+_SOURCES = (
+    *(".python-version", "Makefile", "ansible.cfg", "galaxy.yml"),
+    *("lab", "locks", "meta", "playbooks", "plugins", "roles", "tools"),
+)
 _UNUSED_PACKAGES = ("mypy", "sphinx", "babel", "pip", "pygments", "docutils", "ansible_test", "hypothesis")
 _MANIFEST_BYTES = 65536
 _CONTAINERD = "kube_containerd_config"
@@ -57,7 +60,10 @@ def prepare(vm: Host) -> None:
 
 def _copy_clone(vm: Host) -> None:
     python = f"python{sys.version_info[0]}.{sys.version_info[1]}"
-    assert not remote.run(vm, f"command -v {python}").rc, "the VM cannot use this .venv: make venv PYTHON=python3.11"
+    home = Path(sys.base_prefix)  # the VM's own Python is too old for a controller
+    assert home != Path("/usr"), "the VM needs a copy of this Python: make venv with one of pyenv or uv"
+    _copy(vm, home, list(home.iterdir()), str(home))
+    remote.output(vm, f"ln -sf {home}/bin/{python} /usr/local/bin/python3")
     _copy(vm, ROOT, [ROOT / name for name in _SOURCES], CLONE)
     remote.output(vm, in_clone("python3 -m venv --without-pip .venv"))
     site = Path(sysconfig.get_path("purelib"))

@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from datetime import datetime, timedelta, timezone
+from datetime import UTC, datetime, timedelta
 
 from cryptography import x509
 from cryptography.hazmat.primitives import hashes
@@ -27,7 +27,7 @@ def intermediate(
     """An entry of the variable. `days` is the validity period, relative to now."""
     key = key or ec.generate_private_key(ec.SECP256R1())
     subject = x509.Name.from_rfc4514_string(f"CN={name}")
-    start, end = (datetime.now(timezone.utc) + timedelta(days=one) for one in days)
+    start, end = (datetime.now(UTC) + timedelta(days=one) for one in days)
     builder = x509.CertificateBuilder(ROOT.certificate.subject, subject, key.public_key(), x509.random_serial_number())
     builder = builder.not_valid_before(start).not_valid_after(end)
     builder = builder.add_extension(x509.BasicConstraints(ca=is_ca, path_length=0 if is_ca else None), critical=True)

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 import ipaddress
 from dataclasses import dataclass
-from datetime import datetime, timedelta, timezone
+from datetime import UTC, datetime, timedelta
 
 from cryptography import x509
 from cryptography.hazmat.primitives import hashes
@@ -32,7 +32,7 @@ class Identity:
 
 def issue(name: str, ca: Identity | None = None, address: str = "", days: float = 7, dns_name: str = "") -> Identity:
     """A certificate signed by `ca`, or a new CA. A server's SAN is its IP `address`, or else its `dns_name`."""
-    key, now = ec.generate_private_key(ec.SECP256R1()), datetime.now(timezone.utc)
+    key, now = ec.generate_private_key(ec.SECP256R1()), datetime.now(UTC)
     subject = x509.Name.from_rfc4514_string(f"CN={name}")
     issuer = ca.certificate.subject if ca else subject
     builder = x509.CertificateBuilder(issuer, subject, key.public_key(), x509.random_serial_number())

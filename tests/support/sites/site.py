@@ -73,6 +73,7 @@ class Site:
         """Run a playbook, which must succeed, and wait for a healthy cluster."""
         outcome, errors = self.run(playbook, *arguments, minutes=minutes)
         assert errors == ""
+        assert "DEPRECATION" not in self.last_log()
         self.wait_healthy()
         return outcome
 

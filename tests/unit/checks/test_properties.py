@@ -117,7 +117,7 @@ def test_no_host_facts_crash_the_checks(changes: list[tuple[tuple[Any, ...], Any
             for key in path[:-1]:
                 place = place[key]
             place[path[-1]] = value
-        except (TypeError, KeyError, IndexError):
+        except TypeError, KeyError, IndexError:
             continue
     assert internal(checks_report.check_hosts(made.context)) == []
     made.plan()

@@ -1,4 +1,4 @@
-"""The lock files pin one version of every dependency."""
+"""The lock file pins one version of every dependency."""
 
 from __future__ import annotations
 
@@ -9,26 +9,23 @@ import pytest
 from packaging.utils import canonicalize_name
 
 from tools import venv
-from tools.collection_link import ROOT
-from tools.lock import PYTHONS, lock_file
 from tools.newest import differences, requirements, versions
 
 PLATFORMS = [("linux", "x86_64"), ("linux", "aarch64"), ("darwin", "x86_64"), ("darwin", "arm64")]
 
 
 @pytest.mark.parametrize(("system", "machine"), PLATFORMS)
-@pytest.mark.parametrize("python", PYTHONS)
-def test_a_lock_file_has_exact_versions_that_the_requirements_allow(python: str, system: str, machine: str) -> None:
-    text = lock_file(python).read_text(encoding="utf-8")
+def test_the_lock_file_has_exact_versions_that_the_requirements_allow(system: str, machine: str) -> None:
+    text = venv.LOCK.read_text(encoding="utf-8")
     pin = r"#.*|[a-z0-9-]+==[\w.]+(?: ; [^#]+)?(?: +# via .*)?"
     assert [line for line in text.splitlines() if not re.fullmatch(pin, line)] == []
-    platform = {"sys_platform": system, "platform_machine": machine, "python_full_version": f"{python}.0"}
+    platform = {"sys_platform": system, "platform_machine": machine}
     locked, required = versions(text, **platform), requirements(**platform)
     wrong = [str(each) for each in required if locked.get(canonicalize_name(each.name), "") not in each.specifier]
-    assert wrong == [], "make lock writes the lock files again"
+    assert wrong == [], "make lock writes the lock file again"
 
 
-def test_a_python_without_a_lock_file_is_reported_in_one_line(
+def test_another_python_is_reported_in_one_line(
     monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     monkeypatch.setattr(venv, "PYTHON", "3.99")
@@ -49,14 +46,6 @@ def test_an_environment_that_is_linked_here_keeps_its_files(tmp_path: Path, monk
     venv.make_empty()
     assert (others / "tool").exists()
     assert (linked / "bin" / "python").exists()
-
-
-def test_the_readme_installs_ansible_in_a_tested_version() -> None:
-    command = re.search(r"pip install .*ansible-core.*", ROOT.joinpath("README.md").read_text(encoding="utf-8"))
-    assert command
-    assert re.search(r"-c \S+/(locks/\S+)", command[0])[1] in {
-        str(lock_file(python).relative_to(ROOT)) for python in PYTHONS
-    }
 
 
 def test_packages_that_differ_from_the_lock_file_are_reported_with_both_versions() -> None:

@@ -12,7 +12,6 @@ import yaml
 
 from tools.ci import host, native, upstream
 from tools.collection_link import ROOT
-from tools.lock import PYTHONS
 
 WORKFLOWS = {path.stem: yaml.safe_load(path.read_bytes()) for path in sorted(ROOT.glob(".github/workflows/*.yml"))}
 
@@ -25,8 +24,11 @@ def test_a_workflow_is_read_only_and_runs_make_or_pinned_actions(name: str) -> N
             assert re.fullmatch(r"(sudo )?make [^\n;&|]+|[\w/-]+@[0-9a-f]{40}", step.get("run") or step["uses"])
 
 
-def test_every_lock_file_is_tested() -> None:
-    assert WORKFLOWS["test"]["jobs"]["unit"]["strategy"]["matrix"]["python"] == list(PYTHONS)
+@pytest.mark.parametrize("name", WORKFLOWS)
+def test_make_runs_with_the_python_of_the_project(name: str) -> None:
+    for job in WORKFLOWS[name]["jobs"].values():
+        files = [step.get("with", {}).get("python-version-file") for step in job["steps"]]
+        assert ".python-version" in files or not any("run" in step for step in job["steps"])
 
 
 @pytest.mark.parametrize("job", [native, upstream])

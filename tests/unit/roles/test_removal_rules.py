@@ -120,7 +120,7 @@ def test_load_balancer_services_are_removed_individually_unless_they_have_other_
         if render("reset", task.get("when", "true"), **given)
     ]
     assert [service["name"] for one in asked for service in one["services"]] == programs
-    for one, program in zip(asked, programs):
+    for one, program in zip(asked, programs, strict=True):
         assert [file["path"] for file in render("reset", one["unmanaged_patterns"].strip("{} "))] == one["absent"][:1]
         assert all(
             path.startswith((f"/etc/{program}/", f"/usr/libexec/{program}/"))

@@ -59,13 +59,6 @@ WRONG = [
     ),
     reported("W0127", "inventory.ini", 0, "has no hosts", "add hosts to it, or remove it from -i"),
     reported(
-        "W0128",
-        "inventory",
-        0,
-        "was not checked for skipped sources, because this ansible-core has no attribute _inventory",
-        "read Ansible's own warnings, or update this collection",
-    ),
-    reported(
         "W0946",
         "inventory.ini",
         12,
