@@ -2,6 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """The images and manifests of add-ons, built on demand."""
 
+import re
 from collections.abc import Callable, Collection, Iterable
 from dataclasses import dataclass, field
 
@@ -25,17 +26,19 @@ class Origin:
     name: str  # of the directory in lab/modules
     packages: tuple[str, ...]
     settings: dict[str, object] = field(default_factory=dict)  # of its images, in addition to the entrypoint
-    manifest: Callable[[Component], str] | None = None
+    manifest: Callable[[Component, str], str] | None = None
 
 
-def _of_module(module: str, path: str) -> Callable[[Component], str]:
-    """Return a function that reads a manifest from a Go module."""
-    return lambda component: (build.source(component, module) / path).read_text(encoding="utf-8")
+def _of_module(module: str, path: str) -> Callable[[Component, str], str]:
+    """Return a function that reads a manifest from a version of a Go module."""
+    return lambda component, version: (build.source(component, f"{module}@{version}") / path).read_text(
+        encoding="utf-8"
+    )
 
 
-def _gateway_api(component: Component) -> str:
+def _gateway_api(component: Component, version: str) -> str:
     """Return the Gateway API CRDs, concatenated as in their release."""
-    folder = build.source(component, "sigs.k8s.io/gateway-api")
+    folder = build.source(component, f"sigs.k8s.io/gateway-api@{version}")
     text = (folder / "hack/boilerplate/boilerplate.sh.txt").read_text(encoding="utf-8")
     text += "#\n# Gateway API Standard channel install\n#\n"
     for path in sorted(folder.glob("config/crd/standard/gateway*.yaml")):
@@ -72,7 +75,8 @@ def publish(mirror: Mirror, names: Collection[str]) -> None:
         images.publish(_recipes(names), Registry("127.0.0.1", mirror.registry_port), architecture())
         for name in names:
             if manifest := ORIGINS[name].manifest:
-                write_file(FILES / ADDONS[name]["manifest"], manifest(component(name)))
+                path = ADDONS[name]["manifest"]
+                write_file(FILES / path, manifest(component(name), re.findall(r"/(v[\d.]+)/", path)[0]))
 
 
 def ensure(mirror: Mirror, gateway: str) -> dict[str, object]:

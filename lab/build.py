@@ -66,7 +66,7 @@ def programs(component: Component) -> Path:
 
 
 def source(component: Component, module: str) -> Path:
-    """Return the source directory of one of the component's Go modules."""
+    """Return the source directory of a Go module: one of the component's, or NAME@VERSION."""
     ensure_go()
     argv = ["go", "mod", "download", "-json", module]
     folder: str = json.loads(run(argv, cwd=component.module))["Dir"]

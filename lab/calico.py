@@ -16,7 +16,7 @@ from lab.oci import Image, Registry, image_of, layer_of
 from lab.progress import step
 from lab.repository import FILES
 
-VERSION = "3.32.1"
+VERSION = "3.32.4"
 _TAG = f"v{VERSION}"
 _URL = f"https://github.com/projectcalico/calico/releases/download/{_TAG}/release-{_TAG}.tgz"
 _MANIFEST = "manifests/calico-vxlan.yaml"

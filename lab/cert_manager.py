@@ -15,14 +15,14 @@ _SETTINGS = "creator=static,crds.enabled=true,startupapicheck.enabled=false"
 _LICENSE_YEAR = "2022"
 
 
-def manifest(component: Component) -> str:
+def manifest(component: Component, version: str) -> str:
     """Return the text of cert-manager.yaml."""
-    source = build.source(component, "github.com/cert-manager/cert-manager")
+    source = build.source(component, f"github.com/cert-manager/cert-manager@{version}")
     with scratch_directory(MIRROR / "cert-manager") as work:
         chart = work / "chart"
         shutil.copytree(source / "deploy/charts/cert-manager", chart, copy_function=shutil.copyfile)
         about = (chart / "Chart.yaml").read_text(encoding="utf-8")
-        (chart / "Chart.yaml").write_text(about.replace("v0.0.0", f"v{component.version}"), encoding="utf-8")
+        (chart / "Chart.yaml").write_text(about.replace("v0.0.0", version), encoding="utf-8")
         argv = [str(build.programs(sources.helm()) / "helm"), "template", "cert-manager", str(chart)]
         rendered = run([*argv, "--namespace=cert-manager", "--kube-version=1.29.0", f"--set={_SETTINGS}"])
     documents = _as_released(rendered.removeprefix("---\n").split("\n---\n"), source / "deploy/charts")

@@ -58,8 +58,7 @@ def recipes(release: Release, for_tests: bool = True) -> Iterable[Recipe]:
 def etcd(release: Release, version: str) -> Recipe:
     """Return the image of an etcd version, building its binaries as needed."""
     programs = build.programs(sources.etcd(replace(release, etcd=version)))
-    tag = release.etcd_image_tag.replace(release.etcd, version)
-    return Recipe("etcd", tag, _in_usr_local_bin(programs.iterdir()), {})
+    return Recipe("etcd", f"{version}-0", _in_usr_local_bin(programs.iterdir()), {})
 
 
 def _kubernetes_images(release: Release) -> Iterable[Recipe]:

@@ -37,7 +37,7 @@ def stop_if_unused() -> None:
 
 
 def add_etcd_image(release: Release, version: str) -> None:
-    """Add the image of an etcd version that this release's kubeadm does not install."""
+    """Add the image of an etcd version that the collection does not install with this release."""
     recipe = images.etcd(release, version)
     with locked("mirror"):
         images.publish([recipe], Registry("127.0.0.1", REGISTRY.ensure()), architecture())
@@ -57,7 +57,7 @@ def ensure(release: Release, containerd_version: str = CONTAINERD, for_tests: bo
     for component in (*components(release), containerd(containerd_version)):
         if for_tests or component != agnhost(release):
             programs(component)
-    for version in intermediate_etcd(release) if for_tests else ():
+    for version in (release.kubeadm_etcd, *intermediate_etcd(release)) if for_tests else ():
         add_etcd_image(release, version)
     with locked("mirror"), step(f"Mirror with Kubernetes {release.name}"):
         registry_port, files_port = REGISTRY.ensure(), FILE_SERVER.ensure()

@@ -22,15 +22,15 @@ from ansible_collections.quorum.kubernetes.plugins.plugin_utils._sources import 
 
 MODULES = Path(__file__).resolve().parent / "modules"
 
-CONTAINERD = "2.4.3"
+CONTAINERD = "2.4.4"
 CONTAINERD_BEFORE = "2.3.7"  # the previous minor version, which earlier collection releases install; built on demand
 CONTAINERD_1 = "1.7.32"  # the LTS release that old clusters have; built on demand
 CNI_PLUGINS = "1.9.1"
-FLANNEL = "0.28.10"
+FLANNEL = "0.29.0"
 FLANNEL_CNI_PLUGIN = "0.9.1"
-FLANNEL_CNI_PLUGIN_TAG = "v1.9.1-flannel3"  # the tag in flannel 0.28's manifest
-CILIUM = "1.20.5"
-HELM = "4.3.0"
+FLANNEL_CNI_PLUGIN_TAG = "v1.10.0-flannel1"  # the tag in flannel's manifest
+CILIUM = "1.20.6"
+HELM = "4.3.3"
 KWOK = "0.8.0"
 AGNHOST_TAG = "2.59"
 CRICTL = "1.37.0"
@@ -38,8 +38,7 @@ DEFAULT_KUBERNETES = versions.DEFAULT
 KUBERNETES_BEFORE = "1.36.3"  # the previous minor version, for upgrade tests
 # The definitions in the role addons: images with versions, and the URLs of manifests.
 ADDONS: dict[str, Any] = addons.known()
-ETCD_BEFORE = "3.6.14"  # the previous minor version, for upgrade tests of external etcd
-ETCD_PATCHED = "3.7.3"  # the collection's default, which is later than kubeadm's; built on demand
+ETCD_BEFORE = "3.6.18"  # the previous minor version, for upgrade tests of external etcd
 
 
 @dataclass(frozen=True)
@@ -70,14 +69,19 @@ class Component:
 
 @dataclass(frozen=True)
 class Release:
-    """A Kubernetes version with the component versions in kubeadm's constants."""
+    """A Kubernetes version with the component versions that the collection installs."""
 
     kubernetes: str
     module: str
     etcd: str
-    etcd_image_tag: str
+    kubeadm_etcd: str  # what a cluster runs that kubeadm built alone
     coredns: str
     pause: str
+
+    @property
+    def etcd_image_tag(self) -> str:
+        """Return the tag of its etcd image."""
+        return f"{self.etcd}-0"
 
     @property
     def minor(self) -> str:
@@ -95,7 +99,10 @@ def release(module: str, etcd: str, coredns: str, pause: str) -> Release:
 
     A candidate such as 1.38.0-rc.0 stands in for 1.38.0 until that is available.
     """
-    return Release(module.partition("-")[0], module, etcd.partition("-")[0], etcd, coredns.lstrip("v"), pause)
+    own = versions.etcd_version(etcd)
+    assert own
+    default = max((own, *versions.ETCD_DEFAULTS.get(own.line, ())))
+    return Release(module.partition("-")[0], module, str(default), str(own), coredns.lstrip("v"), pause)
 
 
 def is_compiled(version: str) -> bool:
@@ -182,8 +189,8 @@ def etcd(release: Release) -> Component:
 
 
 def intermediate_etcd(release: Release) -> list[str]:
-    """Return the etcd versions that an upgrade from this release passes through."""
-    current = versions.parse(release.etcd)
+    """Return the etcd versions that an upgrade from this release's kubeadm passes through."""
+    current = versions.parse(release.kubeadm_etcd)
     target = current and versions.Version(current.major, current.minor + 1, 0)
     intermediate = versions.etcd_intermediate(current, target) if current and target else None
     return [str(intermediate)] if intermediate else []

@@ -2006,6 +2006,11 @@ Rollouts of host settings:
       `bundle.yml` runs the bundled kubeadm to list its images. That needs a system of the build machine's architecture in
       `kube_bundle_systems`, and a `TMPDIR` without `noexec`. Without it, the bundle has the etcd, CoreDNS and pause images of
       the newest patch release that the collection knows.
+  W2469:
+    title: The bundle has other versions than the collection's defaults
+    explanation: >-
+      An earlier collection or another inventory built it. Its versions apply where the inventory selects none, and may lack
+      security fixes.
   E2472:
     title: A file system is full
     explanation: A module could not write a file. Any other error on a host also names the file systems that are full.

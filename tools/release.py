@@ -11,6 +11,7 @@ import sys
 import tempfile
 import textwrap
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from pathlib import Path
 
 import yaml
@@ -100,6 +101,8 @@ def main(arguments: Sequence[str]) -> int:
             release = sources.release(name, *wants[:3])
             for program in (sources.etcd, sources.coredns, sources.pause) if sources.is_compiled(name) else ():
                 pins.pin_companion(program(release))
+            if sources.is_compiled(name):
+                pins.pin_companion(sources.etcd(replace(release, etcd=release.kubeadm_etcd)))
             if arguments and line >= sources.release_of(sources.DEFAULT_KUBERNETES).minor:
                 pins.pin_e2e(release)
             ends[line] = ends.get(line) or pins.end_of_life(name)

@@ -20,7 +20,7 @@ from ..plugin_utils._output import output
 from ..plugin_utils._plan import cluster, deadline, identity, restore
 from ..plugin_utils._sources import manifest_files
 from ..plugin_utils._sources.ansible_types import HostVars, TaskVars
-lazy from ..plugin_utils._bundle import needs  # runs without a bundle need not load it
+lazy from ..plugin_utils._bundle import defaults, needs  # runs without a bundle need not load them
 
 INFO_VARIABLE = "__preflight_info"
 """The registered result of `kubeadm_info` on each host."""
@@ -55,8 +55,7 @@ class ActionModule(ControllerAction):
             delegated = {}
         facts = cluster.correct_states(inventory, gathered | delegated)
         inventory = identity.as_joined(inventory, facts)
-        if inventory.etcd_hosts and inventory.text("kube_bundle") and purpose in (BUILD, RESTORE):
-            inventory = needs.with_bundled_etcd(inventory, facts)
+        inventory, outdated = defaults.apply(inventory) if inventory.text("kube_bundle") else (inventory, [])
         in_play = set(task_vars["ansible_play_hosts_all"])
         failure_reasons = {
             host: reachability.failure_reason(info)
@@ -101,11 +100,14 @@ class ActionModule(ControllerAction):
             if decision.steps:
                 result["route"] = upgrade_route.describe(inventory, decision, task_vars)
             if inventory.text("kube_bundle"):
-                return _with_bundle(context, result, [str(step.version) for step in decision.steps[1:] if not number])
+                later_steps = [str(step.version) for step in decision.steps[1:] if not number]
+                return _with_bundle(context, result, later_steps, outdated)
         return result
 
 
-def _with_bundle(context: Context, result: Json, later_steps: Sequence[str] = ()) -> Result:
+def _with_bundle(
+    context: Context, result: Json, later_steps: Sequence[str] = (), outdated: Sequence[str] = ()
+) -> Result:
     plan, hosts = result["plan"], [host for host in context.facts if host not in context.delegates]
     is_restored = context.operation == scope.AFTER_RESTORE
     # Other playbooks run although a manifest file is missing.
@@ -114,7 +116,7 @@ def _with_bundle(context: Context, result: Json, later_steps: Sequence[str] = ()
     found, warnings = demand.check(later_steps)
     for host in found:
         plan["hosts"][host]["groups"].append(needs.GROUP)
-    return {**result, "bundle": found, "warnings": warnings}
+    return {**result, "bundle": found, "warnings": [*warnings, *outdated] if found else warnings}
 
 
 def _registered_info(hostvars: HostVars, host: str) -> Json:

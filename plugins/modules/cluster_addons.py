@@ -27,10 +27,15 @@ options:
       - >-
         C(manifest) is the URL of a manifest without C(https://). It is verified against C(checksum) (C(sha256:HEX)),
         patched with the strategic merge C(patches), and applied first.
+      - C(images) lists the add-on's images. Each replaces the other tags of its repository in the objects.
       - C(shared) marks a manifest that other tools may also install. Objects that another tool manages are skipped.
       - C(signs) lists marker objects, as kind/name, that detect an existing installation of the add-on by any tool.
       - C(measures) is a metrics API path that lists every Ready node once the add-on works.
       - C(webhook) is an object that is created in a server-side dry run to test the add-on's admission webhook.
+    type: dict
+    default: {}
+  images:
+    description: The images to use instead of those in C(images) of an add-on, by their repository.
     type: dict
     default: {}
   mirror:
@@ -179,12 +184,12 @@ def converge(module: AnsibleModule, kubectl: Kubectl) -> Result:
 def _load_objects(module: AnsibleModule, kubectl: Kubectl, addon: Addon) -> tuple[list[Json], list[str]]:
     """An add-on's objects to apply, and the names of shared objects that another tool manages."""
     if "manifest" not in addon:
-        return list(addon["objects"]), []
+        return addons.with_images(addon["objects"], addon, module.params["images"]), []
     archive = charts.Archive(f"{module.params['mirror']}/{addon['manifest']}", addon["checksum"])
     manifest_text = charts.manifest(kubectl, archive, addon.get("patches", ()), module.check_mode)
     objects = kubectl.yaml_to_json(manifest_text.split("\n---\n"))
     managed, skipped = addons.skip_unmanaged(kubectl, objects) if addon.get("shared") else (objects, [])
-    return [*managed, *addon["objects"]], skipped
+    return addons.with_images([*managed, *addon["objects"]], addon, module.params["images"]), skipped
 
 
 def _update_record(kubectl: Kubectl, desired: dict[str, list[Reference]]) -> None:
@@ -209,6 +214,7 @@ def main() -> None:
     module = AnsibleModule(
         argument_spec={
             "addons": {"type": "dict", "default": {}},
+            "images": {"type": "dict", "default": {}},
             "mirror": {"type": "str", "default": "https:/"},
             "proxy": {"type": "dict", "default": {}, "no_log": True},  # a proxy URL may contain a password
             "measured": {"type": "list", "elements": "str", "default": [], "aliases": ["metrics_nodes"]},

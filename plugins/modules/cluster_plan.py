@@ -235,9 +235,12 @@ plan:
         kubernetes: {type: str, description: "Kubernetes version, without the C(v)."}
         minor: {type: str, description: "Kubernetes minor version, such as C(1.37)."}
         flannel: {type: str, description: "flannel version."}
+        flannel_cni_plugin_image: {type: str, description: "Image of flannel's CNI plugin."}
         calico: {type: str, description: "Calico version."}
         cilium: {type: str, description: "Cilium version."}
         helm: {type: str, description: "Helm version."}
+        kustomize: {type: str, description: "Kustomize version."}
+        addon_images: {type: dict, description: "The add-on images that replace the defaults, by repository."}
         etcd: {type: str, description: "Image tag of stacked etcd."}
         coredns: {type: str, description: "Image tag of CoreDNS."}
         pause: {type: str, description: "Image tag of pause."}

@@ -74,7 +74,7 @@ EXAMPLES = r"""
 - name: Install helm
   quorum.kubernetes.host_tools:
     tools: [helm]
-    helm_url: https://get.helm.sh/helm-v4.3.0-linux-{arch}.tar.gz
+    helm_url: https://get.helm.sh/helm-v4.3.3-linux-{arch}.tar.gz
 """
 
 RETURN = r"""

@@ -77,8 +77,8 @@ EXAMPLES = r"""
   quorum.kubernetes.kube_chart:
     name: cilium
     namespace: kube-system
-    url: https://helm.cilium.io/cilium-1.20.5.tgz
-    helm_url: https://get.helm.sh/helm-v4.3.0-linux-{arch}.tar.gz
+    url: https://helm.cilium.io/cilium-1.20.6.tgz
+    helm_url: https://get.helm.sh/helm-v4.3.3-linux-{arch}.tar.gz
     kubernetes_version: 1.37.1
     values:
       ipam: {mode: kubernetes}

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import json
+import re
 from collections.abc import Iterable, Mapping, Sequence
 from typing import TypedDict, cast
 
@@ -24,6 +25,7 @@ class Addon(TypedDict, total=False):
     """An add-on definition. The `addons` option of cluster_addons documents the keys."""
 
     objects: list[Json]
+    images: list[str]
     manifest: str
     checksum: str
     patches: list[Json]
@@ -46,6 +48,16 @@ def record_of(addons: Mapping[str, Iterable[Reference]], record: str = RECORD, n
     """The manifest of the ConfigMap that records these objects."""
     data = {name: "\n".join(map(str, references)) for name, references in addons.items()}
     return {**Reference("v1", "ConfigMap", namespace, record).bare, "data": data}
+
+
+def with_images(objects: list[Json], addon: Addon, selected: Mapping[str, str]) -> list[Json]:
+    """The objects with the add-on's images, or the selected ones. Arguments and ConfigMaps name images too."""
+    images = {image.rpartition(":")[0]: image for image in addon.get("images", ())}
+
+    def replace(match: re.Match[str]) -> str:
+        return selected.get(match[1], images[match[1]]) if match[1] in images else match[0]
+
+    return cast("list[Json]", json.loads(re.sub(r"(?<![\w./-])([\w./-]+):\w[\w.-]*", replace, json.dumps(objects))))
 
 
 def unmanaged_marker(kubectl: Kubectl, addon: Addon) -> str:

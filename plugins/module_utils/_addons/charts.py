@@ -31,17 +31,24 @@ CACHE_DIR = "/var/cache/quorum.kubernetes"
 #: Hardened hosts mount /var and /tmp with noexec. This is where the collection installs its other binaries.
 EXECUTABLE_DIR = "/usr/local/bin"
 
-# SHA-256 digests of upstream releases by URL suffix, recorded in December 2026.
+# SHA-256 digests of upstream releases by URL suffix. Earlier defaults stay, for inventories and bundles that have them.
 KNOWN_DIGESTS: dict[str, str] = {
     "v3.32.1/manifests/calico-vxlan.yaml": "c2ab4f9a4ecde01d66e6f040d6745cd7f174d5ded573164c809ffb9f40a9d566",
+    "v3.32.4/manifests/calico-vxlan.yaml": "42c67e4e268543ccc9b23bcf577315a5196c4abb08c0d7be25b35debae24c837",
     "v3.33.0/manifests/calico-vxlan.yaml": "202d70b43e38b60ebc60736c96e64e6de683053aab2e89da84ea9d904a9ef24c",
+    "v3.33.1/manifests/calico-vxlan.yaml": "7ef10527bef51afbaa0f1e2fbc8bd572200de51cd86484172bb2202a678d4e1c",
     "cilium-1.20.5.tgz": "0c7592eb75179ecf46dd3ec22145916f0164c4401214ea15afb5b230b1d11a21",
+    "cilium-1.20.6.tgz": "f7039072dc5b78e038aa6327deb37f6e74f9a0a659b9a2113e9616aab750d46a",
     "helm-v4.3.0-linux-amd64.tar.gz": "86584a54def73570558f66f5111cc53dfed56689637ae32c1201205d494f54fb",
     "helm-v4.3.0-linux-arm64.tar.gz": "31c5794dd55c66a51e6b7d2e2ac7a114ae8b1de41ff1d9ba51748ac973b06a08",
+    "helm-v4.3.3-linux-amd64.tar.gz": "6cdf79e68da335e67f615c89c9ff090ff4733dbfef5ee8fd5f93ffbdd7460656",
+    "helm-v4.3.3-linux-arm64.tar.gz": "4df87b2eb63600185b960efb3eb16524e4cc50a0165555943639fae4ca462637",
     "v1.38.0/kompose-linux-amd64": "65a6a720605bead3964e8b22d423a0763de451a236fe03de902e366cf3d9c147",
     "v1.38.0/kompose-linux-arm64": "24faf6212ec34d325e4724118098d34b9dd321cda2d9ca22efa0f04cdb909894",
     "kustomize_v5.8.1_linux_amd64.tar.gz": "029a7f0f4e1932c52a0476cf02a0fd855c0bb85694b82c338fc648dcb53a819d",
     "kustomize_v5.8.1_linux_arm64.tar.gz": "0953ea3e476f66d6ddfcd911d750f5167b9365aa9491b2326398e289fef2c142",
+    "kustomize_v5.8.3_linux_amd64.tar.gz": "cb9e31198d3f63b44848bd0afc4c8efc56e6cfef9c93a4a39a211940e6decd61",
+    "kustomize_v5.8.3_linux_arm64.tar.gz": "9867b76482cfc6d25b546abc1d2b5a32bd137505aba640649b4b378f64f6d68f",
 }
 #: Marks Secrets that Cilium's chart regenerates with a new CA unless Helm's `lookup` finds them in the cluster.
 _NON_IDEMPOTENT_LABEL = "cilium.io/helm-template-non-idempotent"

@@ -14,7 +14,7 @@ from typing import NamedTuple
 
 from . import releases
 
-LAST_REVIEWED = date(2026, 11, 22)
+LAST_REVIEWED = date(2027, 1, 8)
 
 DEFAULT = "1.37.3"
 """The Kubernetes version for new clusters, used by the tests, the sample inventory and suggestions in messages."""
@@ -128,11 +128,13 @@ ETCD_LINES: tuple[str, ...] = tuple(dict.fromkeys(row.etcd.rpartition(".")[0] fo
 # Oldest etcd that can be upgraded to each release line (etcd.io, upgrade guides 3.6 and 3.7 of August 2026).
 ETCD_UPGRADE_FLOORS: dict[str, Version] = {"3.6": _version("3.5.32"), "3.7": _version("3.6.11")}
 
-# Releases other than kubeadm's default, whose images are known to be in registry.k8s.io.
-ETCD_PUBLIC_IMAGES = (_version("3.5.32"), _version("3.6.11"), _version("3.7.1"), _version("3.7.3"))
-
-# What new clusters and upgrades get instead of a security floor, which existing clusters, bundles and mirrors may have.
-ETCD_RECOMMENDED: dict[Version, Version] = {_version("3.7.1"): _version("3.7.3")}
+# The releases of each line that have been a default, in ascending order. New clusters and upgrades get the last one.
+# Running clusters, their bundles and their mirrors may have the others. All have a release archive.
+ETCD_DEFAULTS: dict[str, tuple[Version, ...]] = {
+    "3.5": (_version("3.5.33"), _version("3.5.37")),
+    "3.6": (_version("3.6.14"), _version("3.6.18")),
+    "3.7": (_version("3.7.1"), _version("3.7.3"), _version("3.7.5")),
+}
 
 # For each minor version, the first patch in which kubeadm rolls back etcd's data correctly (Kubernetes changelog).
 ETCD_ROLLBACK_SINCE: dict[str, Version] = {"1.36": _version("1.36.7"), "1.37": _version("1.37.3")}
@@ -211,9 +213,9 @@ def etcd_tag(version: Version) -> str:
 
 
 def etcd_intermediate(current: Version, target: Version) -> Version | None:
-    """The patch release that etcd requires between these versions, if it has a public image."""
+    """The patch release that etcd requires between these versions."""
     floor = ETCD_UPGRADE_FLOORS.get(target.line)
-    return floor if floor and floor in ETCD_PUBLIC_IMAGES and current.line == floor.line and current < floor else None
+    return floor if floor and current.line == floor.line and current < floor else None
 
 
 def containerd_accepted(kubernetes: Version, containerd: Version) -> bool:

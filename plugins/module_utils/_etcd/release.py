@@ -17,37 +17,28 @@ from .._core.runner import Runner
 
 PROGRAMS: tuple[str, ...] = ("etcd", "etcdctl", "etcdutl")
 
-# SHA-256 of the archives on etcd's release page, by version and architecture: the defaults of all supported releases of
-# Kubernetes. Retrieved in November and December 2026; those of 3.5.33 from kubespray's list of checksums.
+# SHA-256 of the release archives of `versions.ETCD_DEFAULTS`, from etcd's release page and kubespray's list.
 KNOWN_DIGESTS: dict[tuple[str, str], str] = {
     ("3.5.33", "amd64"): "5025b5b24d81a9616b6e284ccd439b9a3df055ef8fdcdc142af3ec8f6a3b3c95",
     ("3.5.33", "arm64"): "0764c5c0acef155f4bfa0487791cc5776adef66315bf16ec0653883bfd463a90",
+    ("3.5.37", "amd64"): "0efac60d0d5546b1745a52856fd7d3317b1485a2b5f4abbed0f45a2d39cd8974",
+    ("3.5.37", "arm64"): "36cb9db788a32623dcdd2695d2f69eed46ea308907e00d37fe057710bf841aa0",
     ("3.6.14", "amd64"): "ffe840ff9295808e88cce2794a18a5ac87f12a5203c8314d0bf6aa119b41bac5",
     ("3.6.14", "arm64"): "fa1b80565ee6fc2df1ae6f57a508b221f3ecc7d591c317c581cd8281b0842b3e",
+    ("3.6.18", "amd64"): "3482439e0971c6f538b477356fc86825c3a792d2a8d5e67b15550b552e35f3cb",
+    ("3.6.18", "arm64"): "99804bec39d07ab315e28e37c0428d6da995908d81b8a21a5cfd91b2f3a5c577",
     ("3.7.1", "amd64"): "e8cd3fa8064c98137c5dbd78b76f969417ace84efb83c481041d7a52ffdd8fb9",
     ("3.7.1", "arm64"): "d7e25e08f694b6ed7792fc7b7a891fe2c3f3d3dccfe2f3bfdb1547b0eb75b6da",
     ("3.7.3", "amd64"): "5dfa9cc3b3ce3b4b491fbcc2057d3daa166bcc6676f743fcd20f8e5760cb9775",
     ("3.7.3", "arm64"): "ce4c08f5f43d99f0d1993552ce2906829c0366077a97e5e52529337f151a29fb",
+    ("3.7.5", "amd64"): "c94423a71b2fd7ce4f291968ae7d7bc76194ee16b99d2d8a83001f25f64712b4",
+    ("3.7.5", "arm64"): "f213bf7cad661ff125d07dae8f9453425861a214e27946eab7d71babba20b9db",
 }
 
 DOWNLOAD_ERRORS = {"setting": "kube_etcd_archive_url", "unreachable": "E2314", "mismatch": "E2315"}
 
 _VERSION = re.compile(r"^etcd(?:utl|ctl)? version: (\d+\.\d+\.\d+)", re.MULTILINE | re.IGNORECASE)
 _DIGEST = re.compile(r"^sha256:([0-9a-f]{64})$")
-
-
-def default_version(kubernetes: str) -> str:
-    """The etcd version that kubeadm deploys, or the first later patch without known vulnerabilities.
-
-    "" for an unknown later Kubernetes version. An earlier one counts as the oldest known, so that it can be backed up.
-    """
-    oldest = versions.SUPPORTED[0]
-    version = versions.parse(f"{oldest}.0" if versions.is_before(kubernetes, oldest) else kubernetes)
-    components = versions.components(version) if version else None
-    deployed = versions.etcd_version(components.etcd) if components else None
-    if deployed is None:
-        return ""
-    return str(max(deployed, versions.ETCD_SECURITY_FLOORS.get(deployed.line, deployed)))
 
 
 def architecture(machine: str) -> str:

@@ -5,7 +5,6 @@
 import os
 import re
 from collections.abc import Collection, Iterator, Mapping
-from contextlib import suppress
 from dataclasses import dataclass
 from functools import cached_property
 from pathlib import Path
@@ -13,7 +12,6 @@ from urllib.parse import urlsplit
 
 from ...module_utils._core import versions
 from ...module_utils._core.errors import QuorumError
-from ...module_utils._etcd.release import KNOWN_DIGESTS
 from ...module_utils._facts.model import HostFacts
 from ...module_utils._host import baseline
 from ...module_utils._host_setup.delivery import BACKUP, EVERYTHING, UPDATES, Needs
@@ -25,7 +23,7 @@ from .._plan import cluster as plan_cluster
 from .._plan import container_runtime, downloads, state
 from .._plan.model import Plan
 from . import systems
-from .manifest import Manifest, file_path, step_path
+from .manifest import Manifest, step_path
 from .reader import Bundle
 
 GROUP = "quorum_bundle"
@@ -185,6 +183,11 @@ class Demand:
             else downloads.etcd_archives
         )
         files = find(self._planned_inventory, [self._architecture(host)])
+        if self.playbook == "upgrade" and not self._recovers:  # backups need the tools of the etcd that it installs
+            tools = plan_cluster.etcd_version(self.inventory.with_value("kube_version", self._version))
+            files += downloads.etcd_archives(
+                self.inventory.with_value("kube_etcd_version", tools), [self._architecture(host)]
+            )
         return {file.sha256: os.path.basename(urlsplit(file.url).path) for file in files if file.sha256}
 
     def _uncertain_warnings(self, manifest: Manifest) -> Iterator[str]:
@@ -206,16 +209,6 @@ class Demand:
         if causes and self.playbook in ("cluster", "upgrade"):
             problem = f"pods with imagePullPolicy Always do not start without a registry. It is {', '.join(causes)}"
             yield str(QuorumError("W2462", problem, "use IfNotPresent"))
-
-
-def with_bundled_etcd(inventory: Inventory, facts: Mapping[str, HostFacts]) -> Inventory:
-    """Select the external etcd that the cluster would get without a bundle, if the bundle has it."""
-    version = plan_cluster.etcd_version(inventory.with_value("kube_bundle", ""), state.external_etcd(inventory, facts))
-    paths = {file_path(digest) for (release, _arch), digest in KNOWN_DIGESTS.items() if release == version}
-    with suppress(QuorumError):  # `Demand.check` reports it
-        if paths.intersection(Bundle(os.path.expanduser(inventory.text("kube_bundle"))).manifest.members):
-            return inventory.with_value("kube_etcd_version", version)
-    return inventory
 
 
 def _for_step(last: Bundle, version: str) -> Bundle:

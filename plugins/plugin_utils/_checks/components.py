@@ -6,10 +6,12 @@ import re
 from collections.abc import Iterator
 
 from ...module_utils._kubeadm.documents import CRI_SOCKET, seconds
+from ...module_utils._runtime.images import parse_reference
 from .._inventory.model import Inventory, parse_networks, split_list
 from .._inventory.spelling import closest, did_you_mean
 from .._inventory.values import show, type_name
 from .._inventory.variables import default_of
+from .._plan import addons
 from .common import Rule, about, is_host, is_url, nested, socket_path
 from .findings import Finding
 from .proposals import corrected
@@ -18,6 +20,7 @@ _CONFIGURATION = "kube_cluster_configuration"
 _REGISTRY = r"[a-z0-9]([a-z0-9.-]*[a-z0-9])?(:[0-9]{1,5})?"
 _REPOSITORY = re.compile(_REGISTRY + r"(/[a-z0-9]+([._-]+[a-z0-9]+)*)*")
 _IMAGE = re.compile(_REPOSITORY.pattern + r"(:[A-Za-z0-9_{][A-Za-z0-9_.{}-]{0,127})?(@sha256:[0-9a-f]{64})?")
+_PINNED_IMAGE = re.compile(_REPOSITORY.pattern + r"(?=[:@])(:\w[\w.-]{0,127})?(@sha256:[0-9a-f]{64})?", re.ASCII)
 _IMAGE_VARIABLES = ("kube_flannel_image", "kube_flannel_cni_plugin_image", "kube_sandbox_image")
 _STRAY_CHARACTERS = " ,.'\""
 _MAX_MTU = 65535
@@ -119,6 +122,22 @@ def check_images(inventory: Inventory) -> Iterator[Finding]:
         if (text or name == "kube_image_repository") and not form.fullmatch(text):
             problem = "is not a valid image reference: it must be lowercase, without a scheme or trailing slash"
             yield about(inventory, "E0811", name, problem, f"use a value such as {show(_suggested_image(text))}")
+
+
+def check_addon_images(inventory: Inventory) -> Iterator[Finding]:
+    """Check that each entry replaces an add-on's image with one that has a tag or a digest."""
+    defaults = addons.default_images(inventory.addons.values())
+    for repository, image in inventory.mapping(addons.IMAGES).items():
+        if repository not in defaults:
+            similar = [
+                one for one in defaults if parse_reference(str(repository)).path.endswith(one.rpartition("/")[2])
+            ]
+            problem, fix = "is not the repository of an add-on's image", f"use {' or '.join(similar or defaults)}"
+            yield about(inventory, "E0811", addons.IMAGES, problem, fix, observed=show(repository))
+        elif not (isinstance(image, str) and _PINNED_IMAGE.fullmatch(image)):
+            problem = "is not an image reference with a tag or a digest"
+            fix = f"use a value such as {defaults[repository]}"
+            yield about(inventory, "E0811", addons.IMAGES, problem, fix, observed=show(image))
 
 
 def _suggested_image(text: str) -> str:
@@ -260,6 +279,7 @@ INVENTORY_RULES = (
     Rule("W0807", check_kube_proxy),
     Rule("E0808", check_kubelet_config),
     Rule("E0811", check_images),
+    Rule("E0811", check_addon_images),
     Rule("E0825", check_mirrors),
     Rule("E0826", check_repositories),
     Rule("E0849", check_proxies),

@@ -6,13 +6,12 @@ import re
 from collections.abc import Iterator
 
 from ...module_utils._core import versions
-from ...module_utils._etcd.release import default_version
 from ...module_utils._kubeadm.documents import seconds
 from .._inventory.accepted import VALUE_TYPES
 from .._inventory.etcd_flags import FLAGS
 from .._inventory.model import Inventory
 from .._inventory.spelling import closest
-from .._plan import etcd_settings
+from .._plan import etcd_archive, etcd_settings
 from . import settings
 from .common import Rule, about, flags, nested
 from .findings import Finding
@@ -66,11 +65,12 @@ def extra_flags(inventory: Inventory) -> dict[str, str]:
 
 def external_version(inventory: Inventory) -> versions.Version | None:
     """The version of external etcd: the chosen one, or the default for this Kubernetes version."""
-    return versions.parse(inventory.text("kube_etcd_version") or default_version(inventory.text("kube_version")))
+    return versions.parse(etcd_archive.version(inventory))
 
 
 def _default_version(inventory: Inventory) -> str:
-    return default_version(inventory.text("kube_version")) or default_version(versions.DEFAULT)
+    default = etcd_archive.version(inventory.with_value("kube_etcd_version", ""))
+    return default or str(max(versions.ETCD_DEFAULTS.values())[-1])
 
 
 def check_external_etcd(inventory: Inventory) -> Iterator[Finding]:
@@ -99,7 +99,8 @@ def _check_compatibility(inventory: Inventory, version: versions.Version) -> Ite
         fix = f"use {oldest} or later from the release lines {lines}, such as '{_default_version(inventory)}'"
         yield about(inventory, "E0508", name, problem, fix, observed=f"etcd {version}")
     elif patched is not None and version < patched:
-        yield about(inventory, "W0611", name, VULNERABLE, f"set it to '{patched}' or later", observed=f"etcd {version}")
+        fix = f"set it to '{versions.ETCD_DEFAULTS[version.line][-1]}'"
+        yield about(inventory, "W0611", name, VULNERABLE, fix, observed=f"etcd {version}")
 
 
 def check_member_count(inventory: Inventory) -> Iterator[Finding]:

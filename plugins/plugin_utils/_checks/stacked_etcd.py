@@ -8,7 +8,7 @@ from ...module_utils._core import versions
 from ...module_utils._core.advice import Route, Run, SetVariable, advise
 from ...module_utils._etcd.members import DIFFERENT_LISTS
 from .._inventory.model import Inventory
-from .._plan.stacked_etcd import CONFIGURATION, TAG, VARIABLE, StackedEtcd, pulls_directly
+from .._plan.stacked_etcd import CONFIGURATION, TAG, VARIABLE, StackedEtcd
 from .._plan.upgrade import Action, action
 from .common import Rule, about
 from .context import BUILD, UPGRADE, Context, HostRule
@@ -20,7 +20,7 @@ from .releases import target
 def check_format(inventory: Inventory) -> Iterator[Finding]:
     text = inventory.text(VARIABLE)
     if text and versions.parse(text) is None:
-        example = versions.etcd_version(text) or max(versions.ETCD_PUBLIC_IMAGES)
+        example = versions.etcd_version(text) or max(versions.ETCD_DEFAULTS.values())[-1]
         yield about(
             inventory, "E0515", VARIABLE, "is not a version of the form X.Y.Z", f"use a version such as '{example}'"
         )
@@ -104,13 +104,11 @@ def _check_defects(context: Context, etcd: StackedEtcd) -> Iterator[Finding]:
     if not (version and floor and version < floor):
         return
     default = versions.etcd_version(etcd.default_tag) or floor
-    fixed = max(floor, default, versions.ETCD_SECURITY_FLOORS.get(default.line, floor))
-    fixed = versions.ETCD_RECOMMENDED.get(fixed, fixed)
+    fixed = max(floor, default, *versions.ETCD_DEFAULTS.get(default.line, ()))
     tag = versions.etcd_tag(fixed)
     setting = SetVariable(VARIABLE, str(fixed)) if etcd.pin.variable == VARIABLE else SetVariable(TAG, tag)
-    is_available = fixed == default or (fixed in versions.ETCD_PUBLIC_IMAGES and pulls_directly(context.inventory))
     upgrade = [Run("upgrade")] if context.existing() else []
-    fix = advise(Route(setting, *upgrade, when="" if is_available else f"if your registry has etcd:{tag}"))
+    fix = advise(Route(setting, *upgrade))
     is_future = context.purpose == UPGRADE and version not in etcd.running.values()
     observed = f"{version}, which this upgrade installs," if is_future else str(version)
     yield Finding("W0611", "stacked etcd", observed, VULNERABLE, fix)

@@ -3,7 +3,7 @@
 """The whole inventory for the checks and the plan: groups, hosts, and the typed values of the public variables."""
 
 import ipaddress
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date
 from functools import lru_cache
@@ -187,6 +187,7 @@ class Inventory:
         deferred: Deferred | None = None,
         sources: Mapping[str, Source] | None = None,
         joined: Joined | None = None,
+        bundled: frozenset[str] = frozenset(),
     ) -> None:
         self.groups: dict[str, tuple[str, ...]] = {name: tuple(members) for name, members in groups.items()}
         self.values = values
@@ -209,6 +210,8 @@ class Inventory:
         self.deferred: Deferred = deferred or {}
         self.sources: Mapping[str, Source] = sources or {}
         self.joined = joined or Joined()
+        self.bundled = bundled
+        """The image names and file digests in kube_bundle, if this run has read it."""
         self.invalid = frozenset(self.deferred.get("invalid", ()))
         """Variables with an error that did not stop this run. They read as unset on the hosts with the error."""
         self._first_host_by_variable = {name: host for host in reversed(self.hosts) for name in values.get(host, {})}
@@ -234,6 +237,12 @@ class Inventory:
         values = {host: {**self.values.get(host, {}), name: value} for host in (*self.values, *self.hosts)}
         return self._copy(self.groups, values, self.joined)
 
+    def with_bundled(self, content: Iterable[str]) -> Inventory:
+        """A copy that knows these image names and file digests."""
+        result = self._copy(self.groups, self.values, self.joined)
+        result.bundled = frozenset(content)
+        return result
+
     def with_joined(self, joined: Joined) -> Inventory:
         """A copy with these node names, in which the regrouped hosts have the other role."""
         promoted = [host for host in self.control_planes if host in joined.regrouped]
@@ -248,7 +257,7 @@ class Inventory:
         self, groups: Mapping[str, Sequence[str]], values: Mapping[str, Mapping[str, object]], joined: Joined
     ) -> Inventory:
         rest = (self.origins, self.plain, self.today, self.secrets, self.addons, self.deferred, self.sources)
-        return Inventory(groups, values, *rest, joined)
+        return Inventory(groups, values, *rest, joined, self.bundled)
 
     def has(self, host: str, name: str) -> bool:
         """Whether the inventory sets a valid value of the variable for this host."""

@@ -145,7 +145,7 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             path_on="controller",
         ),
         Variable("kube_network_mtu", "int", 0, "MTU of pods, without tunnel headers. If 0, each node detects it."),
-        Variable("kube_flannel_version", "str", "0.28.10", "Version of flannel."),
+        Variable("kube_flannel_version", "str", "0.29.0", "Version of flannel."),
         Variable(
             "kube_flannel_image",
             "str",
@@ -155,7 +155,7 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
         Variable(
             "kube_flannel_cni_plugin_image",
             "str",
-            "ghcr.io/flannel-io/flannel-cni-plugin:v1.9.1-flannel3",
+            "ghcr.io/flannel-io/flannel-cni-plugin:v1.10.0-flannel1",
             "Image of flannel's CNI plugin.",
         ),
         Variable(
@@ -164,7 +164,7 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "",
             "Interface for traffic between nodes. Defaults to the one with the node IP.",
         ),
-        Variable("kube_calico_version", "str", "3.32.1", "Version of Calico."),
+        Variable("kube_calico_version", "str", "3.32.4", "Version of Calico."),
         Variable("kube_calico_vxlan", "str", "Always", "When Calico uses VXLAN.", choices=("Always", "CrossSubnet")),
         Variable(
             "kube_calico_ip_autodetection",
@@ -174,12 +174,12 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
         ),
         Variable("kube_calico_manifest_url", "str", _CALICO, "URL of `calico-vxlan.yaml`. `{version}` is substituted."),
         Variable("kube_calico_manifest_checksum", "str", "", "The manifest's `sha256:HEX`, for a non-default version."),
-        Variable("kube_cilium_version", "str", "1.20.5", "Version of Cilium."),
+        Variable("kube_cilium_version", "str", "1.20.6", "Version of Cilium."),
         Variable("kube_cilium_hubble", "bool", False, "Enable Hubble, Cilium's network observability."),
         Variable("kube_cilium_values", "dict", {}, "Additional Helm values, such as `{debug: {enabled: true}}`."),
         Variable("kube_cilium_chart_url", "str", "https://helm.cilium.io/cilium-{version}.tgz", "URL of the chart."),
         Variable("kube_cilium_chart_checksum", "str", "", "The chart's `sha256:HEX`, for a non-default version."),
-        Variable("kube_helm_version", "str", "4.3.0", "Version of Helm, which renders charts on a control plane."),
+        Variable("kube_helm_version", "str", "4.3.3", "Version of Helm, which renders charts on a control plane."),
         Variable("kube_helm_archive_url", "str", _HELM, "Helm archive. `{version}` and `{arch}` are substituted."),
         Variable("kube_helm_archive_checksum", "str", "", "The archive's `sha256:HEX`, for a non-default version."),
         Variable(
@@ -217,6 +217,12 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "Add-ons, such as `[metrics-server, local-storage]`. Those removed from the list are uninstalled.",
         ),
         Variable("kube_load_balancer_addresses", "list", [], "Free IPs in the node network for LoadBalancer Services."),
+        Variable(
+            "kube_addon_images",
+            "dict",
+            {},
+            "[Other images](addons.md#use-another-image), such as `{docker.io/library/traefik: traefik:v3.7.23}`.",
+        ),
         Variable("kube_addons_mirror", "str", "", "Mirror of the [add-on manifests](offline.md#what-to-set)."),
         Variable(
             "kube_manifests",
@@ -243,7 +249,7 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
         Variable("kube_kompose_version", "str", "1.38.0", "Version of Kompose."),
         Variable("kube_kompose_url", "str", _KOMPOSE, "Kompose binary. `{version}` and `{arch}` are substituted."),
         Variable("kube_kompose_checksum", "str", "", "The binary's `sha256:HEX`, for a non-default version."),
-        Variable("kube_kustomize_version", "str", "5.8.1", "Version of Kustomize."),
+        Variable("kube_kustomize_version", "str", "5.8.3", "Version of Kustomize."),
         Variable(
             "kube_kustomize_archive_url",
             "str",
@@ -714,7 +720,7 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "kube_stacked_etcd_version",
             "str",
             "",
-            "A later patch release of stacked etcd than kubeadm's. `upgrade.yml` applies it to an existing cluster.",
+            "Patch release of stacked etcd, kubeadm's or later. `upgrade.yml` applies it to an existing cluster.",
         ),
         Variable(
             "kube_etcd_archive_url",

@@ -7,8 +7,9 @@ decides which names and IPs may be approved in a kubelet's CSR, so that it canno
 """
 
 from collections import Counter
-from collections.abc import Callable, Collection, Mapping
+from collections.abc import Callable, Collection, Iterable, Mapping
 from fnmatch import fnmatchcase
+from typing import cast
 
 from ...module_utils._core.addresses import canonical
 from ...module_utils._facts.model import HostFacts
@@ -19,6 +20,7 @@ from .endpoint import extra_sans
 from .endpoint_move import stored_sans
 from .sans import endpoint_host
 
+IMAGES = "kube_addon_images"
 #: The kubelet setting that requests a serving certificate from the cluster CA.
 SERVER_TLS_BOOTSTRAP = "serverTLSBootstrap"
 _TLS_BOOTSTRAP_FLAG = "rotate-server-certificates"
@@ -27,6 +29,17 @@ _TLS_BOOTSTRAP_FLAG = "rotate-server-certificates"
 def enabled_addons(inventory: Inventory) -> dict[str, Mapping[str, object]]:
     """The definitions of the add-ons in kube_addons. A check reports unknown names."""
     return {name: inventory.addons[name] for name in inventory.strings("kube_addons") if name in inventory.addons}
+
+
+def images(inventory: Inventory) -> dict[str, str]:
+    """The images of the enabled add-ons, by the repository of their default."""
+    selected = inventory.mapping(IMAGES)
+    defaults = default_images(enabled_addons(inventory).values())
+    return {repository: str(selected.get(repository, image)) for repository, image in defaults.items()}
+
+
+def default_images(definitions: Iterable[Mapping[str, object]]) -> dict[str, str]:
+    return {image.rpartition(":")[0]: image for addon in definitions for image in cast("list[str]", addon["images"])}
 
 
 def kubelet_settings(inventory: Inventory) -> dict[str, object]:

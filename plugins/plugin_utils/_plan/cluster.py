@@ -10,14 +10,12 @@ from ...module_utils._core import versions
 from ...module_utils._core.addresses import etcd_client_url, etcd_peer_url
 from ...module_utils._drain.batches import ZONE
 from ...module_utils._etcd.corruption import ALARMED
-from ...module_utils._etcd.release import default_version
 from ...module_utils._facts.model import HostFacts
 from ...module_utils._kubeadm import drift
 from ...module_utils._kubeadm.host_state import COMPLETE, CONTROL_PLANE, NONE, PARTIAL
 from ...module_utils._runtime.images import missing_images
 from .._inventory import cis, hooks
 from .._inventory.model import Inventory
-from .._inventory.variables import default_of
 from . import (
     addons,
     api_server_files,
@@ -31,6 +29,7 @@ from . import (
     dns,
     encryption,
     endpoint_move,
+    etcd_archive,
     etcd_settings,
     flannel,
     handover,
@@ -83,7 +82,6 @@ _KUBELET_PARTS = {drift.KUBELET, drift.KUBELET_FLAGS, "kubelet.conf"}
 #: Host groups whose plays a repair skips: on all hosts, and on those that are intact.
 _CLUSTER_CHANGES = ("quorum_manifests", "quorum_dns", "quorum_addons", "quorum_pod_security", "quorum_encryption")
 _HOST_CHANGES = ("quorum_baseline", "quorum_trust", "quorum_tools", "quorum_etcd_snapshot", "quorum_renewal_timer")
-_ETCD_SOURCES = ("kube_etcd_archive_url", "kube_etcd_archive_checksum", "kube_bundle")
 
 
 def first_addresses(inventory: Inventory, facts: Mapping[str, HostFacts]) -> dict[str, str]:
@@ -195,19 +193,8 @@ def _original_name(inventory: Inventory, host: str) -> str:
 
 
 def etcd_version(inventory: Inventory, running: str = "") -> str:
-    """The version of external etcd and of the etcd tools. They must not restore data that an older etcd cannot read.
-
-    External etcd gets the recommended patch release from the public source, and keeps either default if it runs it.
-    """
-    default = default_version(inventory.text("kube_version"))
-    pinned = versions.etcd_version(pin(inventory).tag or running)
-    if inventory.etcd_hosts and (floor := versions.parse(default)):
-        recommended = floor if pinned == floor else versions.ETCD_RECOMMENDED.get(floor, floor)
-        is_public = all(inventory.text(name) == default_of(name) for name in _ETCD_SOURCES)
-        default = str(recommended if is_public or pinned == recommended else floor)
-    elif pinned and pinned.line in versions.ETCD_SECURITY_FLOORS and pinned.line < default.rpartition(".")[0]:
-        default = str(versions.ETCD_SECURITY_FLOORS[pinned.line])
-    return inventory.text("kube_etcd_version") or default
+    """The version of external etcd and of the etcd tools."""
+    return etcd_archive.version(inventory, pin(inventory).tag or running)
 
 
 def _etcd_plan(

@@ -4,9 +4,10 @@
 
 from collections import defaultdict
 from collections.abc import Callable, Collection, Sequence
-from typing import NamedTuple, cast
+from typing import NamedTuple
 
 from ...module_utils._addons import charts
+from ...module_utils._core import versions
 from ...module_utils._core.errors import QuorumError
 from ...module_utils._etcd import release
 from ...module_utils._runtime import registry_access
@@ -35,11 +36,7 @@ def required_images(inventory: Inventory, manifests: Collection[str]) -> list[Im
     found = [
         *plan_images.all_images(inventory),
         *(name for text in manifests for name in manifest_images.find(text).in_workloads),
-        *(
-            str(name)
-            for addon in addons.enabled_addons(inventory).values()
-            for name in cast("list[object]", addon["images"])
-        ),
+        *addons.images(inventory).values(),
         *inventory.strings("kube_bundle_images"),
     ]
     return list(dict.fromkeys(map(parse_reference, found)))
@@ -113,12 +110,12 @@ def _tool_files(inventory: Inventory, tool: str, architectures: Sequence[str]) -
 
 
 def etcd_archives(inventory: Inventory, architectures: Sequence[str]) -> list[File]:
-    """The archive for a new cluster, and that of external etcd which keeps running an earlier default."""
-    inventory, earlier = (
-        inventory.with_value("kube_bundle", ""),
-        release.default_version(inventory.text("kube_version")),
-    )
-    wanted = dict.fromkeys(cluster.etcd_version(inventory, running) for running in ("", earlier))
+    """The archive for a new cluster, and those that running clusters of this version keep."""
+    new = cluster.etcd_version(inventory)
+    url, checksum = inventory.text("kube_etcd_archive_url"), inventory.text("kube_etcd_archive_checksum")
+    is_single = checksum or "{version}" not in url
+    running = () if is_single else versions.ETCD_DEFAULTS.get(new.rpartition(".")[0], ())
+    wanted = dict.fromkeys([new, *(cluster.etcd_version(inventory, str(one)) for one in running)])
     return [file for version in wanted for file in _etcd_archives(inventory, version, architectures)]
 
 

@@ -12,8 +12,11 @@ from .model import Images, Versions
 _CILIUM_VALUES, _CONFIGURATION = "kube_cilium_values", "kube_cluster_configuration"
 
 # The Envoy and certgen image tags for each Cilium version, from the default values of its chart.
-_CILIUM_ENVOY = {"1.20.5": "v1.39.6-1794557904-dee711ff0e84b106edd0abcdd71961af1b870359"}
-_CILIUM_CERTGEN = {"1.20.5": "v0.4.14"}
+_CILIUM_ENVOY = {
+    "1.20.5": "v1.39.6-1794557904-dee711ff0e84b106edd0abcdd71961af1b870359",
+    "1.20.6": "v1.39.6-1797429936-be3ad306cce229ce1db92133f22896ce20ebaae8",
+}
+_CILIUM_CERTGEN = {"1.20.5": "v0.4.14", "1.20.6": "v0.4.15"}
 # The images of the calico-node pod by minor version. Since 3.33, the image "calico" also runs the controllers.
 _CALICO_NODE_IMAGES = {"3.32": ("node", "cni"), "3.33": ("node", "calico", "third-party-cni-plugins")}
 
@@ -82,7 +85,7 @@ def repository(inventory: Inventory) -> str:
 def _coredns_image(inventory: Inventory, components: versions.Components) -> str:
     """The CoreDNS image. As in kubeadm, its path is `coredns/coredns` in registry.k8s.io and `coredns` elsewhere."""
     registry = _nested_text(inventory, _CONFIGURATION, "dns.imageRepository") or repository(inventory)
-    path = "coredns/coredns" if registry == stacked_etcd.PUBLIC_REGISTRY else "coredns"
+    path = "coredns/coredns" if registry == "registry.k8s.io" else "coredns"
     return f"{registry}/{path}:{_nested_text(inventory, _CONFIGURATION, 'dns.imageTag') or components.coredns}"
 
 
@@ -99,8 +102,8 @@ def without_running(missing: Sequence[str], present: Sequence[str], keeps_sandbo
 
 
 def upgrade_images(inventory: Inventory) -> list[str]:
-    """The etcd images that only an existing cluster needs from a mirror: for its upgrade, or because it runs one."""
-    tags = (stacked_etcd.intermediate_tag(inventory), *stacked_etcd.security_tags(inventory))
+    """The etcd images other than kubeadm's: for an upgrade, for a new cluster, or because a cluster runs one."""
+    tags = (stacked_etcd.intermediate_tag(inventory), *stacked_etcd.newer_tags(inventory))
     return [etcd_image(inventory, tag) for tag in tags if tag]
 
 
@@ -181,9 +184,12 @@ def component_versions(inventory: Inventory) -> Versions:
         "kubernetes": str(version) if version else "",
         "minor": version.line if version else "",
         "flannel": inventory.text("kube_flannel_version"),
+        "flannel_cni_plugin_image": inventory.text("kube_flannel_cni_plugin_image"),
         "calico": inventory.text("kube_calico_version"),
         "cilium": inventory.text("kube_cilium_version"),
         "helm": inventory.text("kube_helm_version"),
+        "kustomize": inventory.text("kube_kustomize_version"),
+        "addon_images": inventory.mapping("kube_addon_images"),
         "etcd": stacked_etcd.pin(inventory).tag or stacked_etcd.default_tag(inventory),
         "coredns": components.coredns if components else "",
         "pause": components.pause if components else "",

@@ -88,9 +88,12 @@ class Versions(TypedDict):
     kubernetes: str  # Kubernetes version, without the C(v).
     minor: str  # Kubernetes minor version, such as C(1.37).
     flannel: str  # flannel version.
+    flannel_cni_plugin_image: str  # Image of flannel's CNI plugin.
     calico: str  # Calico version.
     cilium: str  # Cilium version.
     helm: str  # Helm version.
+    kustomize: str  # Kustomize version.
+    addon_images: dict[str, object]  # The add-on images that replace the defaults, by repository.
     etcd: str  # Image tag of stacked etcd.
     coredns: str  # Image tag of CoreDNS.
     pause: str  # Image tag of pause.

@@ -20,7 +20,6 @@ from .model import EtcdUpgrade
 
 VARIABLE, CONFIGURATION = "kube_stacked_etcd_version", "kube_cluster_configuration"
 TAG, REPOSITORY = "etcd.local.imageTag", "etcd.local.imageRepository"
-PUBLIC_REGISTRY = "registry.k8s.io"
 
 
 class Pin(NamedTuple):
@@ -61,29 +60,20 @@ def running_tag(inventory: Inventory, facts: Mapping[str, HostFacts]) -> str:
     return versions.etcd_tag(newest) if newest else ""
 
 
-def security_tags(inventory: Inventory) -> list[str]:
-    """The public releases that fix a vulnerability of kubeadm's etcd, if that is used. The recommended one is last."""
+def newer_tags(inventory: Inventory) -> list[str]:
+    """The defaults that are newer than kubeadm's, in ascending order; none if the user selects the image."""
     default = versions.etcd_version(default_tag(inventory))
-    fixed = versions.ETCD_SECURITY_FLOORS.get(default.line) if default else None
-    if not (default and fixed and default < fixed) or inventory.etcd_hosts or pin(inventory).tag:
+    if not default or inventory.etcd_hosts or pin(inventory).tag or inventory.nested(CONFIGURATION, REPOSITORY):
         return []
-    public = versions.ETCD_PUBLIC_IMAGES
-    return [versions.etcd_tag(one) for one in (fixed, versions.ETCD_RECOMMENDED.get(fixed)) if one and one in public]
-
-
-def pulls_directly(inventory: Inventory) -> bool:
-    """Whether etcd's image comes from the public registry. A mirror or a bundle may lack some of its tags."""
-    registries = [inventory.nested(CONFIGURATION, path) for path in (REPOSITORY, drift.IMAGE_REPOSITORY)]
-    is_public = all(
-        one in (None, "", PUBLIC_REGISTRY) for one in (*registries, inventory.text("kube_image_repository"))
-    )
-    mirrored = {name for host in inventory.control_planes for name in inventory.mapping("kube_registry_mirrors", host)}
-    return is_public and not (mirrored & {PUBLIC_REGISTRY, "_default"} or inventory.text("kube_bundle"))
+    return [versions.etcd_tag(one) for one in versions.ETCD_DEFAULTS.get(default.line, ()) if one > default]
 
 
 def patched_tag(inventory: Inventory) -> str:
-    """The last of the `security_tags`, if its image is known to be available."""
-    return tags[-1] if (tags := security_tags(inventory)) and pulls_directly(inventory) else ""
+    """The last of the `newer_tags`, or the last one that the run's bundle has. "" if kubeadm's tag applies."""
+    tags = newer_tags(inventory)
+    if inventory.bundled:
+        tags = [tag for tag in tags if any(name.endswith(f"/etcd:{tag}") for name in inventory.bundled)]
+    return tags[-1] if tags else ""
 
 
 def cluster_configuration(inventory: Inventory, is_new: bool) -> object:
@@ -118,7 +108,6 @@ class StackedEtcd:
         self.pin, self.default_tag = pin(inventory), default_tag(inventory)
         self.stored_tag = str(drift.value_at(stored, TAG.split(".")) or "")
         self._repository = drift.value_at(stored, REPOSITORY.split("."))
-        self._is_public = (self._repository or stored.get(drift.IMAGE_REPOSITORY)) in (None, PUBLIC_REGISTRY)
         members = ((one["name"], versions.parse(one["version"] or "")) for one in first.etcd_members)
         self.running = {name: version for name, version in members if version}
         kubernetes = versions.parse(inventory.text("kube_version"))
@@ -156,7 +145,7 @@ class StackedEtcd:
 
     def patched_tag(self, inventory: Inventory) -> str:
         """The patched tag for that inventory's version, unless this cluster has a later or a custom image."""
-        tag = patched_tag(inventory) if self._is_public and not self.fixed_tag() else ""
+        tag = patched_tag(inventory) if not (self._repository or self.fixed_tag()) else ""
         patched, present = versions.etcd_version(tag), [*self.running.values(), versions.etcd_version(self.stored_tag)]
         return tag if patched and all(one <= patched for one in present if one) else ""
 

@@ -13,14 +13,13 @@ from enum import Enum
 from ...module_utils._core import versions
 from ...module_utils._core.addresses import ETCD_CLIENT_PORT
 from ...module_utils._core.versions import Version
-from ...module_utils._etcd.release import default_version
 from ...module_utils._facts.model import HostFacts
 from ...module_utils._facts.records import Unknown
 from ...module_utils._kubeadm.host_state import COMPLETE
 from ...module_utils._kubeadm.trial import Trial
 from ...module_utils._rotation.stages import Journal
 from .._inventory.model import Inventory
-from . import restore
+from . import etcd_archive, restore
 
 Facts = Mapping[str, HostFacts]
 
@@ -212,7 +211,7 @@ def hosts_to_repair(inventory: Inventory, facts: Facts) -> list[str]:
 def at_version(inventory: Inventory, kubernetes: str) -> Inventory:
     """The inventory with another kube_version. etcd's default version follows it, unless a checksum pins that."""
     if inventory.text("kube_etcd_archive_checksum") and not inventory.text("kube_etcd_version"):
-        inventory = inventory.with_value("kube_etcd_version", default_version(inventory.text("kube_version")))
+        inventory = inventory.with_value("kube_etcd_version", etcd_archive.version(inventory))
     return inventory.with_value("kube_version", kubernetes)
 
 
@@ -227,10 +226,10 @@ def for_repair(inventory: Inventory, facts: Facts) -> Inventory:
     """The inventory for a repair: with the cluster's versions of Kubernetes and external etcd, and no new key."""
     if not any(one.encryption for one in facts.values()):
         inventory = inventory.with_value("kube_encrypt_secrets", False)
-    desired = inventory.text("kube_etcd_version") or default_version(inventory.text("kube_version"))
+    inventory = at_version(inventory, str(version(inventory, facts)))
     # A checksum in the inventory verifies only the inventory's version.
-    etcd = desired if inventory.text("kube_etcd_archive_checksum") else external_etcd(inventory, facts) or desired
-    return inventory.with_value("kube_version", str(version(inventory, facts))).with_value("kube_etcd_version", etcd)
+    etcd = "" if inventory.text("kube_etcd_archive_checksum") else external_etcd(inventory, facts)
+    return inventory.with_value("kube_etcd_version", etcd) if etcd else inventory
 
 
 def _joined(hosts: Iterable[str], facts: Facts) -> dict[str, HostFacts]:

@@ -96,7 +96,7 @@ def read(
     raw.sources.update(manifest_files.read(raw, loader))
     raw.sources.update(hook_files.unusable(raw.values.values(), loader))
     raw.occupied = _kubeconfig_conflicts(raw)
-    if any(values.get("kube_addons") for values in raw.values.values()):
+    if any(values.get("kube_addons") or values.get("kube_addon_images") for values in raw.values.values()):
         raw.addons = addons.known()
     return raw
 

@@ -7,6 +7,9 @@ argument_specs:
         type: list
         elements: str
         description: Names of the add-ons to install.
+      addons_images:
+        type: dict
+        description: The images to use instead of the defaults, by the repository of the default.
       addons_mirror:
         type: str
         description: URL prefix of a mirror for manifests. If empty, they are downloaded from upstream.

@@ -13,21 +13,21 @@ kube_node_cidr_mask_ipv6: 64
 kube_network_plugin: flannel
 kube_network_manifests: []
 kube_network_mtu: 0
-kube_flannel_version: 0.28.10
+kube_flannel_version: 0.29.0
 kube_flannel_image: ghcr.io/flannel-io/flannel:v{version}
-kube_flannel_cni_plugin_image: ghcr.io/flannel-io/flannel-cni-plugin:v1.9.1-flannel3
+kube_flannel_cni_plugin_image: ghcr.io/flannel-io/flannel-cni-plugin:v1.10.0-flannel1
 kube_flannel_interface: ''
-kube_calico_version: 3.32.1
+kube_calico_version: 3.32.4
 kube_calico_vxlan: Always
 kube_calico_ip_autodetection: ''
 kube_calico_manifest_url: https://raw.githubusercontent.com/projectcalico/calico/v{version}/manifests/calico-vxlan.yaml
 kube_calico_manifest_checksum: ''
-kube_cilium_version: 1.20.5
+kube_cilium_version: 1.20.6
 kube_cilium_hubble: false
 kube_cilium_values: {}
 kube_cilium_chart_url: https://helm.cilium.io/cilium-{version}.tgz
 kube_cilium_chart_checksum: ''
-kube_helm_version: 4.3.0
+kube_helm_version: 4.3.3
 kube_helm_archive_url: https://get.helm.sh/helm-v{version}-linux-{arch}.tar.gz
 kube_helm_archive_checksum: ''
 kube_proxy_mode: iptables
@@ -40,6 +40,7 @@ kube_dns_resources: {}
 kube_dns_disruption_budget: true
 kube_addons: []
 kube_load_balancer_addresses: []
+kube_addon_images: {}
 kube_addons_mirror: ''
 kube_manifests: []
 kube_cloud_provider: none
@@ -47,7 +48,7 @@ kube_tools: []
 kube_kompose_version: 1.38.0
 kube_kompose_url: https://github.com/kubernetes/kompose/releases/download/v{version}/kompose-linux-{arch}
 kube_kompose_checksum: ''
-kube_kustomize_version: 5.8.1
+kube_kustomize_version: 5.8.3
 kube_kustomize_archive_url: https://github.com/kubernetes-sigs/kustomize/releases/download/kustomize/v{version}/kustomize_v{version}_linux_{arch}.tar.gz
 kube_kustomize_archive_checksum: ''
 kube_api_port: 6443
@@ -221,17 +222,17 @@ kube_allow_not_ready: false
 # Roles read these variables from here, so that a name in kube_own_variables has its default.
 quorum_settings:
   kube_kubeconfig_endpoint: "{{ '' if 'kube_kubeconfig_endpoint' in __quorum_own_variables else kube_kubeconfig_endpoint }}"
-  kube_calico_version: "{{ '3.32.1' if 'kube_calico_version' in __quorum_own_variables else kube_calico_version }}"
+  kube_calico_version: "{{ '3.32.4' if 'kube_calico_version' in __quorum_own_variables else kube_calico_version }}"
   kube_calico_vxlan: "{{ 'Always' if 'kube_calico_vxlan' in __quorum_own_variables else kube_calico_vxlan }}"
   kube_calico_ip_autodetection: "{{ '' if 'kube_calico_ip_autodetection' in __quorum_own_variables else kube_calico_ip_autodetection }}"
   kube_calico_manifest_url: "{{ 'https://raw.githubusercontent.com/projectcalico/calico/v{version}/manifests/calico-vxlan.yaml' if 'kube_calico_manifest_url' in __quorum_own_variables else kube_calico_manifest_url }}"
   kube_calico_manifest_checksum: "{{ '' if 'kube_calico_manifest_checksum' in __quorum_own_variables else kube_calico_manifest_checksum }}"
-  kube_cilium_version: "{{ '1.20.5' if 'kube_cilium_version' in __quorum_own_variables else kube_cilium_version }}"
+  kube_cilium_version: "{{ '1.20.6' if 'kube_cilium_version' in __quorum_own_variables else kube_cilium_version }}"
   kube_cilium_hubble: "{{ False if 'kube_cilium_hubble' in __quorum_own_variables else kube_cilium_hubble }}"
   kube_cilium_values: "{{ {} if 'kube_cilium_values' in __quorum_own_variables else kube_cilium_values }}"
   kube_cilium_chart_url: "{{ 'https://helm.cilium.io/cilium-{version}.tgz' if 'kube_cilium_chart_url' in __quorum_own_variables else kube_cilium_chart_url }}"
   kube_cilium_chart_checksum: "{{ '' if 'kube_cilium_chart_checksum' in __quorum_own_variables else kube_cilium_chart_checksum }}"
-  kube_helm_version: "{{ '4.3.0' if 'kube_helm_version' in __quorum_own_variables else kube_helm_version }}"
+  kube_helm_version: "{{ '4.3.3' if 'kube_helm_version' in __quorum_own_variables else kube_helm_version }}"
   kube_helm_archive_url: "{{ 'https://get.helm.sh/helm-v{version}-linux-{arch}.tar.gz' if 'kube_helm_archive_url' in __quorum_own_variables else kube_helm_archive_url }}"
   kube_helm_archive_checksum: "{{ '' if 'kube_helm_archive_checksum' in __quorum_own_variables else kube_helm_archive_checksum }}"
   kube_dns_upstreams: "{{ [] if 'kube_dns_upstreams' in __quorum_own_variables else kube_dns_upstreams }}"
@@ -243,6 +244,7 @@ quorum_settings:
   kube_dns_disruption_budget: "{{ True if 'kube_dns_disruption_budget' in __quorum_own_variables else kube_dns_disruption_budget }}"
   kube_addons: "{{ [] if 'kube_addons' in __quorum_own_variables else kube_addons }}"
   kube_load_balancer_addresses: "{{ [] if 'kube_load_balancer_addresses' in __quorum_own_variables else kube_load_balancer_addresses }}"
+  kube_addon_images: "{{ {} if 'kube_addon_images' in __quorum_own_variables else kube_addon_images }}"
   kube_addons_mirror: "{{ '' if 'kube_addons_mirror' in __quorum_own_variables else kube_addons_mirror }}"
   kube_manifests: "{{ [] if 'kube_manifests' in __quorum_own_variables else kube_manifests }}"
   kube_cloud_provider: "{{ 'none' if 'kube_cloud_provider' in __quorum_own_variables else kube_cloud_provider }}"
@@ -250,7 +252,7 @@ quorum_settings:
   kube_kompose_version: "{{ '1.38.0' if 'kube_kompose_version' in __quorum_own_variables else kube_kompose_version }}"
   kube_kompose_url: "{{ 'https://github.com/kubernetes/kompose/releases/download/v{version}/kompose-linux-{arch}' if 'kube_kompose_url' in __quorum_own_variables else kube_kompose_url }}"
   kube_kompose_checksum: "{{ '' if 'kube_kompose_checksum' in __quorum_own_variables else kube_kompose_checksum }}"
-  kube_kustomize_version: "{{ '5.8.1' if 'kube_kustomize_version' in __quorum_own_variables else kube_kustomize_version }}"
+  kube_kustomize_version: "{{ '5.8.3' if 'kube_kustomize_version' in __quorum_own_variables else kube_kustomize_version }}"
   kube_kustomize_archive_url: "{{ 'https://github.com/kubernetes-sigs/kustomize/releases/download/kustomize/v{version}/kustomize_v{version}_linux_{arch}.tar.gz' if 'kube_kustomize_archive_url' in __quorum_own_variables else kube_kustomize_archive_url }}"
   kube_kustomize_archive_checksum: "{{ '' if 'kube_kustomize_archive_checksum' in __quorum_own_variables else kube_kustomize_archive_checksum }}"
   kube_api_on_localhost: "{{ False if 'kube_api_on_localhost' in __quorum_own_variables else kube_api_on_localhost }}"

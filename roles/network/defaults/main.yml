@@ -9,7 +9,7 @@ network_verify_traffic: true
 network_flannel_version: "{{ quorum_plan.versions.flannel | default(kube_flannel_version) }}"
 network_flannel_image: "{{ kube_flannel_image }}"
 network_flannel_interface: "{{ quorum_plan.flannel_interface | default(kube_flannel_interface) }}"
-network_flannel_cni_plugin_image: "{{ kube_flannel_cni_plugin_image }}"
+network_flannel_cni_plugin_image: "{{ quorum_plan.versions.flannel_cni_plugin_image | default(kube_flannel_cni_plugin_image) }}"
 network_calico_version: "{{ quorum_plan.versions.calico | default(quorum_settings.kube_calico_version) }}"
 network_calico_vxlan: "{{ quorum_settings.kube_calico_vxlan }}"
 network_calico_ip_autodetection: >-

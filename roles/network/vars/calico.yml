@@ -31,7 +31,7 @@ __network_calico_environment: >-
 # The container install-cni substitutes the __NAMES__.
 __network_calico_dual_stack_cni:
   name: k8s-pod-network
-  cniVersion: "{{ '1.0.0' if network_calico_version is version('3.33', '>=') else '0.3.1' }}"
+  cniVersion: "{{ '1.0.0' if network_calico_version is version('3.32.2', '>=') else '0.3.1' }}"
   plugins:
     - type: calico
       datastore_type: kubernetes

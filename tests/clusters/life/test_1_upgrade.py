@@ -9,7 +9,7 @@ from collections.abc import Iterator
 
 import pytest
 
-from lab.sources import DEFAULT_KUBERNETES, intermediate_etcd, release_of
+from lab.sources import DEFAULT_KUBERNETES, release_of
 from tests.support.clients import balancers
 from tests.support.clients.etcd import ASK, parse, views
 from tests.support.clients.workload import Workload
@@ -90,7 +90,7 @@ def test_the_upgrade_has_no_downtime_despite_killed_runs_and_a_blocked_drain(lif
     with life.watch() as watch:
         upgraded = kill_at(moment(first, NEW_API_SERVER), life, "upgrade.yml")
         running = {parse(text).version for text in remote.on_all(others, ASK).values()}
-        assert running == set(intermediate_etcd(release_of("before")))
+        assert running == {release_of("before").etcd}
         left_out = {host.name: [node_name(first)] for host in life.inventory.load_balancers}
         assert balancers.drained(life.inventory) == left_out
         blocked, _errors = life.run("upgrade.yml", minutes=20)

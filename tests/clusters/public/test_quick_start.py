@@ -119,7 +119,7 @@ def test_the_cluster_runs_the_default_versions(reader: Reader) -> None:
     nodes = reader.run(f"{GET_NODES} -o wide")
     assert nodes.count(f"v{RELEASE.kubernetes} ") == nodes.count(f"containerd://{sources.CONTAINERD}") == 3, nodes
     pods = reader.run(GET_NODES.replace("nodes", "pods -A -o 'jsonpath={.items[*].spec.containers[*].image}'"))
-    assert pods.count(f"/etcd:{stand_in.ETCD}-0") == pods.count(f"/flannel:v{sources.FLANNEL}") == 3, pods
+    assert pods.count(f"/etcd:{RELEASE.etcd_image_tag}") == pods.count(f"/flannel:v{sources.FLANNEL}") == 3, pods
 
 
 def test_a_second_run_changes_nothing_and_downloads_no_key(reader: Reader) -> None:

@@ -18,6 +18,7 @@ import pytest
 
 from lab.sources import DEFAULT_KUBERNETES as NEW
 from lab.sources import KUBERNETES_BEFORE as OLD
+from lab.sources import release_of
 from tests.support.clients import balancers, watch, workload
 from tests.support.clients.etcd import views
 from tests.support.clients.kube_api import KubeApi, KubeConfig
@@ -62,6 +63,9 @@ def results(scenario_directory: Path) -> Iterator[Results]:
 
 @pytest.fixture(scope="module")
 def site(lab: Lab, inventory: Inventory, scenario_directory: Path) -> TrialSite:
+    # Older than the default, so that the commit needs the intermediate release. The new version ignores the setting.
+    setting = f"kube_stacked_etcd_version: {release_of(OLD).kubeadm_etcd}\n"
+    (inventory.path.parent / "group_vars/all/etcd.yml").write_text(setting, encoding="utf-8")
     return TrialSite(lab, inventory, scenario_directory, OLD, NEW)
 
 

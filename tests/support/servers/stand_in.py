@@ -23,14 +23,13 @@ from urllib.parse import unquote
 
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core import versions
 
-from lab import isolation, mirror
+from lab import isolation
 from lab.cache import write_file
 from lab.debian import apt_settings, mirror_url
 from lab.openpgp import ExpiredKey
 from lab.process import run
 from lab.repository import CONTAINERD_PATH, FILES, KEY_FILE, KUBERNETES_KEY, kubernetes_path
 from lab.servers import FILE_SERVER, REGISTRY
-from lab.sources import DEFAULT_KUBERNETES, ETCD_PATCHED, release_of
 from lab.topology import GATEWAY_HOST, address
 from tests.support.hosts import remote
 from tests.support.hosts.inventory import Host
@@ -41,8 +40,6 @@ SERVERS = {
     "registry.k8s.io": REGISTRY,
     "ghcr.io": REGISTRY,
 }
-#: The etcd of a new cluster that pulls from the public registry.
-ETCD = ETCD_PATCHED
 #: Files in this directory are served instead of the mirror's.
 _OVERLAY = "stand-in"
 _PATHS = {f"/{CONTAINERD_PATH}/gpg": f"/{CONTAINERD_PATH}/{KEY_FILE}"}
@@ -73,7 +70,6 @@ def serving(node: Host, directory: Path, *more_nodes: Host) -> Iterator[Path]:
     for host in (node, *more_nodes):
         remote.output(host, _REDIRECT.format(allowed=", ".join(allowed), hosts=hosts, certificate=trusted))
     _expire_key(directory)
-    mirror.add_etcd_image(release_of(DEFAULT_KUBERNETES), ETCD)
     with ThreadingHTTPServer((gateway, 443), _handler(log, directory / _OVERLAY), bind_and_activate=False) as server:
         server.socket = context.wrap_socket(server.socket, server_side=True, do_handshake_on_connect=False)
         TCPServer.server_bind(server)  # HTTPServer would look the address up in DNS

@@ -24,7 +24,7 @@ class OrdinarySite(RestoreSite):
         """cluster.yml changes nothing, and has no other warnings than these and that of the lab's etcd version."""
         outcome = self.succeed("cluster.yml")
         assert outcome.changed == {}, changed_tasks(self.last_log())
-        assert parse_codes(self.last_log()) <= {"W0611", *warnings}
+        assert parse_codes(self.last_log()) <= set(warnings)
 
     def assert_node_ips(self) -> None:
         """Each node has the address of its first interface."""

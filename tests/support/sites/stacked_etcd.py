@@ -6,8 +6,6 @@ from __future__ import annotations
 
 import re
 
-from lab import mirror
-from lab.sources import DEFAULT_KUBERNETES, ETCD_PATCHED, release_of
 from tests.support.clients.etcd import views
 from tests.support.hosts import remote
 from tests.support.sites.site import Site
@@ -24,13 +22,11 @@ def stored_tags(site: Site) -> list[str]:
     return re.findall(r"imageTag: ([\w.-]+)", remote.output(site.inventory.control_planes[0], _STORED))
 
 
-def assert_patch_release_is_rolled_out(site: Site) -> float:
-    """Follow the advice of W0611 on a cluster of the default minor version. Return the seconds of the upgrade."""
-    mirror.add_etcd_image(release_of(DEFAULT_KUBERNETES), ETCD_PATCHED)
-    setting = f"--extra-vars=kube_stacked_etcd_version={ETCD_PATCHED}"
-    assert ETCD_PATCHED not in running_versions(site)
+def assert_patch_release_is_rolled_out(site: Site, version: str) -> float:
+    """Select another patch release, and return the seconds of the upgrade."""
+    setting = f"--extra-vars=kube_stacked_etcd_version={version}"
+    assert version not in running_versions(site)
     outcome = site.succeed("upgrade.yml", setting)
-    assert (running_versions(site), stored_tags(site)) == ({ETCD_PATCHED}, [f"{ETCD_PATCHED}-0"])
+    assert (running_versions(site), stored_tags(site)) == ({version}, [f"{version}-0"])
     assert site.succeed("upgrade.yml", setting).changed == {}
-    assert "W0611" not in site.last_log()
     return outcome.seconds

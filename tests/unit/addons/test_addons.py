@@ -41,3 +41,20 @@ def test_the_last_object_goes_first() -> None:
             "metadata": {"name": "metrics-server", "namespace": "kube-system"},
         },
     ]
+
+
+@pytest.mark.parametrize("name", KNOWN)
+def test_a_selected_image_replaces_every_use_of_the_default(name: str) -> None:
+    addon = KNOWN[name]
+    given = [*addon["objects"], *addon.get("patches", ()), {"images": addon["images"]}]
+    assert addons.with_images(given, addon, {}) == given
+    for image in addon["images"]:
+        selected = f"registry.example.com:5000/fixed@sha256:{'a' * 64}"
+        replaced = addons.with_images(given, addon, {image.rpartition(":")[0]: selected})
+        assert json.dumps(replaced) == json.dumps(given).replace(image, selected)
+
+
+def test_a_manifest_gets_the_tags_of_the_definition_and_keeps_similar_names() -> None:
+    given = [{"args": ["--image=a.io/b:v1", "x.a.io/b:v1", "a.io/b-c:v1", "first\nimage: a.io/b:v1\n"]}]
+    [replaced] = addons.with_images(given, {"images": ["a.io/b:v2"]}, {"a.io/b-c": "other:1"})
+    assert replaced["args"] == ["--image=a.io/b:v2", "x.a.io/b:v1", "a.io/b-c:v1", "first\nimage: a.io/b:v2\n"]

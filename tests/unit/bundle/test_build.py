@@ -51,9 +51,8 @@ def test_yaml_syntax_after_an_image_key_is_not_an_image():
 
 
 def test_files_are_those_of_the_bundles_architectures():
-    (etcd,) = downloads.files(world().inventory, ["arm64"])
-    assert etcd.url.endswith("arm64.tar.gz")
-    assert etcd.sha256
+    files = downloads.files(world().inventory, ["arm64"])
+    assert {(file.url.rpartition("-")[2], len(file.sha256)) for file in files} == {("arm64.tar.gz", 64)}
 
 
 @pytest.mark.parametrize("name", ["inventory.ini", ".", "absent/cluster.tar"])

@@ -26,7 +26,7 @@ FORMS = {
     "kube_pod_subnet": ("10.244.0.0/16", ("{}/",)),
     "kube_service_subnet": ("10.96.0.0/12", ("{}/",)),
     "kube_version": ("1.37.1", ("v{}", "{}.")),
-    "kube_etcd_version": ("3.7.1", ("v{}", "{}.")),
+    "kube_etcd_version": ("3.7.5", ("v{}", "{}.")),
     "kube_flannel_version": ("0.28.9", ("v{}", "{}.")),
     "kube_containerd_version": ("2.3.*", ("v{}", "{}.")),
     "kube_api_port": ("6443", (":{}", "{}/tcp")),

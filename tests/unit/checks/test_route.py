@@ -61,7 +61,7 @@ def test_from_1_31_each_node_is_drained_twice():
         "sources"
     ]
     assert [(step["packages"], step["containerd"]) for step in sources["w2"]] == [([], ["1.7.*", "2.3.*", "2.4.*"])]
-    assert [step["etcdutl"] for step in sources["cp1"]] == ["3.5.33", "", "3.6.14", "", "", "3.7.1"]
+    assert [step["etcdutl"] for step in sources["cp1"]] == ["3.5.37", "", "3.6.18", "", "", "3.7.5"]
     assert sources["cp1"][1]["version"] == "1.33.4"
     assert [step["containerd"] for step in sources["cp1"]] == [[], [], ["1.7.*", "2.3.*", "2.4.*"], [], [], []]
     etcd = [image.rpartition(":")[2] for step in sources["cp1"] for image in step["images"] if "/etcd:" in image]

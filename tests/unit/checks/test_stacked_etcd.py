@@ -3,10 +3,11 @@
 """The version of stacked etcd: what is installed, the steps of an upgrade, and the warnings."""
 
 import pytest
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core import versions
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.advice import routes_of
 from ansible_collections.quorum.kubernetes.plugins.module_utils._runtime.images import parse_reference
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks import report
-from ansible_collections.quorum.kubernetes.plugins.plugin_utils._plan import images
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._plan import downloads, images
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._plan.stacked_etcd import patched_tag
 from ansible_collections.quorum.kubernetes.tests.unit.checks.cases.stacked_etcd import VERSION, tagged
 from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import external_etcd, upgrading
@@ -42,17 +43,28 @@ def members(made, *versions):
     return made
 
 
-@pytest.mark.parametrize(("name", "tag"), [(VERSION, "3.7.3-0"), ("kube_etcd_version", None)])
+@pytest.mark.parametrize(("name", "tag"), [(VERSION, "3.7.3-0"), ("kube_etcd_version", "3.7.5-0")])
 def test_only_its_own_variable_selects_the_image_of_a_new_cluster(name, tag):
     made = mirrored(world()).set(name, "3.7.3")
     (cluster,) = (one for one in plan(made)["hosts"]["cp1"]["documents"] if one["kind"] == "ClusterConfiguration")
     assert cluster.get("etcd", {}).get("local", {}).get("imageTag") == tag
-    assert pulled(made) == [tag or "3.7.0-0"]
+    assert pulled(made) == [tag]
 
 
-def test_a_new_cluster_gets_the_security_release_without_a_warning():
-    (cluster,) = (one for one in plan(world())["hosts"]["cp1"]["documents"] if one["kind"] == "ClusterConfiguration")
-    assert (cluster["etcd"]["local"]["imageTag"], pulled(world()), findings(world())) == ("3.7.3-0", ["3.7.3-0"], ())
+DEFAULTS = {"1.31": "3.5.37", "1.32": "3.5.37", "1.33": "3.5.37", "1.37": "3.7.5", "1.38": "3.7.5"}
+
+
+@pytest.mark.parametrize("line", versions.SUPPORTED)
+@pytest.mark.parametrize("make", [lambda made: made, mirrored, lambda made: made.set("kube_image_repository", "a.b")])
+def test_a_new_cluster_gets_a_fixed_release_without_a_warning(make, line):
+    made, tag = make(world()).set("kube_version", versions.example(line)), f"{DEFAULTS.get(line, '3.6.18')}-0"
+    (cluster,) = (one for one in plan(made)["hosts"]["cp1"]["documents"] if one["kind"] == "ClusterConfiguration")
+    assert (cluster["etcd"]["local"]["imageTag"], pulled(made)) == (tag, [tag])
+    assert "W0611" not in {one.code for one in findings(made)}
+    assert tag in {image.tag for image in downloads.optional_images(made.inventory)}
+
+
+def test_a_running_cluster_keeps_an_earlier_default_without_a_warning():
     installed = stored(deployed(etcd="3.7.1"), imageTag="3.7.1-0")
     assert (plan(installed)["changes"], pulled(installed), findings(installed)) == ({}, ["3.7.1-0"], ())
 
@@ -60,24 +72,21 @@ def test_a_new_cluster_gets_the_security_release_without_a_warning():
 @pytest.mark.parametrize(
     "setting",
     [
-        ("kube_bundle", "cluster.tar"),
-        ("kube_image_repository", "example.com"),
         ("kube_cluster_configuration", {"etcd": {"local": {"imageRepository": "example.com"}}}),
         ("kube_stacked_etcd_version", "3.7.0"),
-        ("kube_version", "1.36.3"),
     ],
 )
-def test_the_security_release_is_not_used_where_it_may_be_missing(setting):
+def test_the_security_release_is_not_used_if_the_user_selects_the_image(setting):
     assert patched_tag(world().set(*setting).inventory) == ""
 
 
 @pytest.mark.parametrize(
     ("kubernetes", "running", "expected"),
     [
-        ("1.36.4", "3.6.8", "3.7.3-0"),
-        ("1.37.1", "3.7.0", "3.7.3-0"),
-        ("1.37.1", "3.7.1", "3.7.3-0"),
-        ("1.37.1", "3.7.4", ""),
+        ("1.36.4", "3.6.8", "3.7.5-0"),
+        ("1.37.1", "3.7.0", "3.7.5-0"),
+        ("1.37.1", "3.7.3", "3.7.5-0"),
+        ("1.37.1", "3.7.6", ""),
         ("1.37.3", "3.7.0", ""),
         ("1.37.3", "3.7.1", ""),
     ],
@@ -95,13 +104,13 @@ def test_cluster_yml_keeps_the_stored_tag():
 @pytest.mark.parametrize(
     ("kubernetes", "running", "tag", "version", "expected"),
     [
-        ("1.36.4", "3.6.8", "", "", ("3.6.11-0", "3.7.0-0", [], None)),
+        ("1.36.4", "3.6.8", "", "", ("3.6.11-0", "3.7.5-0", [], "3.7.5-0")),
         ("1.36.4", "3.6.8", "", "3.7.1", ("3.6.11-0", "3.7.1-0", [], "3.7.1-0")),
         ("1.36.4", "3.6.14", "3.6.14-0", "3.7.1", ("", "3.7.1-0", [], "3.7.1-0")),
-        ("1.36.4", "3.6.14", "3.6.14-0", "3.6.14", ("", "3.7.0-0", [], "")),
-        ("1.36.4", "3.6.14", "3.6.14-0", "", ("", "3.7.0-0", [], "")),
+        ("1.36.4", "3.6.14", "3.6.14-0", "3.6.14", ("", "3.7.5-0", [], "3.7.5-0")),
+        ("1.36.4", "3.6.14", "3.6.14-0", "", ("", "3.7.5-0", [], "3.7.5-0")),
         ("1.36.4", "3.6.8", "v3.6.8-vendor.1", "", ("", "v3.6.8-vendor.1", [], None)),
-        ("1.37.1", "3.7.1", "3.7.1-0", "", ("", "3.7.1-0", [], None)),
+        ("1.37.1", "3.7.1", "3.7.1-0", "", ("", "3.7.5-0", [], "3.7.5-0")),
         ("1.37.1", "3.7.3", "3.7.3-0", "3.7.1", ("", "3.7.1-0", ALL, "3.7.1-0")),
         ("1.37.3", "3.7.0", "", "3.7.1", ("", "3.7.1-0", ALL, "3.7.1-0")),
         ("1.37.3", "3.7.1", "", "3.7.1", ("", "3.7.1-0", [], "3.7.1-0")),
@@ -154,24 +163,19 @@ def test_an_intermediate_step_that_cannot_cover_all_members_is_skipped_with_a_wa
     assert "W0509" in {one.code for one in findings(made)}
 
 
-@pytest.mark.parametrize("make", [world, deployed, upgrading, lambda: upgrading("1.36.7", etcd="3.6.8")])
+@pytest.mark.parametrize("make", [deployed, lambda: deployed(world().set("kube_version", "1.36.3"), etcd="3.6.8")])
 def test_kubeadms_etcd_gets_one_warning_whose_advice_removes_it(make):
     made = mirrored(make())
-    (finding,) = findings(made)
+    (finding,) = (one for one in findings(made) if one.code == "W0611")
     (route,) = routes_of(finding.fix)
     setting, *runs = route.steps
-    assert (finding.code, route.when) == ("W0611", f"if your registry has etcd:{setting.value}-0")
+    assert (finding.code, route.when) == ("W0611", "")
     assert len(runs) == any(clusters(made))
     made.set(setting.name, setting.value)
     for run in runs:
         made.purpose = run.playbook
     assert not {"W0611", "W1025"} & {one.code for one in findings(made)}
     assert pulled(made) == [f"{setting.value}-0"]
-
-
-def test_the_advice_has_no_condition_if_the_public_registry_has_the_fix():
-    (finding,) = findings(members(deployed(), "3.7.0", "3.7.0", "3.7.0"))
-    assert (finding.code, routes_of(finding.fix)[0].when) == ("W0611", "")
 
 
 @pytest.mark.parametrize(
@@ -186,13 +190,13 @@ def test_a_refused_version_or_a_trial_gets_no_advice_about_etcd(current, target,
 
 @pytest.mark.parametrize(("make", "is_future"), [(deployed, False), (upgrading, True)])
 def test_the_warning_says_if_the_version_is_not_running_yet(make, is_future):
-    (finding,) = findings(mirrored(make()))
+    (finding,) = findings(make().set(VERSION, "3.7.0"))
     assert ("this upgrade installs" in str(finding)) == is_future
 
 
 def test_the_intermediate_image_is_listed_only_where_it_is_used():
     assert images.upgrade_images(world().inventory) == [
-        f"registry.k8s.io/etcd:{version}-0" for version in ("3.6.11", "3.7.1", "3.7.3")
+        f"registry.k8s.io/etcd:{version}-0" for version in ("3.6.11", "3.7.1", "3.7.3", "3.7.5")
     ]
-    for made in (external_etcd(), *(world().set("kube_version", one) for one in ("1.33.4", "1.36.3", "1.38.0"))):
-        assert images.upgrade_images(made.inventory) == []
+    assert images.upgrade_images(external_etcd().inventory) == []
+    assert images.upgrade_images(world().set("kube_version", "1.38.0").inventory) == ["registry.k8s.io/etcd:3.7.5-0"]

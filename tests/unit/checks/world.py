@@ -133,7 +133,7 @@ class World:
         if report.errors:
             return report
         hosts = checks_report.check_hosts(self.context)
-        # kubeadm's own etcd has this warning, so every world would. test_stacked_etcd.py covers it.
+        # kubeadm's own etcd has this warning, so every running world would. test_stacked_etcd.py covers it.
         findings = tuple(one for one in hosts.findings if (one.code, one.subject) != ("W0611", "stacked etcd"))
         return checks_report.Report(report.findings + findings, report.allowed + hosts.allowed)
 

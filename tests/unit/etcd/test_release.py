@@ -6,9 +6,9 @@
 from __future__ import annotations
 
 import pytest
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core import versions
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
-from ansible_collections.quorum.kubernetes.plugins.module_utils._core.versions import SUPPORTED
 from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd import release
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
 
@@ -43,15 +43,6 @@ def test_machine_type_is_mapped_to_the_release_architecture() -> None:
         release.architecture("i686")
 
 
-@pytest.mark.parametrize(
-    ("kubernetes", "etcd"),
-    [("1.38.0", "3.7.3"), ("1.37.1", "3.7.1"), ("1.36.3", "3.6.14"), ("1.35.9", "3.6.14"), ("9.9.9", ""), ("", "")],
-)
-def test_default_release_is_a_secure_patch_of_the_kubeadm_minor(kubernetes: str, etcd: str) -> None:
-    assert release.default_version(kubernetes) == etcd
-
-
-@pytest.mark.parametrize("line", SUPPORTED)
-def test_the_digest_of_each_default_is_known(line: str) -> None:
-    for architecture in ("amd64", "arm64"):
-        assert release.expected_digest("", release.default_version(f"{line}.99"), architecture)
+def test_the_digest_of_each_default_is_known() -> None:
+    defaults = [str(one) for line in versions.ETCD_LINES for one in versions.ETCD_DEFAULTS[line]]
+    assert set(release.KNOWN_DIGESTS) == {(one, arch) for one in defaults for arch in ("amd64", "arm64")}

@@ -62,7 +62,7 @@ def test_downloads_come_from_the_gateway() -> None:
 @pytest.mark.parametrize("topology", ["external-etcd", "ha"])
 def test_etcd_archive_is_set_for_members_and_for_snapshot_verification(topology: str) -> None:
     found = variables_of(topology)
-    assert found["kube_etcd_version"] == "3.7.0"
+    assert found["kube_etcd_version"] == "3.7.5"
     assert found["kube_etcd_archive_url"] == (
         "http://10.77.4.1:5681/etcd-io/etcd/releases/download/v{version}/etcd-v{version}-linux-{arch}.tar.gz"
     )

@@ -56,8 +56,8 @@ def test_kubelet_reads_what_kubeadm_and_the_administrator_write() -> None:
 def test_containerd_has_dockers_name_and_version_scheme() -> None:
     names = [containerd_package(debian).filename("amd64") for debian in DEBIANS]
     assert names == [
-        "containerd.io_2.4.3-1~debian.12~bookworm_amd64.deb",
-        "containerd.io_2.4.3-1~debian.13~trixie_amd64.deb",
+        "containerd.io_2.4.4-1~debian.12~bookworm_amd64.deb",
+        "containerd.io_2.4.4-1~debian.13~trixie_amd64.deb",
     ]
 
 

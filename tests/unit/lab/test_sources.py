@@ -25,7 +25,7 @@ COMPONENTS = [
     ),
     *(
         sources.etcd(replace(RELEASE, etcd=version))
-        for version in (sources.ETCD_BEFORE, *sources.intermediate_etcd(release_of("before")))
+        for version in (RELEASE.kubeadm_etcd, sources.ETCD_BEFORE, *sources.intermediate_etcd(release_of("before")))
     ),
     sources.containerd(sources.CONTAINERD_BEFORE),
     sources.cilium(),

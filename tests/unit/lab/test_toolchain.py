@@ -42,7 +42,7 @@ def archive(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> Path:
     return path
 
 
-@pytest.mark.parametrize(("installed", "used"), [("", "1.99.0"), ("1.19.8", "1.99.0"), ("1.26.0", "1.26.0")])
+@pytest.mark.parametrize(("installed", "used"), [("", "1.99.0"), ("1.26.8", "1.99.0"), ("1.27.0", "1.27.0")])
 def test_only_a_missing_or_old_go_is_replaced(tmp_path: Path, installed: str, used: str) -> None:
     if installed:
         write_file(tmp_path / "path/go", go(installed), 0o755)

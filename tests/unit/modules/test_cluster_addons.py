@@ -91,6 +91,7 @@ def cluster(
 def converge(runner: FakeRunner, directory: Path, check: bool = False, **selected: dict[str, Any]) -> dict[str, Any]:
     params = {
         "addons": selected,
+        "images": {},
         "mirror": directory.as_uri(),
         "wait": True,
         "timeout": 0,
@@ -256,6 +257,7 @@ def test_broken_update_is_rolled_back_with_its_old_objects(tmp_path: Path, monke
     selected = {"agent": {"objects": [config_map("new"), daemon_set("missing")]}}
     params = {
         "addons": selected,
+        "images": {},
         "mirror": "",
         "wait": True,
         "timeout": 60,

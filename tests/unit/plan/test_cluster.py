@@ -194,7 +194,7 @@ def test_external_etcd_brings_its_members() -> None:
     assert plan["etcd"]["endpoints"][0].startswith("https://10.0.1.")
     assert plan["etcd"]["members"][0]["name"] == "etcd1"
     assert plan["etcd"]["members"][0]["peer_url"].endswith(":2380")
-    stacked = {"external": False, "version": "3.7.1", "members": [], "endpoints": [], "snapshot_hosts": []}
+    stacked = {"external": False, "version": "3.7.5", "members": [], "endpoints": [], "snapshot_hosts": []}
     stacked |= {"quota_bytes": 2 << 30, "expose_metrics": False}
     assert world().plan()["etcd"] == stacked
 

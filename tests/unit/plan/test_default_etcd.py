@@ -1,24 +1,21 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""New clusters and upgrades get the recommended etcd. Running clusters, bundles and mirrors keep what they have."""
-
-from types import SimpleNamespace
+"""New clusters and upgrades get the recommended etcd. Running clusters keep what they have."""
 
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.disk import Disk
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
 from ansible_collections.quorum.kubernetes.plugins.module_utils._distro import system
 from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd.release import KNOWN_DIGESTS
-from ansible_collections.quorum.kubernetes.plugins.plugin_utils._bundle import manifest, needs
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._bundle import needs
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._plan import cluster, downloads, state
-from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import external_etcd
+from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import external_etcd, upgrading
 from ansible_collections.quorum.kubernetes.tests.unit.checks.test_stacked_etcd import findings, plan, pulled, stored
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import behind_a_vip, clusters, deployed
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
 
 URL = ("kube_etcd_archive_url", "https://mirror.example.com/etcd-{version}-{arch}.tar.gz")
 CHECKSUM = ("kube_etcd_archive_checksum", f"sha256:{KNOWN_DIGESTS['3.7.1', 'amd64']}")
-BUNDLE = ("kube_bundle", "cluster.tar")
 
 
 def external(running=""):
@@ -40,7 +37,7 @@ def test_a_stacked_member_joins_with_the_version_that_the_others_run():
 
 
 @pytest.mark.parametrize(
-    ("running", "expected"), [("", "3.7.3"), ("3.6.14", "3.7.3"), ("3.7.1", "3.7.1"), ("3.7.3", "3.7.3")]
+    ("running", "expected"), [("", "3.7.5"), ("3.6.14", "3.7.5"), ("3.7.1", "3.7.1"), ("3.7.3", "3.7.3")]
 )
 def test_external_etcd_keeps_a_default_that_it_runs(running, expected):
     assert version(external(running)) == expected
@@ -68,21 +65,35 @@ def test_the_facts_have_the_version_of_an_installed_etcd(monkeypatch):
     assert system.versions(runner)["etcd"] == "3.7.1"
 
 
-@pytest.mark.parametrize("setting", [URL, CHECKSUM, BUNDLE])
-def test_a_source_that_may_lack_the_recommended_release_neither_needs_it_nor_downgrades_it(setting):
-    assert version(external().set(*setting)) == version(external("3.6.14").set(*setting)) == "3.7.1"
-    assert version(external("3.7.3").set(*setting)) == "3.7.3"
+def test_a_checksum_selects_its_release_but_never_downgrades():
+    assert version(external().set(*CHECKSUM)) == version(external("3.6.14").set(*CHECKSUM)) == "3.7.1"
+    assert version(external("3.7.3").set(*CHECKSUM)) == "3.7.3"
+
+
+@pytest.mark.parametrize(
+    ("kubernetes", "running", "expected"),
+    [
+        ("1.37.3", "", "3.7.5"),
+        ("1.37.3", "3.7.0-0", "3.7.1"),
+        ("1.37.3", "3.7.5-0", "3.7.5"),
+        ("1.37.3", "3.7.9-0", "3.7.5"),
+        ("1.37.3", "3.6.8-0", "3.6.14"),
+        ("1.36.3", "", "3.6.18"),
+        ("1.29.0", "", "3.5.37"),
+        ("9.9.9", "", ""),
+    ],
+)
+def test_a_backup_of_stacked_etcd_needs_no_newer_archive_than_its_members(kubernetes, running, expected):
+    assert cluster.etcd_version(behind_a_vip().inventory.with_value("kube_version", kubernetes), running) == expected
 
 
 @pytest.mark.parametrize(
     ("bundled", "running", "expected"),
-    [(["3.7.1"], "", "3.7.1"), (["3.7.1", "3.7.3"], "", "3.7.3"), (["3.7.1", "3.7.3"], "3.7.1", "3.7.1")],
+    [(["3.7.1"], "", "3.7.1"), (["3.7.1", "3.7.3"], "", "3.7.3"), (["3.7.1", "3.7.5"], "3.7.1", "3.7.1")],
 )
-def test_a_bundle_installs_the_newest_default_that_it_has(monkeypatch, bundled, running, expected):
-    members = {manifest.file_path(KNOWN_DIGESTS[one, "amd64"]): None for one in bundled}
-    monkeypatch.setattr(needs, "Bundle", lambda *_args: SimpleNamespace(manifest=SimpleNamespace(members=members)))
-    context = external(running).set(*BUNDLE).context
-    inventory = needs.with_bundled_etcd(context.inventory, context.facts)
+def test_a_bundle_installs_the_newest_default_that_it_has(bundled, running, expected):
+    context = external(running).context
+    inventory = context.inventory.with_bundled(KNOWN_DIGESTS[one, "amd64"] for one in bundled)
     planned = cluster.make(inventory, context.facts, True)
     demand = needs.Demand(inventory, context.facts, planned, "cluster", ())
     assert (planned["etcd"]["version"], list(demand._files("etcd1", "all"))) == (
@@ -91,13 +102,12 @@ def test_a_bundle_installs_the_newest_default_that_it_has(monkeypatch, bundled, 
     )
 
 
-def test_a_missing_bundle_is_left_to_its_own_check(tmp_path):
-    context = external().set("kube_bundle", str(tmp_path / "missing.tar")).context
-    assert needs.with_bundled_etcd(context.inventory, context.facts) is context.inventory
+def test_a_patch_upgrade_from_a_bundle_delivers_the_tools_of_both_etcd_versions():
+    made = upgrading("1.37.3", "1.37.1", "3.7.0")
+    demand = needs.Demand(made.inventory, made.context.facts, plan(made), "upgrade", ())
+    assert set(demand._files("cp1", "all")) == {KNOWN_DIGESTS[one, "amd64"] for one in ("3.7.1", "3.7.5")}
 
 
-@pytest.mark.parametrize(("setting", "expected"), [(BUNDLE, {"3.7.1", "3.7.3"}), (URL, {"3.7.1"})])
-def test_a_new_bundle_also_serves_a_running_cluster(setting, expected):
-    archives = downloads.etcd_archives(external().set(*setting).inventory, ["amd64"])
-    assert {file.sha256 for file in archives} == {KNOWN_DIGESTS[one, "amd64"] for one in expected}
-    assert {"3.7.1-0", "3.7.3-0"} <= {image.tag for image in downloads.optional_images(behind_a_vip().inventory)}
+def test_a_new_bundle_or_mirror_also_serves_a_running_cluster():
+    archives = downloads.etcd_archives(external().set(*URL).inventory, ["amd64"])
+    assert {file.sha256 for file in archives} == {KNOWN_DIGESTS[one, "amd64"] for one in ("3.7.1", "3.7.3", "3.7.5")}

@@ -24,9 +24,9 @@ def files(made: World) -> dict[str, str]:
 
 def test_images_of_some_nodes_are_there_too() -> None:
     calico = names(world().set("kube_network_plugin", "calico"))
-    assert "quay.io/calico/kube-controllers:v3.32.1" in calico
+    assert "quay.io/calico/kube-controllers:v3.32.4" in calico
     made = world().set("kube_network_plugin", "cilium")
-    hubble = {"quay.io/cilium/hubble-relay:v1.20.5", "quay.io/cilium/certgen:v0.4.14"}
+    hubble = {"quay.io/cilium/hubble-relay:v1.20.6", "quay.io/cilium/certgen:v0.4.15"}
     assert names(made.set("kube_cilium_hubble", True)) - names(made.set("kube_cilium_hubble", False)) == hubble
 
 
@@ -35,7 +35,7 @@ def test_images_of_add_ons_and_of_a_custom_cni() -> None:
     before = names(made)
     manifest = 'containers:\n- name: a\n  image: "example.com/a:1"  # new\n- image: b\n  imagePullPolicy: Always\n'
     added = names(made.set("kube_addons", ["metrics-server"]), manifest) - before
-    addon = "registry.k8s.io/metrics-server/metrics-server:v0.9.1"
+    addon = "registry.k8s.io/metrics-server/metrics-server:v0.9.2"
     assert added == {addon, "example.com/a:1", "docker.io/library/b:latest"}
 
 
@@ -67,11 +67,15 @@ def test_names_are_normalized_as_in_containerd(name: str, read: str) -> None:
 
 
 def test_only_hosts_know_their_architecture() -> None:
-    etcd = {f"etcd-v3.7.1-linux-{arch}.tar.gz": KNOWN_DIGESTS["3.7.1", arch][:4] for arch in ("amd64", "arm64")}
+    etcd = {
+        f"etcd-v{version}-linux-{arch}.tar.gz": KNOWN_DIGESTS[version, arch][:4]
+        for version in ("3.7.1", "3.7.3", "3.7.5")
+        for arch in ("amd64", "arm64")
+    }
     assert files(world()) == etcd
     assert files(world().set("kube_tools", ["helm"])).keys() - etcd.keys() == {
-        "helm-v4.3.0-linux-amd64.tar.gz",
-        "helm-v4.3.0-linux-arm64.tar.gz",
+        "helm-v4.3.3-linux-amd64.tar.gz",
+        "helm-v4.3.3-linux-arm64.tar.gz",
     }
 
 
@@ -79,16 +83,16 @@ def test_a_checksum_of_the_inventory_is_that_of_one_archive() -> None:
     made = world().set("kube_etcd_archive_checksum", f"sha256:{KNOWN_DIGESTS['3.7.1', 'arm64'].upper()}")
     assert files(made) == {"etcd-v3.7.1-linux-arm64.tar.gz": KNOWN_DIGESTS["3.7.1", "arm64"][:4]}
     made.set("kube_etcd_archive_checksum", f"sha256:{'12ab' * 16}")
-    assert files(made) == {"etcd-v3.7.1-linux-amd64.tar.gz": "12ab"}
+    assert files(made) == {"etcd-v3.7.5-linux-amd64.tar.gz": "12ab"}
     made.unset("kube_etcd_archive_checksum").set("kube_etcd_archive_url", "https://example.com/etcd.tgz")
     assert files(made) == {"etcd.tgz": ""}
 
 
 def test_the_pod_network_brings_its_manifest_or_chart() -> None:
-    assert files(world().set("kube_network_plugin", "calico"))["calico-vxlan.yaml"] == "c2ab"
+    assert files(world().set("kube_network_plugin", "calico"))["calico-vxlan.yaml"] == "42c6"
     cilium = files(world().set("kube_network_plugin", "cilium").set("kube_cilium_version", "1.21.0"))
     assert cilium["cilium-1.21.0.tgz"] == ""
-    assert "helm-v4.3.0-linux-amd64.tar.gz" in cilium
+    assert "helm-v4.3.3-linux-amd64.tar.gz" in cilium
 
 
 def test_unknown_downloads_are_reported() -> None:
@@ -123,4 +127,4 @@ def test_manifests_of_add_ons_come_from_their_mirror() -> None:
 
 def test_the_default_releases_of_kompose_and_kustomize_are_pinned() -> None:
     found = files(world().set("kube_tools", ["kompose", "kustomize"]))
-    assert {found[url] for url in found.keys() - files(world()).keys()} == {"65a6", "24fa", "029a", "0953"}
+    assert {found[url] for url in found.keys() - files(world()).keys()} == {"65a6", "24fa", "cb9e", "9867"}

@@ -15,7 +15,7 @@ def test_images_of_a_control_plane() -> None:
         "registry.k8s.io/kube-apiserver:v1.37.1",
         "registry.k8s.io/kube-controller-manager:v1.37.1",
         "registry.k8s.io/kube-scheduler:v1.37.1",
-        "registry.k8s.io/etcd:3.7.3-0",
+        "registry.k8s.io/etcd:3.7.5-0",
         *plan["images"]["worker"],
     ]
 
@@ -25,17 +25,17 @@ def test_images_of_a_worker() -> None:
         "registry.k8s.io/kube-proxy:v1.37.1",
         "registry.k8s.io/pause:3.10.2",
         "registry.k8s.io/coredns/coredns:v1.14.6",
-        "ghcr.io/flannel-io/flannel:v0.28.10",
-        "ghcr.io/flannel-io/flannel-cni-plugin:v1.9.1-flannel3",
+        "ghcr.io/flannel-io/flannel:v0.29.0",
+        "ghcr.io/flannel-io/flannel-cni-plugin:v1.10.0-flannel1",
     ]
 
 
 def test_images_of_cilium_are_those_of_its_chart() -> None:
     made = world().set("kube_network_plugin", "cilium")
     assert made.plan()["images"]["worker"][3:] == [
-        "quay.io/cilium/cilium:v1.20.5",
-        "quay.io/cilium/operator-generic:v1.20.5",
-        "quay.io/cilium/cilium-envoy:v1.39.6-1794557904-dee711ff0e84b106edd0abcdd71961af1b870359",
+        "quay.io/cilium/cilium:v1.20.6",
+        "quay.io/cilium/operator-generic:v1.20.6",
+        "quay.io/cilium/cilium-envoy:v1.39.6-1797429936-be3ad306cce229ce1db92133f22896ce20ebaae8",
     ]
     made.set("kube_cilium_version", "1.21.0").set("kube_cilium_values", {"image": {"repository": "example.com/agent"}})
     assert made.plan()["images"]["worker"][3:] == [
@@ -48,7 +48,7 @@ def test_images_of_cilium_are_those_of_its_chart() -> None:
 
 def test_images_of_calico() -> None:
     made = world().set("kube_network_plugin", "calico")
-    assert made.plan()["images"]["worker"][3:] == ["quay.io/calico/node:v3.32.1", "quay.io/calico/cni:v3.32.1"]
+    assert made.plan()["images"]["worker"][3:] == ["quay.io/calico/node:v3.32.4", "quay.io/calico/cni:v3.32.4"]
     assert made.set("kube_calico_version", "3.33.0").plan()["images"]["worker"][3:] == [
         f"quay.io/calico/{name}:v3.33.0" for name in ("node", "calico", "third-party-cni-plugins")
     ]
@@ -57,7 +57,7 @@ def test_images_of_calico() -> None:
 def test_images_from_another_registry() -> None:
     images = world().set("kube_image_repository", "mirror.example.com/k8s").plan()["images"]["control_plane"]
     assert "mirror.example.com/k8s/coredns:v1.14.6" in images  # without the second coredns, as kubeadm has it
-    assert "mirror.example.com/k8s/etcd:3.7.0-0" in images
+    assert "mirror.example.com/k8s/etcd:3.7.5-0" in images
     assert "mirror.example.com/k8s/pause:3.10.2" in images
 
 

@@ -14,7 +14,7 @@ def test_a_backup_has_the_clusters_name_unless_the_inventory_sets_one() -> None:
     made = its_cluster(own_inventory=True)
     configured("kubernetesVersion", "v1.31.4")(made)
     assert errors(made, "backup") == []
-    assert plan(made)["kubespray"] == {"cluster_name": "cluster.local", "etcdutl_version": "3.5.33"}
+    assert plan(made)["kubespray"] == {"cluster_name": "cluster.local", "etcdutl_version": "3.5.37"}
     assert plan(made.set("kube_cluster_name", "shop"))["kubespray"]["cluster_name"] == "shop"
     assert plan(deployed())["kubespray"] == {}
 

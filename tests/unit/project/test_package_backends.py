@@ -31,7 +31,7 @@ def asks(node: ast.AST) -> bool:
     if isinstance(node, ast.Constant):
         return "\n" not in str(node.value) and bool(COMMAND.search(str(node.value)))  # except documentation
     names = (getattr(node, field, None) or "" for field in ("module", "name", "attr"))
-    return any(NAME.fullmatch(name.rpartition(".")[2]) for name in names)
+    return any(NAME.fullmatch(name.rpartition(".")[2]) for name in names if isinstance(name, str))
 
 
 def questions(path: str, text: str) -> list[str]:

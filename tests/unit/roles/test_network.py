@@ -59,7 +59,7 @@ def test_the_images_are_the_prepulled_ones() -> None:
     pod = _pod(network_flannel_version="1.2.3")
     images = [container["image"] for container in pod["initContainers"] + pod["containers"]]
     flannel = "ghcr.io/flannel-io/flannel:v1.2.3"
-    assert images == ["ghcr.io/flannel-io/flannel-cni-plugin:v1.9.1-flannel3", flannel, flannel]
+    assert images == ["ghcr.io/flannel-io/flannel-cni-plugin:v1.10.0-flannel1", flannel, flannel]
 
 
 def test_a_new_configuration_restarts_the_pods() -> None:
@@ -97,7 +97,7 @@ def test_flannel_runs_on_nodes_with_any_taint() -> None:
         ({"kube_flannel_version": "0.28.9"}, "/readyz"),
         ({"kube_flannel_version": "0.28.8"}, "/healthz"),
         ({"kube_flannel_image": "192.0.2.5:5000/flannel:{version}"}, "/readyz"),
-        ({"kube_flannel_image": "mirror/flannel:v0.28.10@sha256:abc"}, "/readyz"),
+        ({"kube_flannel_image": "mirror/flannel:v0.29.0@sha256:abc"}, "/readyz"),
         ({"kube_flannel_image": "mirror/flannel:v0.26.7"}, "/healthz"),
         ({"kube_flannel_image": "mirror/flannel@sha256:abc"}, "/healthz"),
     ],

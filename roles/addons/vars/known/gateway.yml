@@ -3,7 +3,7 @@
 __addons_gateway:
   kubernetes: "1.32"  # the minimum Kubernetes version
   images:
-    - &image docker.io/library/traefik:v3.7.13
+    - &image docker.io/library/traefik:v3.7.23
   # `signs` lists the objects that reveal an installation by another tool.
   # Also detect ingress-nginx, which would serve the same Ingresses on the same ports.
   signs: [ingressclasses/traefik, ingressclasses/nginx]

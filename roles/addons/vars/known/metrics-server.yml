@@ -3,7 +3,7 @@
 __addons_metrics_server:
   kubernetes: "1.34"  # the minimum Kubernetes version
   images:
-    - &image registry.k8s.io/metrics-server/metrics-server:v0.9.1
+    - &image registry.k8s.io/metrics-server/metrics-server:v0.9.2
   # metrics-server trusts a kubelet only if the cluster's CA has signed its certificate.
   checks_kubelets: true
   # `signs` lists the objects that reveal an installation by another tool.

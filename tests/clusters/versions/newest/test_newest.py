@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import pytest
 
+from lab.sources import release_of
 from tests.support.figures import Figure
 from tests.support.sites import stacked_etcd
 from tests.support.sites.versions import BETA_API, VersionsSite
@@ -29,6 +30,6 @@ def test_a_worker_returns_to_the_kubelet_of_the_previous_minor(site: VersionsSit
 def test_the_stopped_upgrade_is_finished(site: VersionsSite) -> None:
     site.succeed("upgrade.yml")
     site.assert_at(NEWEST)
-    assert stacked_etcd.stored_tags(site) == []
+    assert stacked_etcd.stored_tags(site) == [release_of(NEWEST).etcd_image_tag]
     assert BETA_API not in [one["groupVersion"] for one in site.api.get("/apis/resource.k8s.io")["versions"]]
     site.unchanged("cluster.yml")

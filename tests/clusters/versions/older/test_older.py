@@ -8,7 +8,7 @@ import json
 import re
 
 from lab import mirror
-from lab.sources import ETCD_PATCHED, release_of
+from lab.sources import release_of
 from tests.support.figures import Figure
 from tests.support.hosts import remote
 from tests.support.recovery import printed
@@ -60,7 +60,9 @@ def test_a_patch_release_is_installed(site: VersionsSite, figure: Figure) -> Non
 
 
 def test_stacked_etcd_gets_a_patch_release(site: VersionsSite, figure: Figure) -> None:
-    figure(f"etcd's patch release: {stacked_etcd.assert_patch_release_is_rolled_out(site):.0f} s")
+    release = release_of(LATER_PATCH)
+    for version in (release.kubeadm_etcd, release.etcd):
+        figure(f"etcd {version}: {stacked_etcd.assert_patch_release_is_rolled_out(site, version):.0f} s")
 
 
 def test_the_way_back_needs_a_confirmation(site: VersionsSite, figure: Figure) -> None:
@@ -68,5 +70,5 @@ def test_the_way_back_needs_a_confirmation(site: VersionsSite, figure: Figure) -
     site.refused("E0505", "upgrade.yml")
     figure(f"{LATER_PATCH} to {PATCH}: {site.succeed('upgrade.yml', COMMIT).seconds:.0f} s")
     site.assert_at(PATCH)
-    assert stacked_etcd.running_versions(site) == {ETCD_PATCHED}
+    assert stacked_etcd.running_versions(site) == {release_of(LATER_PATCH).etcd}
     site.unchanged("cluster.yml")

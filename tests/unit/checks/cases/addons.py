@@ -22,13 +22,13 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.world import Change
 
 def needing(version: str) -> Change:
     """metrics-server requires this Kubernetes version."""
-    addons = {"metrics-server": {"kubernetes": version}}
+    addons = {"metrics-server": {"kubernetes": version, "images": []}}
     return both(value("kube_addons", ["metrics-server"]), lambda made: setattr(made.raw, "addons", addons))
 
 
 def tested(version: str) -> Change:
     """Upstream tests cert-manager up to this Kubernetes version."""
-    addons = {"certificates": {"kubernetes": "1.33", "tested": version}}
+    addons = {"certificates": {"kubernetes": "1.33", "tested": version, "images": []}}
     return both(value("kube_addons", ["certificates"]), lambda made: setattr(made.raw, "addons", addons))
 
 
@@ -47,6 +47,15 @@ WRONG = [
             fix=tested("1.37"),
         )
         for site in (world, upgrading)
+    ),
+    *(
+        Case("E0811", value("kube_addon_images", images), "kube_addon_images", text, fix=unset("kube_addon_images"))
+        for images, text in (
+            ({"traefik": "traefik:v3.7.24"}, "add-on's image. Fix: use docker.io/library/traefik."),
+            ({"docker.io/library/traefik": "v3.7.24"}, "'v3.7.24' is not an image reference with a tag"),
+            ({"docker.io/library/traefik": 'a:1", "command": "sh'}, "is not an image reference"),
+            ({"docker.io/library/traefik": 3.7}, "such as docker.io/library/traefik:v"),
+        )
     ),
     Case(
         "E0460",

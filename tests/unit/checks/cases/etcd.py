@@ -115,7 +115,7 @@ WRONG = [
     Case("E0610", value(CONF, etcd_args(enable_v2="true")), CONF, "removed in etcd 3.6"),
     Case("E0610", value(CONF, etcd_args(proxy_read_timeout="0")), CONF, "removed in etcd 3.6"),
     Case("E0610", value(CONF, etcd_args(discovery="https://discovery.example.com")), CONF, "removed in etcd 3.7"),
-    Case("W0611", value("kube_etcd_version", "3.7.0"), "kube_etcd_version", "set it to '3.7.1'", external_etcd),
+    Case("W0611", value("kube_etcd_version", "3.7.0"), "kube_etcd_version", "set it to '3.7.5'", external_etcd),
     Case(
         "E0815", value("kube_etcd_config", {"data_dir": "/data"}), "kube_etcd_config", "etcd flag 'data-dir' is managed"
     ),

@@ -64,8 +64,8 @@ WRONG = [
         "E0515",
         both(value("kube_network_plugin", "cilium"), value("kube_cilium_version", "1.20")),
         "kube_cilium_version",
-        "such as '1.20.5'",
-        fix=value("kube_cilium_version", "v1.20.5"),
+        "such as '1.20.6'",
+        fix=value("kube_cilium_version", "v1.20.6"),
     ),
     Case(
         "E0806",
