@@ -16,6 +16,7 @@ USER = "admin"
 PASSWORD = "lab"  # noqa: S105 - of a container on this machine that is reached with a key
 REPOSITORY = "localhost/quorum-lab-node"
 
+#: Without iptables, which the collection has to install.
 HOST_PACKAGES = (
     *("systemd", "systemd-sysv", "dbus", "openssh-server", "sudo", "python3", "python3-apt"),
     *("ca-certificates", "curl", "debian-archive-keyring", "less", "netbase"),

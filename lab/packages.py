@@ -1,6 +1,10 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Debian packages with the names, versions and files of the upstream ones."""
+"""Debian packages with the names, versions and files of the upstream ones.
+
+They have no dependency that upstream's lack, because it would hide a package that the collection fails to install.
+The exception is runc: Docker's containerd.io contains it, and the lab's depends on Debian's.
+"""
 
 import shutil
 from collections.abc import Callable
@@ -151,8 +155,9 @@ def kubernetes_packages(release: Release) -> tuple[Package, ...]:
             version,
             "Node agent for Kubernetes clusters",
             from_kubernetes("kubelet"),
-            depends="iptables (>= 1.4.21), kubernetes-cni (>= 1.2.0), mount, util-linux"
-            + ", conntrack, ethtool" * (release.minor == "1.31"),
+            depends="kubernetes-cni (>= 1.2.0), mount, util-linux"
+            + (", conntrack, ethtool" if release.minor == "1.31" else ""),  # upstream had them until September 2025
+            relations={"Recommends": "iptables (>= 1.8.4)"},
             files={
                 "usr/lib/systemd/system/kubelet.service": KUBELET_SERVICE,
                 "usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf": KUBELET_DROP_IN,

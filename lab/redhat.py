@@ -3,6 +3,7 @@
 """Stand-ins for the Red Hat family: Debian nodes that identify as Rocky Linux or AlmaLinux, and have dnf but no apt.
 
 dnf, rpm, NetworkManager, haproxy and keepalived are Debian's builds. There is no SELinux and no Red Hat kernel.
+runc and iptables are Debian's too, and are in the image: only rpm's database shows whether iptables-nft was installed.
 """
 
 import platform
@@ -116,7 +117,7 @@ def _repackage(deb: packages.Package, release: str, tags: tuple[str, ...], scrip
 
 def _kubernetes(release: Release) -> list[Rpm]:
     """As upstream's, they neither start nor restart the kubelet."""
-    requires = ("Requires: iptables >= 1.4.21, kubernetes-cni >= 1.2.0, util-linux",)
+    requires = ("Requires: kubernetes-cni >= 1.2.0, util-linux", "Recommends: iptables >= 1.8.4")
     return [
         _repackage(deb, KUBERNETES_RELEASE, requires if deb.name == "kubelet" else (), {})
         for deb in packages.kubernetes_packages(release)

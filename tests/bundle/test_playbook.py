@@ -27,7 +27,7 @@ from tools.collection_link import ROOT
 PLAYBOOK = Path(sys.executable).with_name("ansible-playbook")
 ARGUMENTS = ("-i", "inventory.ini", "quorum.kubernetes.bundle", "-e", "kube_bundle=cluster.tar")
 NODE_PACKAGES = ("kubeadm", "kubelet", "kubectl", "cri-tools", "kubernetes-cni")
-OTHER_PACKAGES = ("openssl", "chrony", "restic", "ca-certificates", "nfs-common", "jq")
+OTHER_PACKAGES = ("iptables", "openssl", "chrony", "restic", "ca-certificates", "nfs-common", "jq")
 
 
 @pytest.fixture

@@ -62,6 +62,9 @@ class BundleApt(Apt):
         offered = [(one["name"], one["version"]) for one in self._available]
         return [one for one in packages if str(one) not in provided and not any(starmap(one.accepts, offered))]
 
+    def skipped(self) -> list[str]:
+        return [package.name for package in self.unavailable([Package("iptables")])]  # bundles of 1.2.0 may lack it
+
     def select(self, packages: Sequence[Package], with_updates: bool) -> list[StoredPackage]:
         """What apt would unpack on this host to install these packages."""
         chosen = super().updates() if with_updates else []

@@ -167,6 +167,9 @@ class Apt:
     def reboot_reason(self, disk: Disk) -> str:
         return apt_updates.reboot_reason(disk, platform.release())
 
+    def skipped(self) -> list[str]:
+        return []
+
     def module_packages(self, modules: Sequence[str]) -> list[Package]:
         return []  # the kernel's own package has all modules that a node needs
 

@@ -15,6 +15,8 @@ from .package_removal import Command, PackageRemoval, Plan
 
 _DEPENDS = re.compile(r"^ (\S+ (?:pre-)?depends on .+?)(?:\.|; however:)$", re.M)
 _REMOVED = re.compile(r"^(?:Purg|Remv) (\S+) \[", re.M)
+# The host's firewall may use it, even if apt installed it as a dependency.
+_KEEP_IPTABLES = "--option=APT::NeverAutoRemove::=^iptables$"
 
 
 def dependants(text: str) -> list[str]:
@@ -75,4 +77,4 @@ class Removal(PackageRemoval):
         return [name for name in simulated_removals(with_purge.stdout) if name not in excluded]
 
     def _simulate(self, arguments: list[str]) -> Result:
-        return self._runner.run(["apt-get", "--simulate", *arguments], timeout=120)
+        return self._runner.run(["apt-get", "--simulate", _KEEP_IPTABLES, *arguments], timeout=120)

@@ -88,6 +88,9 @@ class Dnf:
             if signing_keys.pinned_keys(self._disk.read(dnf.key_path(repository.name)), repository.key_fingerprint):
                 self._write_key(repository, self._desired_key(repository, for_install=False, force=True))
 
+    def skipped(self) -> list[str]:
+        return []
+
     def module_packages(self, modules: Sequence[str]) -> list[Package]:
         unloaded = (name for name in modules if not self._kernel.has_module(name))
         if all(self._runner.run(["modinfo", name], timeout=30).ok for name in unloaded):

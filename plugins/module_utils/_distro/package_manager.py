@@ -144,6 +144,9 @@ class PackageManager(Protocol):
     def uninstall(self, names: Sequence[str], dry_run: bool = False) -> str:
         """Remove only these packages, and keep their configuration. Return why that failed, or ""."""
 
+    def skipped(self) -> list[str]:
+        """The packages that this host does without, because its source predates the need for them."""
+
     def module_packages(self, modules: Sequence[str]) -> list[Package]:
         """The packages that the running kernel needs before it can load these modules."""
 

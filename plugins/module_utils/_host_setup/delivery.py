@@ -130,6 +130,7 @@ class Receiver:
 
     def _select_packages(self, of_role: Sequence[Package]) -> list[StoredPackage]:
         manager, scope = self._manager, self._needs["scope"]
+        of_role = [package for package in of_role if str(package) not in manager.skipped()]
         desired = [*(of_role if scope == EVERYTHING else ()), *map(Package, self._needs["packages"])]
         if scope == UPDATES:
             pattern = {package.name: package.version for package in of_role}.get(CONTAINERD.package, "")

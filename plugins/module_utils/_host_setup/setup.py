@@ -18,6 +18,7 @@ from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 
 from .._core import paths
 from .._core.errors import QuorumError
+from .._core.module import Json
 from .._core.runner import Runner
 from .._distro import package_backends
 from .._distro.package_manager import Package, PackageManager, install, missing
@@ -65,8 +66,8 @@ class Setup:
         self._check_mode, self._registries = check_mode, registries
         self._packages: PackageManager = self._package_manager(check_mode)
         modules = [name for step in steps["configurations"] for name in step["kernel_modules"]]
-        needed = [package._asdict() for package in self._packages.module_packages(modules)]
-        self._steps = {**steps, "packages": {**steps["packages"], "packages": steps["packages"]["packages"] + needed}}
+        desired = [*self._without_skipped(), *(one._asdict() for one in self._packages.module_packages(modules))]
+        self._steps = {**steps, "packages": {**steps["packages"], "packages": desired}}
         self._to_install = self._missing_packages()
         self._host = self._new_host_config(check_mode)
         self._backend = runtime_backends.of(runner, kernel.disk, steps.get("backend"), proxy, registries)
@@ -167,6 +168,14 @@ class Setup:
         checkpoint.discard(self._kernel.disk)
         self._to_install = self._missing_packages()
         self._other_changes.append("roll back the change of an interrupted run")
+
+    def _without_skipped(self) -> list[Json]:
+        entries, names = self._steps["packages"]["packages"], self._packages.skipped()
+        skipped = [Package(**entry) for entry in entries if entry["name"] in names and not entry["version"]]
+        for package in missing(skipped, self._packages.installed(names)):
+            problem = f"{package} is not installed, and no bundle that this host has received contains it"
+            self._packages.warnings.append(str(QuorumError("W2461", problem, "build the bundle again")))
+        return [entry for entry in entries if Package(**entry) not in skipped]
 
     def _missing_packages(self) -> list[str]:
         desired = [Package(**entry) for entry in self._steps["packages"]["packages"]]

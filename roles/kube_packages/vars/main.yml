@@ -5,8 +5,9 @@
 __kube_packages_version: "{{ quorum_host.version | default('') or kube_packages_version }}"
 __kube_packages_minor: "{{ __kube_packages_version.split('.')[:2] | join('.') }}"
 # `os` replaces {os} in URLs instead of the distribution's ID. Every node needs the `packages`.
+# The kubelet only recommends iptables, which hostPorts and reset.yml need.
 __kube_packages_families:
-  debian: {os: "", packages: []}
+  debian: {os: "", packages: [{name: iptables}]}
   redhat: {os: rhel, packages: [{name: iptables-nft}, {name: openssl}]}
 __kube_packages_family: "{{ __kube_packages_families[kube_packages_os.family | default('debian')] }}"
 __kube_packages_os_id: "{{ __kube_packages_family.os or kube_packages_os.id | default('debian') }}"

@@ -49,9 +49,8 @@ def test_nothing_of_kubernetes_runs(machine: Host, system: testinfra.host.Host) 
 
 
 def test_no_kubernetes_firewall_rule_is_left(kubernetes_host: Host, system: testinfra.host.Host) -> None:
-    # iptables is a dependency of the kubelet, and may have been removed with it.
-    if not system.package("kubelet").is_installed:
-        pytest.skip("what shows rules went with the packages")
+    if not system.exists("iptables-save"):
+        pytest.skip("the packages were never installed on this host")
     rules = system.check_output("iptables-save") + system.check_output("ip6tables-save")
     rules += system.check_output("nft list ruleset")
     signs = ("KUBE-", "FLANNEL", "CNI-", "table ip kube-proxy", "table ip6 kube-proxy")

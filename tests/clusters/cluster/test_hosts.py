@@ -25,6 +25,11 @@ def test_kernel_has_overlay_and_bridge_netfilter(kubernetes_host: Host, system: 
     assert system.run("grep -rqx br_netfilter /etc/modules-load.d").rc == 0
 
 
+def test_iptables_is_installed(kubernetes_host: Host, system: testinfra.host.Host) -> None:
+    """Pods with a hostPort do not show its absence here, because portmap falls back to the lab's nft."""
+    assert system.run("iptables-save").rc == 0
+
+
 @pytest.mark.parametrize("name", SYSCTLS)
 def test_sysctl_is_set_persistently(kubernetes_host: Host, system: testinfra.host.Host, name: str) -> None:
     assert system.sysctl(name) == SYSCTLS[name]

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""With package removal, reset.yml returns the hosts to their original state, except for kernel settings."""
+"""With package removal, reset.yml returns the hosts to their original state, but for kernel settings and iptables."""
 
 from __future__ import annotations
 

@@ -20,11 +20,11 @@ KEPT = (
     "haproxy|systemd|ucf)|/var/log/(alternatives.log|apt|dpkg.log|journal)|/etc/(NetworkManager|systemd/networkd.conf.d)"
 )
 
-# With package removal, only kernel settings and the system's own files remain.
+# With package removal, only kernel settings, iptables and the system's own files remain.
 KEPT_WITHOUT_PACKAGES = (
     "/etc/(modules-load.d|sysctl.d)/90-kubernetes.*conf|/run/(adduser|quorum|systemd|xtables.lock)|/var/(backups|cache|tmp)|"
     "/var/lib/(apt|dpkg|systemd|ucf)|/var/log/(alternatives.log|apt|dpkg.log|journal)|"
-    "/etc/(NetworkManager|systemd/networkd.conf.d)"
+    "/etc/(NetworkManager|systemd/networkd.conf.d)|/etc/alternatives/(ip6?|arp|eb)tables"
 )
 
 # Firewall rules and user-defined chains, without built-in chains and counters.
@@ -50,10 +50,10 @@ cat /var/lib/dpkg/info/*.list | sort -u | comm -23 /tmp/quorum-files - | sed 's/
 rm /tmp/quorum-files
 """
 
-# Packages that were removed but not purged count too. libip4tc2 comes with iptables, but Debian 13's
-# libsystemd-shared suggests it, so apt does not autoremove it.
+# Packages that were removed but not purged count too. A reset keeps iptables and its libraries.
 PACKAGES = r"""
-dpkg-query --show --showformat='package ${Package} ${db:Status-Status}\n' | grep -v '^package libip4tc2 '
+dpkg-query --show --showformat='package ${Package} ${db:Status-Status}\n' \
+  | grep -vE '^package (iptables|libip[46]tc2|libnetfilter-conntrack3|libnfnetlink0) '
 find /var/lib/containerd -xdev ! -type d -printf 'file %p\n' 2>/dev/null || true
 """
 

@@ -7,12 +7,13 @@ from __future__ import annotations
 
 import errno
 import os
+import shutil
 from pathlib import Path
 
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.disk import Disk
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
-from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result, SubprocessRunner
 from ansible_collections.quorum.kubernetes.plugins.module_utils._distro import apt, apt_sources
 from ansible_collections.quorum.kubernetes.plugins.module_utils._distro.apt_manager import Apt
 from ansible_collections.quorum.kubernetes.plugins.module_utils._distro.apt_removal import (
@@ -300,3 +301,22 @@ def test_unremovable_directory_is_reported(prepared: Path, monkeypatch: pytest.M
     monkeypatch.setattr(os, "rmdir", busy)
     with pytest.raises(QuorumError, match="E2117 /opt/containerd cannot be removed"):
         host(packages(), prepared)[1].apply(Plan(leftovers=("/opt/containerd",)), lambda arguments: Result(0))
+
+
+@pytest.mark.skipif(not shutil.which("apt-get"), reason="needs apt")
+@pytest.mark.parametrize("relation", ["Depends", "Recommends"])
+def test_iptables_stays_even_if_it_came_with_the_kubelet(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, relation: str
+) -> None:
+    relations = {"kubelet": f"{relation}: iptables, tool\n", "iptables": "Depends: libip\n", "libip": "", "tool": ""}
+    fields = "Status: install ok installed\nVersion: 1\nArchitecture: all\nMaintainer: x\nDescription: x\n"
+    file(tmp_path, "status", "".join(f"Package: {name}\n{fields}{more}\n" for name, more in relations.items()))
+    automatic = (f"Package: {name}\nAuto-Installed: 1\n\n" for name in relations if name != "kubelet")
+    file(tmp_path, "extended_states", "".join(automatic))
+    settings = f'Dir "{tmp_path}"; Dir::State "{tmp_path}"; Dir::State::status "{tmp_path}/status";\n'
+    monkeypatch.setenv("APT_CONFIG", str(file(tmp_path, "apt.conf", settings)))
+    monkeypatch.setenv("DPKG_ADMINDIR", str(tmp_path))
+    file(tmp_path, SOURCES, apt.HEADER)
+    removal = Removal(SubprocessRunner(), Disk(str(tmp_path)))
+    monkeypatch.setattr(removal, "_dependants", lambda _names: [])
+    assert removal.plan([PackageToRemove("kubelet", SOURCES, apt.HEADER)], []).packages == ("kubelet", "tool")

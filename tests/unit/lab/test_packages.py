@@ -10,7 +10,7 @@ from unittest import mock
 
 import pytest
 
-from lab import repository
+from lab import nodeimage, repository, traits
 from lab.debian import DEBIANS
 from lab.openpgp import parse_fingerprint
 from lab.packages import KUBELET_DROP_IN, REVISION, Package, containerd_package, control, kubernetes_packages
@@ -40,11 +40,17 @@ def test_control_file_of_kubelet() -> None:
         "Architecture: amd64\n"
         "Maintainer: quorum.kubernetes lab <lab@quorum.invalid>\n"
         "Installed-Size: 4711\n"
-        "Depends: iptables (>= 1.4.21), kubernetes-cni (>= 1.2.0), mount, util-linux\n"
+        "Depends: kubernetes-cni (>= 1.2.0), mount, util-linux\n"
+        "Recommends: iptables (>= 1.8.4)\n"
         "Section: admin\n"
         "Priority: optional\n"
         "Description: Node agent for Kubernetes clusters\n"
     )
+
+
+def test_debian_nodes_start_without_iptables() -> None:
+    of_traits = (name for trait in traits.TRAITS.values() for name in trait.packages)
+    assert "iptables" not in {*nodeimage.HOST_PACKAGES, *of_traits}
 
 
 def test_kubelet_reads_what_kubeadm_and_the_administrator_write() -> None:

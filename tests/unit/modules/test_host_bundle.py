@@ -20,7 +20,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils._distro.package_
 from ansible_collections.quorum.kubernetes.plugins.module_utils._host import bundle_inbox, download
 from ansible_collections.quorum.kubernetes.plugins.module_utils._host.bundle_store import Store
 from ansible_collections.quorum.kubernetes.plugins.module_utils._host.kernel import KernelView
-from ansible_collections.quorum.kubernetes.plugins.modules import host_bundle, host_reset
+from ansible_collections.quorum.kubernetes.plugins.modules import host_bundle, host_reset, host_setup
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._bundle import manifest, upload, writer
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._bundle.reader import Bundle
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
@@ -93,6 +93,10 @@ class Host:
             send(source, f"{request['directory']}/{name}")
             self.sent.append(Path(source).read_text())
         return host_bundle.run(params, check, self.runner, self.kernel)
+
+    def set_up(self, names, check_mode):
+        params = {"packages": {"packages": [{"name": name} for name in names]}, "configurations": [], "proxy": {}}
+        return host_setup.set_up(params, check_mode, self.runner, self.kernel, None)
 
     def blobs(self):
         return {Path(self.store.path(name)).read_text() for name in self.store.disk.names(paths.BUNDLE_BLOBS)}
@@ -187,6 +191,26 @@ def test_apt_selects_the_dependencies_that_the_host_lacks(host, bundle, libc, mo
     host.has_installed(("libc", libc))
     host.deliver(bundle, packages=["kubelet=1.37.1-*"], optional_packages=["chrony"])
     assert host.blobs() == {"kubelet=1.37.1-1", "tool=1:1~a", *more}
+
+
+@needs_apt
+@pytest.mark.parametrize("check_mode", [False, True])
+@pytest.mark.parametrize("has_iptables", [False, True])
+def test_a_bundle_without_iptables_installs_and_operates_a_node(host, bundle, has_iptables, check_mode):
+    host.deliver(bundle, packages=["kubelet=1.37.1-*", "iptables"])
+    assert "kubelet=1.37.1-1" in host.blobs()
+    host.has_installed(("kubelet", "1.37.1-1"), *([("iptables", "1.8")] if has_iptables else []))
+    result = host.set_up(["kubelet", "iptables"], check_mode)
+    assert (result.get("msg"), result["changes"]) == (None, [])
+    assert [warning[:5] for warning in result["warnings"]] == ([] if has_iptables else ["W2461"])
+
+
+@needs_apt
+def test_a_later_bundle_brings_iptables(host, bundle, tmp_path):
+    host.deliver(bundle, packages=["iptables"])
+    host.deliver(make_bundle(tmp_path, "1.37.2", packages=[("iptables", "1.8")]), packages=["iptables"])
+    result = host.set_up(["iptables"], check_mode=True)
+    assert (host.blobs(), result["changes"], result["warnings"]) == ({"iptables=1.8"}, ["install iptables"], [])
 
 
 @needs_apt

@@ -40,6 +40,7 @@ Packages (their dependencies are needed too)
   kubectl         1.37.1-*
   kubernetes-cni
   cri-tools
+  iptables
   containerd.io   2.2.*
   nfs-common
   haproxy

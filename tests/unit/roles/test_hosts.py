@@ -158,9 +158,9 @@ def test_a_task_that_writes_the_proxy_into_a_file_lets_its_module_hide_it(role):
 @pytest.mark.parametrize(
     ("given", "now", "later"),
     [
-        ({}, 7, 0),
-        ({"kube_packages_only": ["kubeadm"]}, 2, 0),
-        ({"kube_packages_only": ["kubeadm"], "kube_packages_fetch": True}, 2, 5),
+        ({}, 8, 0),
+        ({"kube_packages_only": ["kubeadm"]}, 3, 0),
+        ({"kube_packages_only": ["kubeadm"], "kube_packages_fetch": True}, 3, 5),
         ({"kube_packages_node": False}, 1, 0),
     ],
 )

@@ -70,3 +70,9 @@ def test_the_red_hat_family_shares_the_repository_of_rhel_and_needs_more_package
     found = render("kube_packages", "__kube_packages_node_repositories[1]", kube_version="1.37.1", quorum_host=host)
     assert (found["uris"], found["suites"]) == (["https://download.docker.com/linux/rhel"], ["9"])
     assert set(packages(quorum_host=host)) - set(packages()) == {"iptables-nft", "openssl"}
+
+
+def test_debian_nodes_get_iptables_in_any_version_without_a_hold() -> None:
+    assert packages()["iptables"] == {"name": "iptables"}
+    assert "iptables" not in render("kube_packages", "__kube_packages_settings.hold", kube_version="1.37.1")
+    assert "iptables" not in packages(quorum_host=BALANCER)

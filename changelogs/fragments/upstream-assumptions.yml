@@ -1,0 +1,7 @@
+---
+bugfixes:
+  - >-
+    Install - Debian and Ubuntu nodes get ``iptables``, which the kubelet package now only recommends. Without it, pods with a
+    ``hostPort`` may not start, and ``reset.yml`` leaves firewall rules behind. Run ``cluster.yml`` to install it where it is missing;
+    nothing restarts. If a bundle of 1.2.0 lacks it, the run warns (W2461) until you build a new bundle.
+    ``kube_reset_packages`` no longer removes it.
