@@ -2578,10 +2578,10 @@ dnf and SELinux:
       `patch.yml` leaves them alone, but a manual `dnf upgrade` or dnf-automatic could upgrade them without a drain. Exclude
       them in that repository, or disable it.
   E2941:
-    title: No repository has the modules of the running kernel
+    title: No repository has the modules of an installed kernel
     explanation: >-
-      A kernel module is missing, and kernel-modules-extra is not available for this kernel. Check the names in
-      `node_kernel_modules`, or update the kernel and reboot.
+      A kernel module is missing, and kernel-modules-extra is not available for the running kernel, or for a newer one that waits
+      for a reboot. Check the names in `node_kernel_modules`, or update the kernel and reboot.
   E2942:
     title: An SELinux boolean could not be set
     explanation: haproxy needs `haproxy_connect_any` to reach the API servers. Run `setsebool` on the host to see its full output.

@@ -41,6 +41,7 @@ _OPTIONS = ("--color=never", "--debuglevel=2", "--setopt=exit_on_lock=1", "--set
 _DOWNLOAD = ("--downloadonly", "--setopt=keepcache=1")
 # If an unreachable repository were skipped, the host would seem to be up to date.
 _SKIP_NONE = "--setopt=*.skip_if_unavailable=0"
+_MATCHED = "kernel-modules-extra-matched"  # since RHEL 10.1
 
 
 class Dnf:
@@ -65,6 +66,8 @@ class Dnf:
     ) -> dict[str, Installed]:
         before = self.installed([package.name for package in (*packages, *fetch)])
         to_install, to_fetch = missing(packages, before), missing(fetch, before)
+        side_by_side = rpm.query(self._runner, [one.name for one in to_install if rpm.is_kernel(one.name)])
+        to_install = [one for one in to_install if one.version not in side_by_side.get(one.name, ())]
         to_hold = sorted(set(hold) - dnf.held(self._disk))
         self._held.update(hold)
         self._needs_kubernetes = any(repository.name == KUBERNETES for repository in repositories)
@@ -92,12 +95,18 @@ class Dnf:
         return []
 
     def module_packages(self, modules: Sequence[str]) -> list[Package]:
-        unloaded = (name for name in modules if not self._kernel.has_module(name))
-        if all(self._runner.run(["modinfo", name], timeout=30).ok for name in unloaded):
+        if not modules:
             return []
+        running, (extra, without_extra) = rpm.parse_kernel(platform.release())[1], self._kernels_without_extra()
+        needs: dict[str, Sequence[str]] = {running: [name for name in modules if not self._kernel.has_module(name)]}
+        needs.update({one: modules for one in sorted(without_extra) if rpm.sort_key(one) > rpm.sort_key(running)})
+        modinfo = {one: ["modinfo", "-k", platform.release().replace(running, one)] for one in needs}
         # The version is given, because dnf would choose the modules of the newest kernel.
-        kernel, version = rpm.parse_kernel(platform.release())
-        return [Package(f"{kernel}-modules-extra", version, allow_downgrade=True)]
+        return [
+            Package(extra, version, allow_downgrade=True)
+            for version, names in needs.items()
+            if not all(self._runner.run([*modinfo[version], name], timeout=30).ok for name in names)
+        ]
 
     def repository_urls(self) -> list[str]:
         texts = (self._disk.read(f"{dnf.DIRECTORY}/{name}") for name in self._disk.names(dnf.DIRECTORY))
@@ -165,6 +174,19 @@ class Dnf:
         self.diff.extend(plan.diff())
         if not self._check_mode:
             removal.apply(plan, self._dnf)
+
+    def _kernels_without_extra(self) -> tuple[str, set[str]]:
+        """The name of the package with the extra modules, and the versions of the installed kernels that lack it."""
+        core, extra = (f"{rpm.parse_kernel(platform.release())[0]}-{part}" for part in ("core", "modules-extra"))
+        found = rpm.query(self._runner, [core, extra])
+        return extra, set(found.get(core, ())) - set(found.get(extra, ()))
+
+    def _matched_modules(self) -> list[str]:
+        """With this package, every kernel requires its extra modules. So those of old kernels must be available too."""
+        extra, without_extra = self._kernels_without_extra()
+        available = self._available([extra, _MATCHED])
+        versions = available.get(_MATCHED, []) if without_extra.issubset(available.get(extra, ())) else []
+        return [f"{_MATCHED}-{version}" for version in versions[:1]]
 
     def _refresh(self) -> None:
         try:
@@ -235,7 +257,8 @@ class Dnf:
         if packages:
             samples = [dnf.SAMPLE_FILES[one.name] for one in packages if one.name in dnf.SAMPLE_FILES]
             new_samples = [path for path in samples if not self._disk.exists(path)]
-            self._dnf(["install", self._ignore_holds(), *resolved[: len(packages)]])
+            matched = self._matched_modules() if any(one.name.endswith("-modules-extra") for one in packages) else []
+            self._dnf(["install", self._ignore_holds(), *resolved[: len(packages)], *matched])
             for path in new_samples:
                 self._disk.remove(path)
         if fetch:

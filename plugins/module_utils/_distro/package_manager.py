@@ -148,7 +148,7 @@ class PackageManager(Protocol):
         """The packages that this host does without, because its source predates the need for them."""
 
     def module_packages(self, modules: Sequence[str]) -> list[Package]:
-        """The packages that the running kernel needs before it can load these modules."""
+        """The packages that the running kernel and newer installed ones need before they can load these modules."""
 
     def repository_urls(self) -> list[str]:
         """URLs of all repositories that the host uses."""

@@ -5,7 +5,7 @@
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
 from ansible_collections.quorum.kubernetes.plugins.module_utils._distro import dnf_manager, openpgp, signing_keys
-from ansible_collections.quorum.kubernetes.plugins.module_utils._distro.package_manager import Repository
+from ansible_collections.quorum.kubernetes.plugins.module_utils._distro.package_manager import Package, Repository
 from ansible_collections.quorum.kubernetes.plugins.module_utils._host import files
 from ansible_collections.quorum.kubernetes.plugins.module_utils._host.kernel import KernelView
 from ansible_collections.quorum.kubernetes.plugins.modules import host_baseline, host_setup
@@ -43,6 +43,64 @@ def test_the_modules_of_another_kernel_are_refused_unless_none_is_missing(kernel
     runner = offering("kernel-64k-modules-extra", "6.12.0-124.el10_1")
     assert configure(runner, kernel, kernel_modules=["br_netfilter"])["code"] == "E2941"
     assert "code" not in configure(runner.on("modinfo"), kernel, kernel_modules=["br_netfilter"])
+
+
+OLDER, RUNNING, NEWER, NEWEST = (f"6.12.0-{number}.el10_0" for number in (9, 55, 124, 130))
+EXTRA, MATCHED = "kernel-64k-modules-extra", "kernel-modules-extra-matched"
+
+
+def with_kernels(kernels, extras=(), offered=(RUNNING, NEWER, NEWEST), has_matched=False):
+    """A host with these kernels, of which `extras` have their modules."""
+
+    def answer(versions):
+        def rows(argv, _stdin):
+            found = (f"{name}\t{one}\n" for name in versions if name in argv for one in versions[name])
+            return Result(0, "".join(found) or "package x is not installed")
+
+        return rows
+
+    def modinfo(argv, _stdin):
+        return Result(0 if any(f"{version}.aarch64+64k" in argv for version in extras) else 1)
+
+    runner = FakeRunner().on("dnf").on("modprobe").on("modinfo", modinfo)
+    runner.on("rpm", answer({"kernel-64k-core": kernels, EXTRA: extras}))
+    return runner.on("dnf repoquery", answer({EXTRA: offered, MATCHED: [NEWEST] if has_matched else []}))
+
+
+def installs(runner, kernel):
+    assert "msg" not in configure(runner, kernel, kernel_modules=["br_netfilter"])
+    return {word for call in runner.calls if "install" in call.argv for word in call.argv if word.startswith("kernel")}
+
+
+@pytest.mark.parametrize("extras", [[], [RUNNING], [NEWEST], [RUNNING, NEWEST]])
+def test_every_kernel_that_waits_for_a_reboot_gets_its_modules(kernel, tmp_path, extras):
+    if RUNNING in extras:
+        (tmp_path / "sys/module/br_netfilter").mkdir(parents=True)
+    runner = with_kernels([OLDER, RUNNING, NEWER, NEWEST], extras)
+    assert installs(runner, kernel) == {f"{EXTRA}-{one}" for one in (RUNNING, NEWER, NEWEST) if one not in extras}
+
+
+def test_kernels_that_have_their_modules_need_no_repository(kernel):
+    runner = with_kernels([RUNNING, NEWER], [RUNNING, NEWER], has_matched=True)
+    assert (installs(runner, kernel), [line for line in runner.lines() if line.startswith("dnf")]) == (set(), [])
+
+
+def test_the_matched_package_is_added_unless_an_old_kernels_modules_are_unobtainable(kernel):
+    wanted = {f"{EXTRA}-{RUNNING}", f"{MATCHED}-{NEWEST}"}
+    assert installs(with_kernels([RUNNING], has_matched=True), kernel) == wanted
+    assert installs(with_kernels([OLDER, RUNNING], [OLDER], has_matched=True), kernel) == wanted
+    assert installs(with_kernels([OLDER, RUNNING], has_matched=True), kernel) == {f"{EXTRA}-{RUNNING}"}
+
+
+def test_a_rollback_does_not_look_for_modules_that_are_still_installed(kernel):
+    manager = dnf_manager.Dnf(with_kernels([RUNNING, NEWER], [RUNNING, NEWER], offered=[NEWER]), kernel, False, 0, 0)
+    manager.reconcile([], [Package(EXTRA, RUNNING, allow_downgrade=True)], [])
+    assert manager.changes == []
+
+
+def test_a_waiting_kernel_whose_modules_are_unobtainable_is_refused(kernel):
+    runner = with_kernels([RUNNING, NEWER], [RUNNING], offered=[NEWEST])
+    assert configure(runner, kernel, kernel_modules=["br_netfilter"])["code"] == "E2941"
 
 
 @pytest.mark.parametrize("check_mode", [False, True])
