@@ -23,9 +23,8 @@ class System(NamedTuple):
     volumes: str
     health: str  # the field in a volume's status
     degraded: tuple[str, ...]
-    replicas: str
-    replica_node: str  # the fields in a replica's spec
-    replica_volume: str
+    parts: tuple[tuple[str, str], ...]  # each resource that holds a volume's data, and the spec field with the volume
+    part_node: str  # the spec field with the node
 
 
 SYSTEMS = (
@@ -36,9 +35,8 @@ SYSTEMS = (
         volumes="volumes",
         health="robustness",
         degraded=("degraded", "faulted"),
-        replicas="replicas",
-        replica_node="nodeID",
-        replica_volume="volumeName",
+        parts=(("replicas", "volumeName"), ("shards", "shardGroupName")),  # a shard group is named after its volume
+        part_node="nodeID",
     ),
 )
 
@@ -48,11 +46,12 @@ def is_volume(item: Owner) -> bool:
 
 
 def on_node(kubectl: Kubectl, node: str, owners: Collection[Owner]) -> Iterator[Owner]:
-    """The volumes with a replica on a node whose pods have these `owners`."""
+    """The volumes with a replica or a shard on a node whose pods have these `owners`."""
     for system, namespace in _installations(owners):
-        for replica in _list(kubectl, system, namespace, system.replicas):
-            if replica["spec"].get(system.replica_node) == node:
-                yield Owner(system.group, system.kind, namespace, replica["spec"][system.replica_volume])
+        for resource, volume_field in system.parts:
+            for part in _list(kubectl, system, namespace, resource):
+                if part["spec"].get(system.part_node) == node:
+                    yield Owner(system.group, system.kind, namespace, part["spec"][volume_field])
 
 
 def degraded(kubectl: Kubectl, volumes: Collection[Owner]) -> dict[Owner, str]:
@@ -73,5 +72,5 @@ def _list(kubectl: Kubectl, system: System, namespace: str, resource: str) -> It
     try:
         yield from kubectl.each(f"/apis/{system.group}/{system.version}/namespaces/{namespace}/{resource}")
     except QuorumError as error:
-        if "(NotFound)" not in error.problem:  # else the system was uninstalled
+        if "(NotFound)" not in error.problem:  # else the system was uninstalled, or its version lacks this resource
             raise

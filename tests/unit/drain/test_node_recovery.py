@@ -139,6 +139,18 @@ def test_longhorn_gets_its_instance_manager_back_and_rebuilds_what_was_healthy()
     assert_recovers(cluster)
 
 
+@pytest.mark.parametrize("shard_node", ["w1", "w2"])
+def test_an_erasure_coded_volume_is_awaited_if_it_has_a_shard_on_the_node(shard_node):
+    cluster = with_longhorn("healthy")
+    cluster.lists.update(replicas=[], shards=[{"spec": {"nodeID": shard_node, "shardGroupName": "v0"}}])
+    come_back(drain_and_uncordon(cluster), "im-w1-0", "w1")
+    cluster.lists["volumes"][0]["status"]["robustness"] = "degraded"
+    if shard_node == "w1":
+        assert_stops(cluster, r"Volume default/v0 is degraded")
+        cluster.lists["volumes"][0]["status"]["robustness"] = "healthy"
+    assert_recovers(cluster)
+
+
 def test_the_next_removal_waits_for_the_volumes_of_a_deleted_node():
     cluster = with_longhorn("healthy")
     cluster.nodes["w3"] = node("w3", labels={}, annotations={})
