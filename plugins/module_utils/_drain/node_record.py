@@ -95,7 +95,7 @@ def take(kubectl: Kubectl, node: Node) -> Record:
     present = pods.on_node(kubectl, name)
     serving = [pod for pod in present if workloads.is_serving(pod) and workloads.of(pod)]
     found = budgets_in(kubectl, {pod["metadata"]["namespace"] for pod in serving})
-    # A registration outlasts a broken plugin until the kubelet restarts, and does not name its DaemonSet.
+    # A registration outlasts a broken plugin, and does not name its DaemonSet.
     is_broken = any(eviction.controller_kind(pod) == DAEMON_SET and not pods.is_ready(pod) for pod in present)
     index, needs = eviction.BudgetIndex(found), dict.fromkeys(() if is_broken else registered(kubectl, node), 1)
     required = [pod for pod in serving if _must_return(pod, bool(index.of(pod)))]
@@ -120,7 +120,10 @@ def budgets_in(kubectl: Kubectl, namespaces: set[str]) -> Sequence[PodDisruption
 
 
 def registered(kubectl: Kubectl, node: Node) -> Iterator[Owner]:
-    """The CSI drivers and the resources, such as nvidia.com/gpu, that plugins have registered with the kubelet."""
+    """The CSI drivers and the resources, such as nvidia.com/gpu, that plugins have registered with the kubelet.
+
+    A starting kubelet leaves the CSINode's drivers as they are, so one may be listed before it has registered again.
+    """
     for name, amount in (node["status"].get("allocatable") or {}).items():
         if "/" in name and amount != "0":
             yield Owner("", RESOURCE, *name.split("/", 1))
