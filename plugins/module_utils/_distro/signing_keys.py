@@ -3,9 +3,9 @@
 
 """Downloads and renews the signing keys of repositories. A renewed key has the same fingerprint and expires later.
 
-pkgs.k8s.io extends its key by replacing the self-signature, and a minor version gets that copy only with its next
-release. gpgv needs a self-signature that is valid now, and sqv one that was valid when the index was signed. So the
-copies of several minors are merged.
+pkgs.k8s.io extends its key by replacing the self-signature, and a minor version gets that copy only when it is
+published again. gpgv needs a self-signature that is valid now, and sqv one that was valid when the index was signed.
+So the copies of several minors are merged.
 """
 
 from __future__ import annotations
