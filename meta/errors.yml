@@ -1862,7 +1862,9 @@ Packages and images:
     explanation: The key URL must return an OpenPGP public key. A proxy or mirror may have returned an error page instead.
   E2412:
     title: A repository's signing key has the wrong fingerprint
-    explanation: Compare it with the fingerprint that is published upstream, then correct the key URL or the fingerprint.
+    explanation: >-
+      The key's URL is wrong, or the repository has a new key. Verify it, then set `kube_package_key_fingerprint`,
+      `kube_containerd_key_fingerprint`, or the fingerprint in `bundle_repositories`. See [signing keys](offline.md#signing-keys).
   E2413:
     title: A repository's signing key cannot be downloaded
     explanation: >-

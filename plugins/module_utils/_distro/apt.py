@@ -11,7 +11,7 @@ from collections.abc import Iterable, Sequence
 from .._core.errors import QuorumError
 from .._core.runner import Result, Runner
 from .._host.tls import UNTRUSTED_CERTIFICATE
-from .package_manager import HEADER, PREINSTALLED, Installed, Package, Repository
+from .package_manager import HEADER, KEY_ADVICE, PREINSTALLED, Installed, Package, Repository
 
 _QUERY_FORMAT = "${Package}\\t${db:Status-Abbrev}\\t${Version}\\n"
 
@@ -91,12 +91,11 @@ _ERROR_PREFIXES = ("E:", "dpkg: error", "W: GPG", "W: OpenPGP", "W: Failed to fe
 
 EXPIRED_KEY_FIX = (
     "add the Release.key of the newest Kubernetes minor version to your mirror, or set kube_package_key_url (for "
-    "containerd.io, kube_containerd_key_url) to an extended copy of the expired key. If there is none, build a bundle "
-    "on Debian 13, or use a mirror that you sign yourself (docs/offline.md#signing-keys)"
+    "containerd.io, kube_containerd_key_url) to an extended copy of the expired key. If only the newest minor version "
+    "has a new key, set kube_version to that version and kube_package_key_fingerprint to that key's. "
+    "Otherwise build a bundle on Debian 13, or use a mirror that you sign yourself (docs/offline.md#signing-keys)"
 )
-_WRONG_KEY_FIX = (
-    "the repository is not signed with the expected key: correct its URL, or the URL and fingerprint of its key"
-)
+_WRONG_KEY_FIX = f"the repository is not signed with the expected key: correct its URL, or {KEY_ADVICE}"
 
 # gpgv checks signatures, or sqv since apt 3 (Debian 13). Their messages differ.
 _FIXES = (

@@ -140,7 +140,7 @@ _FIXES = (
     ("Expired on|is not alive", "set kube_package_key_url or kube_containerd_key_url to a URL with the renewed key"),
     (
         "GPG check FAILED",
-        "the package is not signed with the expected key: correct the repository, or its key's URL and fingerprint",
+        f"the package is not signed with the expected key: correct the repository, or {package_manager.KEY_ADVICE}",
     ),
     ("nothing provides", "enable the BaseOS and AppStream repositories; RHEL needs a subscription or a mirror"),
     ("conflicts with", "remove the conflicting package if it is unused"),

@@ -17,7 +17,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 
 from .._core.errors import QuorumError
-from .package_manager import fingerprints
+from .package_manager import KEY_ADVICE, fingerprints
 
 SIGNATURE = 2
 PUBLIC_KEY = 6
@@ -163,7 +163,7 @@ def extract(data: bytes, expected: str) -> bytes:
             "E2412",
             f"the repository's key file should contain the signing key {' or '.join(fingerprints(expected))}, "
             f"but contains {', '.join(all_keys) or 'no key'}",
-            "compare the fingerprint with the one published upstream, then correct the URL or the fingerprint",
+            KEY_ADVICE,
         )
     return key
 

@@ -28,6 +28,11 @@ PREINSTALLED = "# There before: "
 KUBERNETES = "kubernetes"
 """The name of the Kubernetes repository. Its packages are held, so its failure stops only tasks that configure it."""
 
+KEY_ADVICE = (
+    "correct the key's URL. If the repository's owner has replaced the key, verify the new one, and set its "
+    "fingerprint in kube_package_key_fingerprint (for containerd.io, kube_containerd_key_fingerprint)"
+)
+
 TRANSACTION_TIMEOUT = 1800.0
 _CONFLICTS = {CONTAINERD.package: CONFLICTING_PACKAGES}
 

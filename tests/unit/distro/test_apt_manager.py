@@ -217,9 +217,11 @@ def test_a_rejected_repository_is_not_added(
 ) -> None:
     monkeypatch.setattr(signing_keys, "download", lambda _url, _patient: test_openpgp.ENDS_IN_2027)
     runner = FakeRunner().on("dpkg-query", OLD).on("apt-get update", Result(100, "", f"W: GPG error: {symptom}"))
-    with pytest.raises(QuorumError, match=code):
+    with pytest.raises(QuorumError, match=code) as error:
         _apt(runner, check_mode, FEBRUARY).reconcile([ENDING], [KUBEADM], [])
     assert disk.files == {}
+    assert "kube_package_key_fingerprint" in error.value.fix
+    assert ("kube_version" in error.value.fix) == (code == "E2428")
 
 
 def test_half_installed_packages_are_configured_first(disk: Disk) -> None:

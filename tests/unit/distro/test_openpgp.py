@@ -91,6 +91,8 @@ def test_another_key_is_refused_and_named() -> None:
         openpgp.extract(TWO_KEYS, "DE15B14486CD377B9E876E1A234654DA9A296436")
     assert error.value.code == "E2412"
     assert FIRST in str(error.value)
+    assert "kube_package_key_fingerprint" in error.value.fix
+    assert "kube_containerd_key_fingerprint" in error.value.fix
 
 
 def test_crc24_of_a_known_text() -> None:
