@@ -7,4 +7,4 @@ from __future__ import annotations
 
 from . import payload_importer
 
-payload_importer.install(payload_importer.__loader__)  # every module imports this package early
+payload_importer.install(payload_importer.__spec__.loader)  # every module imports this package early

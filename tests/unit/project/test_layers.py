@@ -21,7 +21,7 @@ LAYERS = [PLUGINS / tree / name for tree, names in PACKAGES.items() for name in 
 INSTALLS_IMPORTER = [
     "from __future__ import annotations",
     "from . import payload_importer",
-    "payload_importer.install(payload_importer.__loader__)",
+    "payload_importer.install(payload_importer.__spec__.loader)",
 ]
 
 
