@@ -15,7 +15,7 @@ ROUND = "__upgrade_round"
 
 
 def is_wanted(inventory: Inventory, task_vars: TaskVars) -> bool:
-    """Whether the run may cross several minor versions. Copies of older playbooks have no rounds."""
+    """Whether the run may cross several minor versions. Only upgrade.yml has rounds."""
     return ROUND in task_vars and (_only_plans(task_vars) or upgrade.is_confirmed(inventory))
 
 

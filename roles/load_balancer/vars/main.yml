@@ -14,7 +14,6 @@ __load_balancer_families:
 __load_balancer_family: "{{ __load_balancer_families[load_balancer_os_family] }}"
 # This host's keepalived settings, if there is a virtual IP.
 __load_balancer_vrrp_settings: "{{ quorum_plan.load_balancer.vip_hosts[inventory_hostname] | default({}) }}"
-__load_balancer_vip: "{{ __load_balancer_vrrp_settings }}"  # read by copies of the cluster.yml of 922012a
 __load_balancer_ipv6_backends: "{{ load_balancer_backends | map(attribute='address') | select('search', ':') }}"
 __load_balancer_wildcard_addresses: "{{ ['[::]'] if __load_balancer_ipv6_backends else ['*'] }}"
 # Ansible resolves templates relative to the task's role, which may be the host role.

@@ -22,7 +22,4 @@ __preflight_system_paths: [/, /boot, /usr, /var/cache, /run/containerd]
 __preflight_endpoint_name: "{{ [preflight_endpoint | regex_replace(':[0-9]+$', '')] if preflight_endpoint else [] }}"
 __preflight_names: "{{ [inventory_hostname, ansible_host | default(inventory_hostname)] + __preflight_endpoint_name }}"
 __preflight_control_planes: "{{ quorum_plan.hosts | dict2items | selectattr('value.roles', 'contains', 'control_plane') }}"
-# A host that the current plan skips may still be in the groups of an earlier plan.
-__preflight_tolerated: "{{ __preflight_skipped | default(quorum_plan.unreachable) | default([]) }}"
-__preflight_unreachable: "{{ ansible_play_hosts_all | difference(ansible_play_hosts + __preflight_tolerated) | sort }}"
 __preflight_no_plan: "E0923 --start-at-task has skipped the preflight checks. Fix: run the whole playbook"

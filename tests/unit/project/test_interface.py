@@ -53,10 +53,3 @@ def test_a_breaking_change_is_detected() -> None:
         " module options free is int required",
         " module returns x",
     ]
-
-
-@pytest.mark.parametrize("name", ["preflight/right", "preflight/together", "renew_certs/answer", "restore/earlier"])
-def test_renamed_task_files_of_released_playbooks_forward(name: str) -> None:
-    path = ROOT / "roles" / f"{name.replace('/', '/tasks/')}.yml"
-    [task] = load(path)
-    assert path.with_name(task["ansible.builtin.import_tasks"]).is_file()
