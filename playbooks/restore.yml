@@ -217,10 +217,6 @@
       ansible.builtin.import_role:
         name: quorum.kubernetes.restore
         tasks_from: clean
-    - name: Remove restore files that an older version of this collection left behind
-      ansible.builtin.import_role:
-        name: quorum.kubernetes.restore
-        tasks_from: legacy_cleanup
     - name: Allow control planes with outdated etcd data to rejoin
       ansible.builtin.import_role:
         name: quorum.kubernetes.restore

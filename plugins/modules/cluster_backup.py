@@ -119,7 +119,6 @@ from ..module_utils._pki import authorities
 from ..module_utils._unmanaged import transfer
 
 REQUEST_SECONDS = 30
-LEGACY_SCRATCH_PREFIX = ".backup-"
 
 
 def data_version(kubectl: Kubectl) -> str:
@@ -156,7 +155,7 @@ def run(module: AnsibleModule, runner: Runner) -> Result:
     if module.check_mode:
         return {"changed": True, "path": path, "manifest": {}, "removed": []}
     # Leftover scratch directories can be deleted safely, because this run holds the cluster lock.
-    snapshots.prepare_directory(directory, backup_file.SCRATCH, LEGACY_SCRATCH_PREFIX)
+    snapshots.prepare_directory(directory, backup_file.SCRATCH)
     disk_space.measure(Disk(), directory).require_no_pressure(member.view.db_size if member.view else 0)
     with tempfile.TemporaryDirectory(prefix=backup_file.SCRATCH, dir=directory) as scratch:
         database, kubectl = os.path.join(scratch, backups.SNAPSHOT), Kubectl(runner)

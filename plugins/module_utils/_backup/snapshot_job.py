@@ -22,7 +22,6 @@ from .._pki import authorities, x509
 from . import backups, disk_space
 
 SCRATCH = ".quorum-snapshot-"
-LEGACY_SCRATCH = ".snapshot-"
 REQUEST_TIMEOUT = 30.0
 
 
@@ -51,7 +50,7 @@ def require_healthy(member: Member) -> None:
 
 def _prepare(job: Job, gateway: etcd_client.Gateway) -> Member:
     # Existing scratch directories are leftovers of killed runs, because timer runs never overlap.
-    snapshots.prepare_directory(job.directory, SCRATCH, LEGACY_SCRATCH)
+    snapshots.prepare_directory(job.directory, SCRATCH)
     member = etcd_client.local_member(gateway, job.endpoint)
     require_healthy(member)
     return member

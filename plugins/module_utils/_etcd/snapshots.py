@@ -52,11 +52,6 @@ LOW_MEMORY_ENV = {"GOGC": "20"}
 
 TEST_RESTORE_PREFIX = ".quorum-proof-"
 
-# The files that the first release of this collection wrote to its scratch directories.
-_LEGACY_FILES = re.compile(
-    r"((manifest\.json|kubeadm\.yaml|secrets\.sealed|snapshot\.db|.+Z.*\.tar)(\.part)?|\.proof-.{8})"
-)
-
 # The timeout of etcdutl in seconds. It may have to read several GiB.
 TIMEOUT = 1800
 _USE_ANOTHER = "use another snapshot or backup, or take a new one"
@@ -283,11 +278,10 @@ def save(chunks: Iterator[bytes], path: str) -> None:
         os.fsync(file.fileno())
 
 
-def prepare_directory(directory: str, prefix: str, legacy_prefix: str) -> None:
+def prepare_directory(directory: str, prefix: str) -> None:
     """Create the directory for snapshots or backups, and remove the scratch directories of killed runs from it."""
     os.makedirs(directory, mode=0o700, exist_ok=True)
     remove_leftovers(directory, prefix)
-    remove_legacy_leftovers(directory, legacy_prefix)
 
 
 def remove_leftovers(directory: str, prefix: str) -> None:
@@ -295,20 +289,6 @@ def remove_leftovers(directory: str, prefix: str) -> None:
     for name in os.listdir(directory):
         if name.startswith(prefix):
             shutil.rmtree(os.path.join(directory, name))
-
-
-def remove_legacy_leftovers(directory: str, prefix: str) -> None:
-    """Remove scratch directories left by the first release of this collection. They contain all Secrets.
-
-    Other tools may use similar names. So the name must have tempfile's random suffix rather than a date, and the
-    directory must contain a snapshot and only files that the first release wrote.
-    """
-    for name in os.listdir(directory):
-        path = os.path.join(directory, name)
-        if re.fullmatch(re.escape(prefix) + r"(?!\d{8})[a-z0-9_]{8}", name) and os.path.isdir(path):
-            entries = [] if os.path.islink(path) else os.listdir(path)
-            if {"snapshot.db", "snapshot.db.part"} & set(entries) and all(map(_LEGACY_FILES.fullmatch, entries)):
-                shutil.rmtree(path)
 
 
 def take(gateway: etcd_client.HttpGateway, member: Member, path: str, etcdutl: EtcdUtl) -> SnapshotInfo:

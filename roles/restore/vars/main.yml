@@ -1,7 +1,6 @@
 ---
 # The restore works in its own subdirectory, which can be deleted afterwards without touching the backups.
 __restore_work_directory: "{{ restore_directory }}/.quorum-restore"
-__restore_legacy_directory: "{{ restore_directory }}/restore"
 __restore_file: "{{ __restore_work_directory }}/{{ 'download.tar' if restore_from_repository else restore_backup | basename }}"
 __restore_passphrase: "{{ (quorum_backup_repository | from_json).password if restore_from_repository else restore_passphrase }}"
 __restore_snapshot_file: "{{ __restore_work_directory ~ '/' ~ (restore_snapshot | basename) if restore_snapshot else '' }}"

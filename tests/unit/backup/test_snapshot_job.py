@@ -115,10 +115,9 @@ def test_unhealthy_member_is_not_saved(job: Job, etcd: SavedEtcd) -> None:
 
 
 def test_failed_verification_and_killed_runs_leave_no_files(job: Job, etcd: SavedEtcd) -> None:
-    for name in (f"{snapshot_job.SCRATCH}killed", ".snapshot-a1_b2c3d"):  # the second is of the first release
-        left = Path(job.directory, name)
-        left.mkdir(parents=True)
-        (left / "snapshot.db.part").write_text("")
+    left = Path(job.directory, f"{snapshot_job.SCRATCH}killed")
+    left.mkdir(parents=True)
+    (left / "snapshot.db.part").write_text("")
     with pytest.raises(QuorumError, match="E2345"):
         save(job, etcd, restored_hash=6)
     assert os.listdir(job.directory) == []

@@ -196,30 +196,6 @@ def test_leftovers_of_killed_runs_are_removed(params: dict[str, Any]) -> None:
     assert os.listdir(params["directory"]) == [os.path.basename(created["path"])]
 
 
-def test_legacy_leftovers_are_removed_but_unrelated_files_stay(params: dict[str, Any]) -> None:
-    folder = Path(params["directory"])
-    remaining = {
-        ".backup-a1_b2c3d/snapshot.db.part": False,
-        ".backup-zyxwvuts/snapshot.db": False,
-        ".backup-zyxwvuts/manifest.json": False,
-        ".backup-zyxwvuts/.proof-abcdefgh/data/member/snap/db": False,
-        ".backup-zyxwvuts/kubernetes-20261129T013000Z.tar.part": False,
-        ".backup-20261129/snapshot.db": True,
-        ".backup-database/snapshot.db": True,
-        ".backup-database/notes": True,
-        ".backup-pictures/snapshot.tar": True,
-        ".backup-of-mine/snapshot.db": True,
-        ".snapshot-abcdefgh/snapshot.db": True,  # the timer may be using it
-        ".backup-textfile": True,
-    }
-    for name in remaining:
-        (folder / name).parent.mkdir(parents=True, exist_ok=True)
-        (folder / name).write_text("")
-    (folder / ".backup-linkedto").symlink_to(folder / ".snapshot-abcdefgh")
-    cluster_backup.run(FakeModule(params), programs())
-    assert {name: (folder / name).exists() for name in remaining} == remaining
-
-
 def test_next_run_cleans_up_after_a_killed_run(params: dict[str, Any], monkeypatch: pytest.MonkeyPatch) -> None:
     def killed(path: str, _files: object) -> None:
         Path(f"{path}.part").write_text("half a backup")

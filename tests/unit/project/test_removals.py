@@ -203,9 +203,6 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
         "module_utils/_backup/backups.py assemble: os.replace",
         "module_utils/_etcd/snapshots.py prepare_directory: remove_leftovers",
     ),
-    "Folders with a name of tempfile's, in which lies a snapshot and nothing but what the first release put there.": (
-        "module_utils/_etcd/snapshots.py remove_legacy_leftovers: shutil.rmtree",
-    ),
     "In a directory that this run made, or one that is this collection's by its name.": (
         "module_utils/_distro/dnf_manager.py Dnf.offered: open",
         "module_utils/_etcd/survivor.py copy: shutil.copytree, shutil.rmtree",
@@ -355,9 +352,6 @@ IN_TASKS: dict[str, tuple[str, ...]] = {
         "restore/open.yml: Unpack | Create a directory for the backup",
         "restore/open.yml: Unpack | Extract and verify the backup",
         "restore/open.yml: Unpack | Copy the backup to the host",
-    ),
-    "The folder in which the first release opened backups, only where one was opened and nothing else lies there.": (
-        "restore/legacy_cleanup.yml: Legacy cleanup | Remove the leftover directory",
     ),
     "Names of this collection's or of Kubernetes' own.": (
         "backup/from_member.yml: From member | Download etcd, which a stacked member has only as an image",

@@ -6,7 +6,6 @@
 from __future__ import annotations
 
 import re
-import sys
 from pathlib import Path
 from typing import Any
 
@@ -90,32 +89,6 @@ def test_a_backup_path_is_relative_to_the_working_directory(tmp_path: Path, monk
     expression = copy["quorum.kubernetes.builtin_copy"]["src"].strip("{} ")
     assert render("restore", expression, item="backups/a.tar") == str(tmp_path / "backups/a.tar")
     assert render("restore", expression, item="/backups/a.tar") == "/backups/a.tar"
-
-
-def test_leftovers_of_a_first_release_restore_are_removed_but_no_unrelated_files(
-    tmp_path: Path,
-) -> None:
-    left = ("left/restore/opened/secrets.sealed", "left/restore/a.tar", "left/b.tar")
-    for name in (*left, "mixed/restore/opened/secrets.sealed", "mixed/restore/notes", "others/restore/a.tar"):
-        (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
-        (tmp_path / name).write_text("")
-    folders = {name: {"restore_directory": str(tmp_path / name)} for name in ("left", "others", "mixed", "nothing")}
-    play = {
-        "hosts": "all",
-        "gather_facts": False,
-        "vars": load(ROOT / "roles/restore/vars/main.yml"),
-        "tasks": load(ROOT / "roles/restore/tasks/legacy_cleanup.yml"),
-    }
-    connection = {"ansible_connection": "local", "ansible_python_interpreter": sys.executable}
-    done = run_plays([play], {"all": {"hosts": folders, "vars": connection}}, tmp_path)
-    assert done.returncode == 0, done.stdout
-    kept = [path.relative_to(tmp_path) for name in folders for path in (tmp_path / name).rglob("*") if path.is_file()]
-    assert sorted(map(str, kept)) == [
-        "left/b.tar",
-        "mixed/restore/notes",
-        "mixed/restore/opened/secrets.sealed",
-        "others/restore/a.tar",
-    ]
 
 
 def test_a_failed_start_names_the_rollback_only_in_a_trial(tmp_path: Path) -> None:
