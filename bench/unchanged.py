@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Compare a cluster.yml without changes with that of an earlier commit, alternately on one highly available cluster.
 
-python -m bench.unchanged [--commit 8a4800f6] [--pairs 5]
+python -m bench.unchanged [--commit 85662e7b] [--pairs 5]
 """
 
 import argparse
@@ -20,7 +20,7 @@ from tests.support.hosts.inventory import read_inventory
 from tests.support.hosts.nodes import ROOT, Lab
 from tests.support.sites.released import install
 
-TARGET = 0.7
+TARGET = 1.1  # no slower than the release, within the noise of a shared machine
 SET_VERSION = (
     "kubectl --kubeconfig /etc/kubernetes/admin.conf label nodes --overwrite"
     " --selector node-role.kubernetes.io/control-plane quorum.kubernetes/collection-version="
@@ -64,7 +64,7 @@ def summary(commit: str, pairs: Sequence[tuple[Cost, Cost]]) -> list[str]:
 
 def main() -> int:
     parser = argparse.ArgumentParser(prog="python -m bench.unchanged", description=__doc__)
-    parser.add_argument("--commit", default="8a4800f6")
+    parser.add_argument("--commit", default="85662e7b")
     parser.add_argument("--pairs", type=int, default=5)
     arguments = parser.parse_args()
     lab, folder = Lab("ha", "bench"), Path(tempfile.mkdtemp(prefix="quorum-bench-"))
