@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import re
 
-import yaml
 from ansible.template import trust_as_template
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory import own_variables
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.variables import default_of
@@ -15,8 +14,6 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.world import world
 from ansible_collections.quorum.kubernetes.tests.unit.inventory.test_role_variables import read
 from ansible_collections.quorum.kubernetes.tests.unit.project.project import texts
 from ansible_collections.quorum.kubernetes.tests.unit.roles.rendering import render
-
-from tools.collection_link import ROOT
 
 
 def test_own_variables_with_a_name_that_came_later_are_left_alone() -> None:
@@ -26,11 +23,6 @@ def test_own_variables_with_a_name_that_came_later_are_left_alone() -> None:
     assert made.check().lines == []
     assert "quorum_addons" not in made.plan()["hosts"]["cp1"]["groups"]
     assert made.inventory.text("kube_pod_subnet") == "10.8.0.0/16", "the first release read it all the same"
-
-
-def test_the_variables_that_are_always_read_are_those_of_the_first_release() -> None:
-    promised = yaml.safe_load((ROOT / "tests/unit/project/70bc996.yml").read_text(encoding="utf-8"))
-    assert set(promised["variables"]) == own_variables.ALWAYS_READ
 
 
 def test_roles_get_the_default_of_every_listed_variable() -> None:

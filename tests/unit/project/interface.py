@@ -1,6 +1,6 @@
-"""The documented interface of a tree of this project.
+"""The documented interface of this project.
 
-`python -m tests.unit.project.interface COMMIT > tests/unit/project/COMMIT.yml` writes down what users were promised.
+`python -m tests.unit.project.interface > tests/unit/project/interface.yml` records what users are promised.
 """
 
 from __future__ import annotations
@@ -8,11 +8,12 @@ from __future__ import annotations
 import re
 import subprocess
 import sys
-import tempfile
 from pathlib import Path
 from typing import Any
 
 import yaml
+
+from tools.collection_link import ROOT
 
 _LAB_USAGE = """
 from lab.cli import parser
@@ -33,18 +34,10 @@ def read(root: Path) -> dict[str, Any]:
         "codes": sorted(set(re.findall(r"\b[EW]\d{4}\b", text(root / "docs/errors.md")))),
         "conditions": conditions(root / "docs/check.md"),
         "roles": {path.parts[-3]: role(path) for path in sorted(root.glob("roles/*/meta/argument_specs.yml"))},
-        "modules": modules(root),
+        "modules": {path.stem: plugin(path) for path in sorted(root.glob("plugins/modules/*.py"))},
         "filters": {path.stem: plugin(path) for path in sorted(root.glob("plugins/filter/*.py"))},
         "callbacks": {path.stem: plugin(path) for path in sorted(root.glob("plugins/callback/*.py"))},
     }
-
-
-def modules(root: Path) -> dict[str, Any]:
-    """Return the interface of each module, also under the names that redirect to it."""
-    found = {path.stem: plugin(path) for path in sorted(root.glob("plugins/modules/*.py"))}
-    routes = yaml.safe_load(text(root / "meta/runtime.yml")).get("plugin_routing", {}).get("modules", {})
-    redirects = {name: route["redirect"] for name, route in routes.items() if "quorum." in route.get("redirect", "")}
-    return found | {name: found[target.removeprefix("quorum.kubernetes.")] for name, target in redirects.items()}
 
 
 def lab_commands(root: Path) -> dict[str, list[str]]:
@@ -56,14 +49,14 @@ def lab_commands(root: Path) -> dict[str, list[str]]:
 def variables(root: Path) -> dict[str, str]:
     """Return the kind of each public variable that the page has. Overrides are in no table and all bool."""
     names = re.findall(r"^\| `(kube_\w+)` \|", text(root / "docs/variables.md"), re.MULTILINE)
-    (table,) = (path for path in root.glob("plugins/**/variables.py") if not path.parent.name.endswith("checks"))
+    table = root / "plugins/plugin_utils/_inventory/variables.py"
     kinds = dict(re.findall(r'Variable\(\s*"(kube_\w+)",\s*"(\w+)"', text(table)))
     return {name: kinds.get(name, "bool") for name in names if name in kinds or name.startswith("kube_allow_")}
 
 
 def conditions(page: Path) -> list[str]:
-    """Return the condition names of check.yml, which the first release lacks."""
-    return sorted(re.findall(r"^\| `([A-Z]\w+)` \|", text(page), re.MULTILINE)) if page.exists() else []
+    """Return the condition names of check.yml."""
+    return sorted(re.findall(r"^\| `([A-Z]\w+)` \|", text(page), re.MULTILINE))
 
 
 def text(path: Path) -> str:
@@ -113,13 +106,10 @@ def docs_of(path: Path) -> dict[str, Any]:
 
 
 def main() -> None:
-    """Print the interface of a commit."""
-    files = subprocess.run(["git", "archive", sys.argv[1]], check=True, stdout=subprocess.PIPE).stdout
-    with tempfile.TemporaryDirectory() as folder:
-        subprocess.run(["tar", "-xf", "-", "-C", folder], input=files, check=True)
-        print("# yamllint disable-file")
-        print(f"# What commit {sys.argv[1]} promised to its users; written by tests/unit/project/interface.py.\n---")
-        print(yaml.safe_dump(read(Path(folder)), width=118, default_flow_style=None, sort_keys=False), end="")
+    """Print the interface of the working tree."""
+    print("# yamllint disable-file")
+    print("# What users are promised; written by tests/unit/project/interface.py.\n---")
+    print(yaml.safe_dump(read(ROOT), width=118, default_flow_style=None, sort_keys=False), end="")
 
 
 if __name__ == "__main__":

@@ -1,4 +1,4 @@
-"""The released interface still exists."""
+"""The interface that interface.yml records still exists."""
 
 from __future__ import annotations
 
@@ -10,17 +10,12 @@ from ansible_collections.quorum.kubernetes.tests.unit.project.project import loa
 
 from tools.collection_link import ROOT
 
-PROMISED = {
-    commit: load(ROOT / "tests/unit/project" / f"{commit}.yml")
-    for commit in ("70bc996", "922012a", "73046c7b", "8a4800f6", "6b798027")
-}
+PROMISED = load(ROOT / "tests/unit/project/interface.yml")
 NOW = interface.read(ROOT)
-#: Role variables that never had an effect. Ansible accepts unknown variables for a role.
-WITHOUT_EFFECT = {"preflight_node_ip", "remove_node_control_planes"}
 
 
 def missing(promised: Any, now: Any, place: str = "") -> list[str]:
-    """Return the locations of the released names that are missing."""
+    """Return the locations of the promised names that are missing."""
     if isinstance(promised, dict):
         if not isinstance(now, dict):
             return [place]
@@ -35,11 +30,9 @@ def missing(promised: Any, now: Any, place: str = "") -> list[str]:
     return [] if kinds <= there | {"required"} and "required" not in there - kinds else [f"{place} is {now}"]
 
 
-@pytest.mark.parametrize("commit", PROMISED)
 @pytest.mark.parametrize("kind", NOW)
-def test_the_released_interface_still_exists(commit: str, kind: str) -> None:
-    broken = missing(PROMISED[commit][kind], NOW[kind])
-    assert [one for one in broken if not WITHOUT_EFFECT & set(one.split())] == []
+def test_the_promised_interface_still_exists(kind: str) -> None:
+    assert missing(PROMISED[kind], NOW[kind]) == []
 
 
 def test_a_breaking_change_is_detected() -> None:

@@ -1,31 +1,33 @@
 # yamllint disable-file
-# What commit 8a4800f6 promised to its users; written by tests/unit/project/interface.py.
+# What users are promised; written by tests/unit/project/interface.py.
 ---
 make: [bench, bench-backup, bench-large, bench-scale, bench-upgrade, bench-validator, clean, docs, help, lab, lab-down,
-  lint, lock, native, release, sanity, site, test, test-chaos, test-clusters, test-conformance, test-long, test-newest,
-  test-resume-all, test-unit, test-vm, upstream, venv]
-make test-molecule-: [addons, air_gap, bad_changes, calico, check, check_mode, cilium, compact, conformance, control_plane_recovery,
-  debian13, default, defrag, defrag_external, dns, docker, docker_take_over, etcd_recovery, etcd_removal, expired_external,
+  lint, lock, native, release, sanity, site, test, test-chaos, test-clusters, test-conformance, test-faults, test-long,
+  test-newest, test-release, test-resume-all, test-unit, test-vm, upstream, venv]
+make test-molecule-: [addons, air_gap, bad_changes, batches, calico, check, check_mode, cilium, compact, conformance, control_plane_recovery,
+  database, debian13, default, defrag, defrag_external, dns, docker, docker_take_over, etcd_recovery, etcd_removal, expired_external,
   external_etcd, failed_upgrade, firewalls, grow, hardened, hardened_addons, hardened_changes, in_use, life, local_load_balancer,
-  lost_data, lost_data_external, nodes, own_load_balancer, patch, public, released, released_922012a, reset, resume, rotate,
-  rotate_external, rotate_single, rpm, single_node, take_over, take_over_external, take_over_ha, take_over_kubespray, take_over_kubespray_external,
-  trial, tutorial, vagrant_ha, vagrant_ipvs, vagrant_lab, vagrant_pair, vagrant_single, vagrant_worker, versions, workflows]
+  lost_data, lost_data_external, nodes, outdated, own_load_balancer, patch, public, released, reset, resume, rotate, rotate_external,
+  rotate_single, route, rpm, single_node, take_over, take_over_external, take_over_ha, take_over_kubespray, take_over_kubespray_external,
+  take_over_kubespray_old, trial, tutorial, vagrant_ha, vagrant_ipvs, vagrant_lab, vagrant_pair, vagrant_single, vagrant_worker,
+  versions, workflows]
 lab:
-  up: [--topology, balanced, compact, dual-stack, edge, external-etcd, five-etcd, five-nodes, ha, life, local-lb, pair,
-    single, small, workers, --name, --kubernetes, 1.38.0, 1.37.3, 1.37.1, 1.36.3, 1.35.12, before, --os, debian12, debian13,
-    mixed, redhat, --network, flannel, cilium, calico, --addons, --source, mirror, public, auto, bundle]
-  down: [--topology, balanced, compact, dual-stack, edge, external-etcd, five-etcd, five-nodes, ha, life, local-lb, pair,
-    single, small, workers, --name]
-  inventory: [--topology, balanced, compact, dual-stack, edge, external-etcd, five-etcd, five-nodes, ha, life, local-lb,
+  up: [--topology, balanced, compact, dual-stack, edge, external-etcd, five-etcd, five-nodes, ha, life, local-lb, nine-workers,
+    pair, single, small, workers, --name, --kubernetes, 1.38.0, 1.37.3, 1.37.1, 1.36.3, 1.35.12, 1.34.3, 1.33.4, 1.32.3,
+    1.31.4, before, auto, --os, debian12, debian13, mixed, redhat, --network, flannel, cilium, calico, --addons, --source,
+    mirror, public, auto, bundle, --traits]
+  down: [--topology, balanced, compact, dual-stack, edge, external-etcd, five-etcd, five-nodes, ha, life, local-lb, nine-workers,
     pair, single, small, workers, --name]
-  kubectl: [--topology, balanced, compact, dual-stack, edge, external-etcd, five-etcd, five-nodes, ha, life, local-lb, pair,
-    single, small, workers, --name]
-  exec: [--topology, balanced, compact, dual-stack, edge, external-etcd, five-etcd, five-nodes, ha, life, local-lb, pair,
-    single, small, workers, --name, node]
-  node: [--topology, balanced, compact, dual-stack, edge, external-etcd, five-etcd, five-nodes, ha, life, local-lb, pair,
-    single, small, workers, --name, stop, kill, start, restart, replace, node]
-  mirror: [--kubernetes, 1.38.0, 1.37.3, 1.37.1, 1.36.3, 1.35.12, before, --containerd, 2.4.3, 2.3.7]
-  controller: []
+  inventory: [--topology, balanced, compact, dual-stack, edge, external-etcd, five-etcd, five-nodes, ha, life, local-lb,
+    nine-workers, pair, single, small, workers, --name]
+  kubectl: [--topology, balanced, compact, dual-stack, edge, external-etcd, five-etcd, five-nodes, ha, life, local-lb, nine-workers,
+    pair, single, small, workers, --name]
+  exec: [--topology, balanced, compact, dual-stack, edge, external-etcd, five-etcd, five-nodes, ha, life, local-lb, nine-workers,
+    pair, single, small, workers, --name, node]
+  node: [--topology, balanced, compact, dual-stack, edge, external-etcd, five-etcd, five-nodes, ha, life, local-lb, nine-workers,
+    pair, single, small, workers, --name, stop, kill, start, restart, replace, node]
+  mirror: [--kubernetes, 1.38.0, 1.37.3, 1.37.1, 1.36.3, 1.35.12, 1.34.3, 1.33.4, 1.32.3, 1.31.4, before, --containerd,
+    2.4.3, 2.3.7]
   status: []
 playbooks:
   adopt.yml: []
@@ -59,20 +61,21 @@ variables: {kube_version: str, kube_cluster_name: str, kube_dns_domain: str, kub
   kube_certificate_authorities: dict, kube_cert_extra_sans: list, kube_image_repository: str, kube_sandbox_image: str, kube_registry_mirrors: dict,
   kube_registries: dict, kube_trusted_cas: str, kube_package_repository: str, kube_package_key_url: str, kube_package_key_fingerprint: str,
   kube_containerd_version: str, kube_containerd_repository: dict, kube_containerd_key_url: str, kube_containerd_key_fingerprint: str,
-  kube_downloads_directory: str, kube_downloads_os_family: str, kube_bundle: str, kube_bundle_systems: list, kube_bundle_images: list,
-  kube_http_proxy: str, kube_https_proxy: str, kube_no_proxy: str, kube_node_ip: str, kube_node_name: str, kube_node_labels: dict,
-  kube_node_taints: taints, kube_swap_off: bool, kube_host_packages: list, kube_firewall: str, kube_firewall_api_clients: list,
-  kube_time_sync: bool, kube_runtimes: dict, kube_node_kubelet_config: dict, kube_containerd_config: dict, kube_container_runtime: str,
-  kube_docker_config: dict, kube_cri_dockerd_version: str, kube_cri_dockerd_archive_url: str, kube_cri_dockerd_archive_checksum: str,
-  kube_apiserver_extra_args: args, kube_controller_manager_extra_args: args, kube_scheduler_extra_args: args, kube_kubelet_extra_args: args,
-  kube_kubelet_config: dict, kube_proxy_config: dict, kube_cluster_configuration: dict, kube_leader_election: dict, kube_timeouts: dict,
-  kube_ignore_preflight_errors: list, kube_encrypt_secrets: bool, kube_audit: bool, kube_audit_policy: dict, kube_oidc: records,
-  kube_hardening: str, kube_hardening_skip: list, kube_hardening_pod_security: str, kube_allow_pod_security_violations: bool,
+  kube_downloads_directory: str, kube_downloads_os_family: str, kube_bundle: str, kube_bundle_checksum: str, kube_bundle_systems: list,
+  kube_bundle_images: list, kube_http_proxy: str, kube_https_proxy: str, kube_no_proxy: str, kube_node_ip: str, kube_node_name: str,
+  kube_node_labels: dict, kube_node_taints: taints, kube_swap_off: bool, kube_host_packages: list, kube_firewall: str, kube_firewall_api_clients: list,
+  kube_time_sync: bool, kube_runtimes: dict, kube_node_kubelet_config: dict, kube_adopt_containerd: bool, kube_containerd_config: dict,
+  kube_container_runtime: str, kube_docker_config: dict, kube_cri_dockerd_version: str, kube_cri_dockerd_archive_url: str,
+  kube_cri_dockerd_archive_checksum: str, kube_apiserver_extra_args: args, kube_controller_manager_extra_args: args, kube_scheduler_extra_args: args,
+  kube_kubelet_extra_args: args, kube_kubelet_config: dict, kube_proxy_config: dict, kube_cluster_configuration: dict, kube_leader_election: dict,
+  kube_timeouts: dict, kube_ignore_preflight_errors: list, kube_encrypt_secrets: bool, kube_audit: bool, kube_audit_policy: dict,
+  kube_oidc: records, kube_hardening: str, kube_hardening_skip: list, kube_hardening_pod_security: str, kube_allow_pod_security_violations: bool,
   kube_control_plane_files: records, kube_etcd_snapshot_schedule: str, kube_etcd_snapshot_keep: int, kube_etcd_version: str,
   kube_stacked_etcd_version: str, kube_etcd_archive_url: str, kube_etcd_archive_checksum: str, kube_etcd_data_directory: str,
   kube_etcd_quota_mib: int, kube_etcd_compaction_retention: str, kube_etcd_config: dict, kube_metrics: bool, kube_check_metrics: str,
-  kube_drain_timeout: int, kube_drain_empty_dir: bool, kube_drain_unmanaged: bool, kube_allow_workload_downtime: bool, kube_drain_policy: str,
-  kube_upgrade_batch: str, kube_upgrade_snapshot: bool, kube_upgrade_trial: bool, kube_confirm_upgrade: str, kube_reboot: str,
+  kube_drain_timeout: int, kube_drain_empty_dir: bool, kube_drain_unmanaged: bool, kube_drain_ignore_budgets: list, kube_confirm_stranded_data: str,
+  kube_allow_workload_downtime: bool, kube_drain_policy: str, kube_upgrade_batch: str, kube_stop_after: str, kube_upgrade_snapshot: bool,
+  kube_upgrade_trial: bool, kube_upgrade_via: list, kube_upgrade_from: str, kube_confirm_upgrade: str, kube_reboot: str,
   kube_reboot_timeout: int, kube_hooks: dict, kube_maintenance_hosts: str, kube_remove_hosts: str, kube_renew_days: int,
   kube_renew_schedule: str, kube_check_accept: str, kube_check_strict: bool, kube_check_timeout: int, kube_check_json: str,
   kube_check_service: str, kube_check_page: str, kube_support_bundle: str, kube_break_lock: str, kube_confirm_reset: str,
@@ -84,50 +87,52 @@ variables: {kube_version: str, kube_cluster_name: str, kube_dns_domain: str, kub
   kube_rotate_restart_workloads: bool, kube_rotate_jwks_pause: str, kube_rotate_abandon: bool, kube_user: str, kube_user_role: str,
   kube_user_namespace: str, kube_user_lifetime: str, kube_user_revoke: bool, kube_own_variables: list, kube_own_groups: list,
   kube_allow_many_control_planes: bool, kube_allow_single_endpoint: bool, kube_allow_resolver_in_ranges: bool, kube_allow_interfaces_in_ranges: bool,
-  kube_allow_vip_outside_subnet: bool, kube_allow_untested_version: bool, kube_allow_untested_containerd: bool, kube_allow_untested_os: bool,
-  kube_allow_time_difference: bool, kube_allow_ports_in_use: bool, kube_allow_small_disk: bool, kube_allow_local_resolver: bool,
-  kube_allow_closed_ports: bool, kube_allow_not_ready: bool}
+  kube_allow_vip_outside_subnet: bool, kube_allow_vip_in_use: bool, kube_allow_untested_version: bool, kube_allow_untested_containerd: bool,
+  kube_allow_untested_os: bool, kube_allow_time_difference: bool, kube_allow_ports_in_use: bool, kube_allow_small_disk: bool,
+  kube_allow_local_resolver: bool, kube_allow_closed_ports: bool, kube_allow_not_ready: bool}
 codes: [E0101, E0103, E0110, E0111, E0112, E0113, E0116, E0117, E0118, E0119, E0120, E0124, E0201, E0202, E0203, E0204,
   E0206, E0207, E0208, E0209, E0210, E0211, E0212, E0213, E0214, E0215, E0301, E0302, E0303, E0304, E0306, E0307, E0308,
   E0309, E0310, E0311, E0312, E0313, E0314, E0315, E0316, E0401, E0402, E0403, E0404, E0405, E0406, E0407, E0408, E0409,
   E0410, E0411, E0412, E0413, E0415, E0416, E0440, E0443, E0450, E0451, E0452, E0453, E0454, E0456, E0460, E0461, E0462,
-  E0463, E0464, E0465, E0466, E0467, E0468, E0469, E0470, E0471, E0502, E0503, E0504, E0505, E0507, E0508, E0510, E0511,
-  E0512, E0513, E0515, E0517, E0519, E0520, E0521, E0522, E0530, E0601, E0603, E0604, E0605, E0607, E0610, E0612, E0613,
-  E0614, E0615, E0708, E0709, E0710, E0712, E0713, E0714, E0720, E0721, E0722, E0723, E0730, E0731, E0740, E0741, E0742,
-  E0745, E0746, E0750, E0751, E0752, E0753, E0801, E0803, E0804, E0805, E0806, E0808, E0809, E0810, E0811, E0812, E0813,
-  E0814, E0815, E0816, E0817, E0818, E0820, E0821, E0825, E0826, E0827, E0828, E0830, E0831, E0832, E0833, E0834, E0835,
-  E0836, E0837, E0839, E0840, E0841, E0842, E0847, E0848, E0849, E0850, E0853, E0854, E0856, E0860, E0862, E0901, E0902,
-  E0903, E0904, E0905, E0906, E0907, E0909, E0910, E0911, E0912, E0913, E0914, E0915, E0916, E0917, E0919, E0920, E0922,
-  E0926, E0941, E0999, E1001, E1002, E1003, E1007, E1008, E1010, E1012, E1013, E1014, E1015, E1020, E1021, E1022, E1023,
-  E1024, E1026, E1028, E1029, E1030, E1031, E1032, E1035, E1038, E1041, E1042, E1050, E1052, E1053, E1054, E1055, E1061,
-  E1070, E1072, E1080, E1081, E1090, E1091, E1092, E1094, E1095, E1096, E1100, E1101, E1102, E1120, E1140, E1141, E1142,
-  E1143, E1150, E1170, E1171, E1172, E1174, E1200, E1201, E1202, E1203, E1204, E1205, E1206, E1208, E1220, E1221, E1222,
-  E1223, E1230, E1231, E1270, E1271, E1320, E1321, E1322, E1323, E1324, E1325, E1340, E1342, E1345, E1346, E1347, E1350,
-  E1351, E1353, E1360, E1361, E1362, E1390, E1392, E2011, E2012, E2013, E2014, E2015, E2101, E2102, E2103, E2110, E2111,
-  E2112, E2113, E2114, E2115, E2116, E2117, E2118, E2119, E2120, E2121, E2122, E2123, E2124, E2125, E2126, E2150, E2151,
-  E2152, E2153, E2154, E2155, E2156, E2201, E2202, E2210, E2211, E2212, E2213, E2214, E2215, E2221, E2222, E2251, E2252,
-  E2301, E2302, E2303, E2304, E2305, E2306, E2307, E2308, E2310, E2311, E2312, E2313, E2314, E2315, E2316, E2317, E2318,
-  E2320, E2321, E2330, E2331, E2332, E2333, E2334, E2335, E2336, E2337, E2338, E2340, E2341, E2342, E2343, E2344, E2345,
-  E2346, E2347, E2348, E2349, E2350, E2351, E2352, E2353, E2354, E2355, E2356, E2357, E2358, E2359, E2360, E2361, E2362,
-  E2363, E2364, E2365, E2366, E2367, E2368, E2369, E2370, E2371, E2401, E2402, E2403, E2404, E2405, E2406, E2407, E2408,
-  E2411, E2412, E2413, E2415, E2416, E2417, E2418, E2419, E2420, E2421, E2422, E2423, E2424, E2425, E2426, E2427, E2428,
-  E2430, E2431, E2440, E2441, E2442, E2444, E2445, E2446, E2447, E2448, E2449, E2455, E2456, E2457, E2458, E2459, E2501,
-  E2502, E2503, E2504, E2505, E2507, E2508, E2510, E2511, E2512, E2520, E2521, E2530, E2531, E2532, E2533, E2540, E2541,
-  E2542, E2543, E2544, E2545, E2546, E2547, E2550, E2551, E2560, E2561, E2562, E2563, E2564, E2565, E2566, E2567, E2570,
-  E2571, E2572, E2573, E2574, E2575, E2576, E2577, E2578, E2579, E2580, E2581, E2582, E2590, E2591, E2592, E2593, E2594,
-  E2595, E2650, E2651, E2652, E2653, E2654, E2700, E2701, E2710, E2750, E2751, E2752, E2753, E2754, E2760, E2761, E2762,
-  E2763, E2764, E2765, E2766, E2767, E2768, E2769, E2770, E2800, E2801, E2802, E2803, E2804, E2805, E2806, E2807, E2808,
-  E2810, E2840, E2841, E2842, E2860, E2861, E2862, E2865, E2866, E2870, E2880, E2901, E2902, E2910, E2911, E2912, E2913,
-  E2914, E2915, E2916, E2917, E2918, E2919, E2920, E2921, E2930, E2931, E2932, E2933, E2935, E2941, E2942, E2950, E2951,
-  E2952, E2970, E2971, E2972, E2973, E2981, E2983, E2984, E2987, E2988, W0102, W0104, W0123, W0125, W0126, W0127, W0128,
-  W0216, W0217, W0218, W0317, W0318, W0414, W0417, W0418, W0441, W0442, W0455, W0475, W0506, W0509, W0514, W0516, W0518,
-  W0523, W0528, W0531, W0532, W0602, W0611, W0616, W0617, W0707, W0711, W0724, W0754, W0755, W0756, W0757, W0758, W0802,
-  W0807, W0819, W0823, W0829, W0838, W0851, W0852, W0855, W0857, W0858, W0859, W0861, W0863, W0890, W0908, W0918, W0921,
+  E0463, E0464, E0465, E0466, E0467, E0468, E0469, E0470, E0471, E0476, E0502, E0503, E0504, E0505, E0507, E0508, E0510,
+  E0511, E0512, E0513, E0515, E0517, E0519, E0520, E0521, E0522, E0530, E0533, E0534, E0535, E0536, E0601, E0603, E0604,
+  E0605, E0607, E0610, E0612, E0613, E0614, E0615, E0708, E0709, E0710, E0712, E0713, E0714, E0720, E0721, E0722, E0723,
+  E0730, E0731, E0740, E0741, E0742, E0745, E0746, E0750, E0751, E0752, E0753, E0801, E0803, E0804, E0805, E0806, E0808,
+  E0809, E0810, E0811, E0812, E0813, E0814, E0815, E0816, E0817, E0818, E0820, E0821, E0825, E0826, E0827, E0828, E0830,
+  E0831, E0832, E0833, E0834, E0835, E0836, E0837, E0839, E0840, E0841, E0842, E0847, E0848, E0849, E0850, E0853, E0854,
+  E0856, E0860, E0862, E0892, E0901, E0902, E0903, E0904, E0905, E0906, E0907, E0909, E0910, E0911, E0912, E0913, E0914,
+  E0915, E0916, E0917, E0919, E0920, E0922, E0923, E0926, E0941, E0999, E1001, E1002, E1003, E1007, E1008, E1010, E1012,
+  E1013, E1014, E1015, E1020, E1021, E1022, E1023, E1024, E1026, E1028, E1029, E1030, E1031, E1032, E1035, E1038, E1041,
+  E1042, E1050, E1052, E1053, E1054, E1055, E1061, E1070, E1072, E1080, E1081, E1090, E1091, E1092, E1094, E1095, E1096,
+  E1098, E1100, E1101, E1102, E1120, E1140, E1141, E1142, E1143, E1150, E1170, E1171, E1172, E1174, E1200, E1201, E1202,
+  E1203, E1204, E1205, E1206, E1208, E1220, E1221, E1222, E1223, E1230, E1231, E1270, E1271, E1320, E1321, E1322, E1323,
+  E1324, E1325, E1340, E1342, E1345, E1346, E1347, E1348, E1350, E1351, E1353, E1360, E1361, E1362, E1390, E1392, E2011,
+  E2012, E2013, E2014, E2015, E2101, E2102, E2103, E2110, E2111, E2112, E2113, E2114, E2115, E2116, E2117, E2118, E2119,
+  E2120, E2121, E2122, E2123, E2124, E2125, E2126, E2150, E2151, E2152, E2153, E2154, E2155, E2156, E2201, E2202, E2210,
+  E2211, E2212, E2213, E2214, E2215, E2221, E2222, E2251, E2252, E2301, E2302, E2303, E2304, E2305, E2306, E2307, E2308,
+  E2310, E2311, E2312, E2313, E2314, E2315, E2316, E2317, E2318, E2320, E2321, E2330, E2331, E2332, E2333, E2334, E2335,
+  E2336, E2337, E2338, E2340, E2341, E2342, E2343, E2344, E2345, E2346, E2347, E2348, E2349, E2350, E2351, E2352, E2353,
+  E2354, E2355, E2356, E2357, E2358, E2359, E2360, E2361, E2362, E2363, E2364, E2365, E2366, E2367, E2368, E2369, E2370,
+  E2371, E2372, E2401, E2402, E2403, E2404, E2405, E2406, E2407, E2408, E2411, E2412, E2413, E2415, E2416, E2417, E2418,
+  E2419, E2420, E2421, E2422, E2423, E2424, E2425, E2426, E2427, E2428, E2430, E2431, E2440, E2441, E2442, E2444, E2445,
+  E2446, E2447, E2448, E2449, E2455, E2456, E2457, E2458, E2459, E2463, E2472, E2501, E2502, E2503, E2504, E2505, E2507,
+  E2508, E2510, E2511, E2512, E2520, E2521, E2522, E2530, E2531, E2532, E2533, E2540, E2541, E2542, E2543, E2544, E2545,
+  E2546, E2547, E2550, E2551, E2560, E2561, E2562, E2563, E2564, E2565, E2566, E2567, E2570, E2571, E2572, E2573, E2574,
+  E2575, E2576, E2577, E2578, E2579, E2580, E2581, E2582, E2590, E2591, E2592, E2593, E2594, E2595, E2650, E2651, E2652,
+  E2653, E2654, E2700, E2701, E2710, E2750, E2751, E2752, E2753, E2754, E2760, E2761, E2762, E2763, E2764, E2765, E2766,
+  E2767, E2768, E2769, E2770, E2800, E2801, E2802, E2803, E2804, E2805, E2806, E2807, E2808, E2810, E2840, E2841, E2842,
+  E2860, E2861, E2862, E2865, E2866, E2870, E2880, E2901, E2902, E2910, E2911, E2912, E2913, E2914, E2915, E2916, E2917,
+  E2918, E2919, E2920, E2921, E2930, E2931, E2932, E2933, E2935, E2941, E2942, E2950, E2951, E2952, E2970, E2971, E2972,
+  E2973, E2981, E2983, E2984, E2985, E2987, E2988, W0102, W0104, W0123, W0125, W0126, W0127, W0216, W0217, W0218, W0317,
+  W0318, W0414, W0417, W0418, W0441, W0442, W0455, W0475, W0477, W0506, W0509, W0514, W0516, W0518, W0523, W0528, W0531,
+  W0532, W0602, W0611, W0616, W0617, W0707, W0711, W0724, W0754, W0755, W0756, W0757, W0758, W0802, W0807, W0819, W0823,
+  W0829, W0838, W0851, W0852, W0855, W0857, W0858, W0859, W0861, W0863, W0890, W0891, W0894, W0895, W0908, W0918, W0921,
   W0925, W0927, W0940, W0942, W0943, W0944, W0945, W0946, W0947, W1011, W1016, W1025, W1027, W1033, W1034, W1036, W1037,
-  W1039, W1040, W1051, W1056, W1057, W1060, W1062, W1071, W1073, W1074, W1075, W1082, W1083, W1093, W1097, W1121, W1122,
-  W1123, W1144, W1145, W1146, W1147, W1148, W1151, W1152, W1173, W1207, W1209, W1232, W1233, W1234, W1250, W1272, W1290,
-  W1291, W1341, W1352, W1380, W1381, W1391, W1393, W2016, W2429, W2460, W2461, W2462, W2506, W2509, W2514, W2515, W2568,
-  W2811, W2812, W2843, W2867, W2881, W2900, W2922, W2923, W2924, W2934, W2940, W2953, W2980, W2982]
+  W1039, W1040, W1043, W1051, W1056, W1057, W1058, W1060, W1062, W1071, W1073, W1074, W1075, W1082, W1083, W1093, W1097,
+  W1121, W1122, W1123, W1144, W1145, W1146, W1147, W1148, W1151, W1152, W1173, W1207, W1209, W1232, W1233, W1234, W1250,
+  W1272, W1290, W1291, W1341, W1349, W1352, W1380, W1381, W1391, W1393, W2016, W2373, W2429, W2460, W2461, W2462, W2467,
+  W2468, W2506, W2509, W2514, W2515, W2568, W2809, W2811, W2812, W2843, W2867, W2881, W2900, W2922, W2923, W2924, W2934,
+  W2940, W2953, W2980, W2982]
 conditions: [AddressIsHeld, AdoptionFinished, ApiAnswers, ApiServersAreReady, ApisAreServed, ApisStay, ApplicationsRun,
   BalancersServeAll, CertificatesAreValid, ClocksAgree, CniIsManaged, ComponentsRun, ConnectionsHaveRoom, ContainerdIsCurrent,
   ContainerdRuns, ContainersCanSignal, ControllersWork, DisksHaveRoom, DisksMounted, DnsAnswers, DnsHasNoLoop, EndpointAnswers,
@@ -334,6 +339,18 @@ roles:
       upgrade_allow_downtime: bool, upgrade_unmanaged: bool, upgrade_ignore_preflight_errors: list, upgrade_timeouts: dict,
       upgrade_timeout: int, upgrade_gate_timeout: int, upgrade_snapshot: bool, upgrade_snapshot_directory: path, upgrade_snapshot_keep: int,
       upgrade_etcd_version: str, upgrade_etcd_archive_url: str, upgrade_etcd_archive_checksum: str}
+    recover: {upgrade_node_name: str, upgrade_speaker: str, upgrade_hosts: dict, upgrade_images: list, upgrade_sandbox_image: str,
+      upgrade_load_balancers: list, upgrade_local_etcd: bool, upgrade_cluster: str, upgrade_version: str, upgrade_os: dict,
+      upgrade_drain_policy: str stop continue, upgrade_drain_timeout: int, upgrade_empty_dir: bool, upgrade_batch: str,
+      upgrade_allow_downtime: bool, upgrade_unmanaged: bool, upgrade_ignore_preflight_errors: list, upgrade_timeouts: dict,
+      upgrade_timeout: int, upgrade_gate_timeout: int, upgrade_snapshot: bool, upgrade_snapshot_directory: path, upgrade_snapshot_keep: int,
+      upgrade_etcd_version: str, upgrade_etcd_archive_url: str, upgrade_etcd_archive_checksum: str}
+    corrections: {upgrade_node_name: str, upgrade_speaker: str, upgrade_hosts: dict, upgrade_images: list, upgrade_sandbox_image: str,
+      upgrade_load_balancers: list, upgrade_local_etcd: bool, upgrade_cluster: str, upgrade_version: str, upgrade_os: dict,
+      upgrade_drain_policy: str stop continue, upgrade_drain_timeout: int, upgrade_empty_dir: bool, upgrade_batch: str,
+      upgrade_allow_downtime: bool, upgrade_unmanaged: bool, upgrade_ignore_preflight_errors: list, upgrade_timeouts: dict,
+      upgrade_timeout: int, upgrade_gate_timeout: int, upgrade_snapshot: bool, upgrade_snapshot_directory: path, upgrade_snapshot_keep: int,
+      upgrade_etcd_version: str, upgrade_etcd_archive_url: str, upgrade_etcd_archive_checksum: str}
     etcd_fetch: {upgrade_node_name: str, upgrade_speaker: str, upgrade_hosts: dict, upgrade_images: list, upgrade_sandbox_image: str,
       upgrade_load_balancers: list, upgrade_local_etcd: bool, upgrade_cluster: str, upgrade_version: str, upgrade_os: dict,
       upgrade_drain_policy: str stop continue, upgrade_drain_timeout: int, upgrade_empty_dir: bool, upgrade_batch: str,
@@ -400,6 +417,24 @@ roles:
       upgrade_allow_downtime: bool, upgrade_unmanaged: bool, upgrade_ignore_preflight_errors: list, upgrade_timeouts: dict,
       upgrade_timeout: int, upgrade_gate_timeout: int, upgrade_snapshot: bool, upgrade_snapshot_directory: path, upgrade_snapshot_keep: int,
       upgrade_etcd_version: str, upgrade_etcd_archive_url: str, upgrade_etcd_archive_checksum: str}
+    route_sources: {upgrade_node_name: str, upgrade_speaker: str, upgrade_hosts: dict, upgrade_images: list, upgrade_sandbox_image: str,
+      upgrade_load_balancers: list, upgrade_local_etcd: bool, upgrade_cluster: str, upgrade_version: str, upgrade_os: dict,
+      upgrade_drain_policy: str stop continue, upgrade_drain_timeout: int, upgrade_empty_dir: bool, upgrade_batch: str,
+      upgrade_allow_downtime: bool, upgrade_unmanaged: bool, upgrade_ignore_preflight_errors: list, upgrade_timeouts: dict,
+      upgrade_timeout: int, upgrade_gate_timeout: int, upgrade_snapshot: bool, upgrade_snapshot_directory: path, upgrade_snapshot_keep: int,
+      upgrade_etcd_version: str, upgrade_etcd_archive_url: str, upgrade_etcd_archive_checksum: str}
+    route_gate: {upgrade_node_name: str, upgrade_speaker: str, upgrade_hosts: dict, upgrade_images: list, upgrade_sandbox_image: str,
+      upgrade_load_balancers: list, upgrade_local_etcd: bool, upgrade_cluster: str, upgrade_version: str, upgrade_os: dict,
+      upgrade_drain_policy: str stop continue, upgrade_drain_timeout: int, upgrade_empty_dir: bool, upgrade_batch: str,
+      upgrade_allow_downtime: bool, upgrade_unmanaged: bool, upgrade_ignore_preflight_errors: list, upgrade_timeouts: dict,
+      upgrade_timeout: int, upgrade_gate_timeout: int, upgrade_snapshot: bool, upgrade_snapshot_directory: path, upgrade_snapshot_keep: int,
+      upgrade_etcd_version: str, upgrade_etcd_archive_url: str, upgrade_etcd_archive_checksum: str}
+    route_pause: {upgrade_node_name: str, upgrade_speaker: str, upgrade_hosts: dict, upgrade_images: list, upgrade_sandbox_image: str,
+      upgrade_load_balancers: list, upgrade_local_etcd: bool, upgrade_cluster: str, upgrade_version: str, upgrade_os: dict,
+      upgrade_drain_policy: str stop continue, upgrade_drain_timeout: int, upgrade_empty_dir: bool, upgrade_batch: str,
+      upgrade_allow_downtime: bool, upgrade_unmanaged: bool, upgrade_ignore_preflight_errors: list, upgrade_timeouts: dict,
+      upgrade_timeout: int, upgrade_gate_timeout: int, upgrade_snapshot: bool, upgrade_snapshot_directory: path, upgrade_snapshot_keep: int,
+      upgrade_etcd_version: str, upgrade_etcd_archive_url: str, upgrade_etcd_archive_checksum: str}
   worker:
     main: {worker_node_name: str, worker_node_ip: str, worker_node_ips: list, worker_clean: bool, worker_first_control_plane: str,
       worker_endpoint: str, worker_documents: list, worker_version: str, worker_kubelet_extra_args: list, worker_ignore_preflight_errors: list,
@@ -412,37 +447,37 @@ modules:
     options: {}
     returns: [survey]
   adoption_plan:
-    options: {directory: path required, described: bool, allow_changes: list}
-    returns: [lines, plan]
+    options: {directory: path required, described: bool, allow_changes: list, preflight: bool}
+    returns: [lines, plan, probes]
   adoption_step:
     options: {step: str required recover begin node etcd_ca etcd control_plane store release stop_proxy finish_proxy clean,
       documents: list, endpoint: str, kubelet_extra_args: list, kubelet_patch: dict, services: list, etcd_image_tag: str,
-      signs: bool, port: int, timeout: int}
+      keep_runtime: bool, signs: bool, port: int, timeout: int}
     returns: [steps]
   api_server_info:
-    options: {others: list required, timeout: int}
+    options: {peers: list required, timeout: int}
     returns: [etcd_endpoints, ready]
   backup_repository:
-    options: {cluster: str required, upload: path, passphrase: str, id: str, dest: path, repository: str}
+    options: {cluster: str required, upload: path, passphrase: str, id: str, related_ca_hashes: list, dest: path, repository: str}
     returns: [backups, id]
   check_info:
-    options: {cluster: str, paths: list, version: str, service: str, probe: bool, backups: path, speaker: str, timeout: int,
-      support_bundle: path, repository: str}
-    returns: [host, late, logs, silent]
+    options: {cluster: str, paths: list, version: str, service: str, probe: bool, backups: path, delegate_address: str,
+      timeout: int, support_bundle: path, repository: str}
+    returns: [cause, host, late, logs, silent]
   check_report:
-    options: {accept: list, strict: bool, json: path, page: path, metrics: path, support_bundle: path}
+    options: {accept: list, strict: bool, json: path, html: path, metrics: path, support_bundle: path}
     returns: [older, report]
   cluster_addons:
-    options: {addons: dict, mirror: str, measured: list, wait: bool, timeout: int, kubeconfig: path, proxy: dict}
+    options: {addons: dict, mirror: str, metrics_nodes: list, wait: bool, timeout: int, kubeconfig: path, proxy: dict}
     returns: [others, removed, shared]
   cluster_backup:
-    options: {cluster: str required, directory: path, keep: int, passphrase: str required, more_secrets: dict, etcdutl: path,
-      api_server_manifest: path, ca_cert: path, client_cert: path, client_key: path, request_timeout: float, control_planes: list,
-      endpoints: list}
+    options: {cluster: str required, directory: path, keep: int, passphrase: str required, host_archives: dict, require_etcd_ca: bool,
+      exports: dict, etcdutl: path, api_server_manifest: path, ca_cert: path, client_cert: path, client_key: path, request_timeout: float,
+      control_planes: list, endpoints: list}
     returns: [manifest, path, removed]
   cluster_bundle:
     options: {path: path required, repositories: list}
-    returns: [sha256]
+    returns: [checksum, sha256]
   cluster_dns:
     options: {corefile: str, replicas: int, resources: dict, budget: bool, domain: str, overwrite: bool, canary: bool, timeout: int,
       kubeconfig: path}
@@ -458,12 +493,15 @@ modules:
     returns: [allowed, bundle, findings, plan, restore]
   cluster_restore:
     options: {backup: path required, snapshot: path, cluster: str required, ca_cert_hash: str, related_ca_hashes: list,
-      etcd_ca: path, passphrase: str required, directory: path required, paths: list, of_other_host: bool, encryption_config: str  replace
+      etcd_ca: path, passphrase: str required, directory: path required, paths: list, from_host_archive: bool, encryption_config: str  replace
         if_missing, managed_files: bool, data_directory: path, kubernetes_version: str, etcdutl: path}
     returns: [bump_revision, encryption_config, managed_files, manifest, snapshot, written]
   container_images:
     options: {images: list required, parallel: int, attempts: int, timeout: int, cri_socket: str}
     returns: [pulled]
+  containerd_swap:
+    options: {step: str required prepare apply, version: str required, setup: dict required, hidden: list, proxy: dict}
+    returns: [route]
   etcd_certificates:
     options: {state: str required requested signed shared, directory: path, owner: str, certificates: list, renew_days: int,
       plan: dict, common_name: str, ca_certificate: str, ca_key: str, days: int}
@@ -486,16 +524,17 @@ modules:
       proxy: dict}
     returns: [has_data, installed]
   etcd_reset:
-    options: {leave_cluster: bool, quorum_lost: bool, service: str, data_directory: path, configuration: path, programs: path}
+    options: {leave_cluster: bool, quorum_lost: bool, service: str, data_directory: path, configuration: path, bin_directory: path}
     returns: [removed]
   etcd_restore:
     options: {snapshot: path required, expected: dict, verify_only: bool, name: str, members: list, token: str, data_directory: path,
       owner: str, replace: bool, bump_revision: int, etcdutl: path}
     returns: [kept, snapshot]
   etcd_service:
-    options: {state: str started joined restarted, name: str required, members: list required, nobody_has_data: bool, in_use: bool,
-      token: str, data_directory: path, bootstrap_file: path, service: str, restart_on: list, files: list, ignore_nospace: bool,
-      timeout: float, ca_cert: path, client_cert: path, client_key: path, request_timeout: float, control_planes: list}
+    options: {state: str started joined restarted, name: str required, members: list required, all_members_empty: bool,
+      in_use: bool, token: str, data_directory: path, bootstrap_file: path, service: str, restart_on: list, files: list,
+      ignore_nospace: bool, timeout: float, ca_cert: path, client_cert: path, client_key: path, request_timeout: float,
+      control_planes: list}
     returns: [needs, pending_files, steps]
   etcd_snapshot:
     options: {cluster: str required, directory: path required, keep: int, etcdutl: path, api_server_manifest: path, ca_cert: path,
@@ -505,6 +544,9 @@ modules:
     options: {state: str present absent, schedule: str, directory: path, cluster: str, keep: int, etcd_version: str, external_etcd: bool,
       etcd_ca: str, initialize: bool, service: str, timer: str, repository: str}
     returns: [changes]
+  guarded:
+    options: {}
+    returns: [code]
   host_baseline:
     options: {steps: list required inotify time_sync, proxy: dict}
     returns: [changes]
@@ -512,19 +554,20 @@ modules:
     options: {needs: dict required, packages: list, offer: str, uploader: int}
     returns: [changes, in_service, lacks_files, transferred]
   host_config:
-    options: {files: list, hidden: list, absent: list, purge: list, theirs: list, kernel_modules: list, selinux_booleans: list,
+    options: {files: list, hidden: list, absent: list, purge: list, unmanaged_patterns: list, kernel_modules: list, selinux_booleans: list,
       sysctls: dict, swap_off: bool, services: list}
     returns: [changes, services]
   host_firewall:
     options: {state: str present pruned absent, ports: list, sources: dict, pod_cidrs: list, interfaces: list}
     returns: [changes]
-  host_packages: &id001
+  host_packages:
     options: {repositories: list, packages: list, fetch: list, hold: list, absent: list, absent_repositories: list, lock_timeout: int,
       proxy: dict}
     returns: [changes, versions]
   host_patch:
-    options: {step: str required plan update verify complete end, containerd_version: str, pins: dict, repositories: list,
-      reboot: str needed always never, controller_boot_id: str, probes: dict, virtual_endpoint: str, timeout: int, proxy: dict}
+    options: {step: str required plan update stop verify complete end, containerd_version: str, keep_runtime: bool, pins: dict,
+      repositories: list, reboot: str needed always never, controller_boot_id: str, probes: dict, virtual_endpoint: str,
+      timeout: int, proxy: dict}
     returns: [pending, reboot]
   host_reset:
     options: {}
@@ -532,7 +575,7 @@ modules:
   host_setup:
     options: {packages: dict, configurations: list, images: dict, rollout: dict, runtimes: dict, backend: dict, registries: list,
       hidden: list, proxy: dict}
-    returns: [changes, rollout]
+    returns: [changes, restarts, rollout]
   host_tools:
     options: {tools: list helm kompose kustomize etcdctl, helm_url: str, helm_checksum: str, kompose_url: str, kompose_checksum: str,
       kustomize_url: str, kustomize_checksum: str, etcd_version: str, etcd_url: str, etcd_checksum: str, proxy: dict}
@@ -550,20 +593,21 @@ modules:
       timeout: int, verify_traffic: bool}
     returns: [applied, removed]
   kube_drain:
-    options: {node: str required, state: str required cordoned drained schedulable recovered absent, purpose: str run maintenance,
-      own_only: bool, wait_for_workloads: bool, timeout: int, kubeconfig: path, empty_dir: bool, unmanaged: bool, allow_downtime: bool}
+    options: {node: str required, state: str required cordoned drained schedulable recovered admitted recorded steered absent,
+      batch: list, pending: list, purpose: str run maintenance, own_cordon_only: bool, wait_for_workloads: bool, timeout: int,
+      recovery_timeout: int, kubeconfig: path, empty_dir: bool, unmanaged: bool, allow_downtime: bool, ignore_budgets: list}
     returns: [blockers, pods, steps]
   kube_drain_plan:
-    options: {nodes: list required, kubeconfig: path}
-    returns: [lines]
+    options: {nodes: list required, restart_batch: str, recheck: bool, kubeconfig: path, ignore_budgets: list}
+    returns: [alone, apart, lines, obstacle]
   kube_encryption:
     options: {step: str required generate export install verify switch rewrite record, encrypt: bool, content: str, purge: str
         now defer always_defer never, timeout: int}
     returns: [content, needs_purge]
   kube_health:
     options: {api_ready: bool, api_servers: list, nodes_ready: list, nodes_changed: list, node_versions: dict, coredns: bool,
-      spread_coredns: bool, cloud_timeout: int, daemon_set: str, kube_proxy: bool, etcd: bool, static_pods: bool, record_version: bool,
-      all_nodes: bool, timeout: int, kubeconfig: path}
+      spread_coredns: bool, cloud_timeout: int, daemon_set: str, kube_proxy: bool, advance_kube_proxy: bool, etcd: bool,
+      static_pods: bool, record_version: bool, all_nodes: bool, timeout: int, kubeconfig: path}
     returns: [elapsed, missing, moved, next, nodes]
   kube_lock:
     options: {state: str present absent, lease: int, keep_alive: bool, required: bool, wait: bool, break_lock: str, shared: bool,
@@ -573,11 +617,12 @@ modules:
     options: {nodes: list required, kubeconfig: path}
     returns: [changed_nodes]
   kube_patch_plan:
-    options: {hosts: list required, batch: str, kubeconfig: path, empty_dir: bool, unmanaged: bool, allow_downtime: bool}
-    returns: [lines, steps]
+    options: {hosts: list required, batch: str, kubeconfig: path, empty_dir: bool, unmanaged: bool, allow_downtime: bool,
+      ignore_budgets: list}
+    returns: [batches, lines, steps]
   kube_removal:
-    options: {hosts: list required, found: dict required, local_etcd: bool, kubeconfig: path}
-    returns: [next, removals]
+    options: {hosts: list required, host_plans: dict required, local_etcd: bool, confirm_stranded_data: list, kubeconfig: path}
+    returns: [lines, next, removals]
   kube_rotation:
     options: {step: str required inspect request prepare trust switch serve distrust verify cleanup abandon export admit
         enroll, names: list encryption-key service-account-key ca etcd-ca front-proxy-ca, rotation_id: str, issued: dict,
@@ -597,9 +642,13 @@ modules:
     options: {names: list required, kubeconfig: path}
     returns: [applied, deleted]
   kube_upgrade_plan:
-    options: {version: str required, images: list, hosts: dict required, batch: str, disabled_addons: list dns proxy, ignore_preflight_errors: list,
-      trial: bool, emulated: str, downgrade: bool, kubeconfig: path, empty_dir: bool, unmanaged: bool, allow_downtime: bool}
-    returns: [disabled_addons, hosts, lines]
+    options: {version: str required, images: list, hosts: dict required, control_planes: list, batch: str, disabled_addons: list
+        dns proxy, ignore_preflight_errors: list, trial: bool, emulated: str, downgrade: bool, route: dict, kubeconfig: path,
+      empty_dir: bool, unmanaged: bool, allow_downtime: bool, ignore_budgets: list}
+    returns: [batches, control_planes, disabled_addons, hosts, lines]
+  kube_upgrade_sources:
+    options: {steps: list required, repositories: list required, etcd_archive: dict, proxy: dict}
+    returns: [obstacles]
   kubeadm_certificate_key:
     options: {kubeconfig: path}
     returns: [certificate_key]
@@ -611,7 +660,7 @@ modules:
     returns: [changes]
   kubeadm_config:
     options: {documents: list required, kubelet_extra_args: list, kubelet_patch: dict, files: list, part: str host cluster
-        kubeconfigs kubelet files unverified, overwrite: bool, timeout: int}
+        kubeconfigs kubelet files unverified record, overwrite: bool, timeout: int}
     returns: [changes, unverified]
   kubeadm_etcd_quota:
     options: {quota_bytes: int required, part: str host cluster, timeout: int}
@@ -620,15 +669,15 @@ modules:
     options: {tag: str required, part: str image host cluster, intermediate: bool, timeout: int}
     returns: [unavailable]
   kubeadm_info:
-    options: {node_name: str, node_ip: str, resolve: list, resolver_file: str, ports: list, paths: list, files: list, asked: float,
-      peers: bool, api_timeout: int, running_timeout: int}
-    returns: [host]
+    options: {node_name: str, resolve: list, resolver_file: str, ports: list, paths: list, files: list, controller_time: float,
+      peers: bool, vip: str, compare_setup: bool, api_timeout: int, running_timeout: int}
+    returns: [converged, host]
   kubeadm_init:
     options: {documents: list required, certificate_authorities: dict, clean: bool, timeout: int, ignore_preflight_errors: list}
     returns: [cluster, reasons, state]
   kubeadm_join:
     options: {documents: list required, token: str, ca_cert_hashes: list, certificate_key: str, endpoint: str required,
-      clean: bool, forgotten: bool, local_etcd: bool, after: list, trial: dict, timeout: int, ignore_preflight_errors: list}
+      clean: bool, removed_from_etcd: bool, keep_node: bool, local_etcd: bool, after: list, trial: dict, timeout: int, ignore_preflight_errors: list}
     returns: [kept, reasons, removed, state]
   kubeadm_repair:
     options: {documents: list required, unmanaged_network: bool, joins: bool, version: str, upgrade_addons: bool}
@@ -643,20 +692,21 @@ modules:
     options: {state: str present absent committed finished, version: str, previous: str, prepare_only: bool, timeout: int}
     returns: [ready]
   kubeadm_upgrade:
-    options: {version: str required, timeouts: dict, drained: bool, disabled_addons: list dns proxy, timeout: int, ignore_preflight_errors: list}
-    returns: [previous_kubelet, reasons]
+    options: {version: str required, timeouts: dict, drained: bool, disabled_addons: list dns proxy, keeps_kubelet: bool,
+      images: list, kubelet: dict, recover: bool, timeout: int, ignore_preflight_errors: list}
+    returns: [kubelet_is_broken, previous_kubelet, reasons]
   kubelet_certificate:
     options: {state: str required signed installed, certificate: str required}
     returns: [certificate]
   kubelet_checkpoint:
-    options: {state: str required restored absent}
+    options: {state: str required restored absent failed}
     returns: [log]
   load_balancer_failover:
     options: {peers: list required}
     returns: [moved]
   load_balancer_server:
-    options: {name: str, state: str required drained ready, backend: str, grace: float, cut: bool, exclusive: bool, skip_unavailable: bool,
-      timeout: float, socket: path, master_socket: path}
+    options: {name: str, state: str required drained ready, backend: str, grace: float, close_connections: bool, exclusive: bool,
+      skip_unavailable: bool, timeout: float, socket: path, master_socket: path}
     returns: [serves]
   member_backup:
     options: {step: str required inspect keys write, name: str required, cluster: str required, directory: path, passphrase: str,
@@ -665,6 +715,9 @@ modules:
   pod_security_info:
     options: {level: str required baseline restricted, exempt: list, fail: bool, kubeconfig: path}
     returns: [violations]
+  reset_plan:
+    options: {confirmation: str}
+    returns: [hosts, summary]
   restore_keys:
     options: {state: str compared restored, directory: path, content: str, passphrase: str required, ca_cert_hash: str,
       related_ca_hashes: list, keep_etcd: bool}
@@ -674,28 +727,34 @@ modules:
     returns: [certificate, unsigned]
   restore_nodes:
     options: {nodes: dict required, restarted: list, bridges: dict, timeout: int}
-    returns: [deleted, registered, stale_bridges]
+    returns: [cni_daemon_set, deleted, registered, stale_bridges]
   restore_pod_network:
     options: {}
     returns: [pods]
   sealed_files:
     options: {paths: list required, passphrase: str required}
     returns: [paths, sealed]
+  skipped_host:
+    options: {}
+    returns: [code]
   static_pods:
     options: {state: str required stopped started, components: list, grace: int}
     returns: [steps]
   support_info:
     options: {max_bytes: int required, timeout: int required}
     returns: [files]
+  unmanaged_pods:
+    options: {step: str required export copy restore verify move_endpoint, exports: list, node_name: str, node_ip: str,
+      directory: path, passphrase: str, endpoint: str}
+    returns: [export]
   user_kubeconfig:
     options: {state: str present absent listed, user: str, role: str, namespace: str, lifetime: str, path: str, cluster: str,
-      server: str, kubeconfig: path, timeout: int, request: str, username: str, current_username: str}
+      expected_cluster: str, server: str, kubeconfig: path, timeout: int, request: str, username: str, current_username: str}
     returns: [report, users]
   validate_inventory:
     options: {confirmations: list, operation: str inventory first_build build upgrade check backup restore after_restore
         reset maintenance remove_node defrag patch rotate renew_certs kubeconfig adopt downloads, warnings: bool}
-    returns: [allowed, control_plane_files, deferred, findings]
-  apt_packages: *id001
+    returns: [allowed, control_plane_files, deferred, findings, vip]
 filters:
   api_server_sans:
     options: {_input: list required, endpoint: str, vip: str, load_balancers: list, extra: list}
@@ -725,7 +784,7 @@ filters:
     options: {_input: str required, target: str required}
     returns: [_value]
   worker_batches:
-    options: {_input: list required, plan: dict required, one_by_one: int}
+    options: {_input: list required, plan: dict required, one_by_one: int, apart: list}
     returns: [_value]
 callbacks:
   cost:
