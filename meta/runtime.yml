@@ -2,8 +2,6 @@
 requires_ansible: ">=2.22.0,<2.23"
 plugin_routing:
   modules:
-    apt_packages:
-      redirect: quorum.kubernetes.host_packages
     # These modules change something, so they do not start in a run that has lost the cluster lock.
     adoption_step: &guarded
       action_plugin: quorum.kubernetes.guarded
@@ -79,7 +77,6 @@ plugin_routing:
     builtin_copy: {redirect: ansible.builtin.copy}
     builtin_fetch: {redirect: ansible.builtin.fetch}
     builtin_file: {redirect: ansible.builtin.file}
-    builtin_find: {redirect: ansible.builtin.find}
     builtin_lineinfile: {redirect: ansible.builtin.lineinfile}
     builtin_reboot: {redirect: ansible.builtin.reboot}
     builtin_slurp: {redirect: ansible.builtin.slurp}
@@ -90,7 +87,6 @@ plugin_routing:
     builtin_copy: &alias {redirect: quorum.kubernetes.guarded}
     builtin_fetch: *alias
     builtin_file: *alias
-    builtin_find: *alias
     builtin_lineinfile: *alias
     builtin_reboot: *alias
     builtin_slurp: *alias

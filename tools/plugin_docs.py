@@ -173,7 +173,6 @@ def describe(spec: Doc) -> str:
     """Return the description of an option or return value, with its choices and the other ways to set it."""
     details = {
         "Choices": [literal(choice) for choice in spec.get("choices", [])],
-        "Aliases": [code(alias) for alias in spec.get("aliases", [])],
         "Environment": [code(entry["name"]) for entry in spec.get("env", [])],
         "ansible.cfg": [code(f"[{entry['section']}] {entry['key']}") for entry in spec.get("ini", [])],
         "Example": [literal(spec["sample"])] if "sample" in spec else [],

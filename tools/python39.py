@@ -32,7 +32,6 @@ DESELECTED = (
     "facts/test_gather.py::test_a_bare_host_without_any_binary",
     "facts/test_gather.py::test_cluster_facts_complete_the_disk_facts",
     "facts/test_gather.py::test_a_failed_host_probe_has_its_reason",
-    "modules/test_host_packages.py::test_ansible_runs_the_module_under_its_earlier_name",
 )
 
 

@@ -35,7 +35,7 @@ class ActionModule(ControllerAction):
         "accept": {"type": "list", "elements": "str", "default": []},
         "strict": {"type": "bool", "default": False},
         "json": {"type": "path", "default": ""},
-        "page": {"type": "path", "default": "", "aliases": ["html"]},
+        "html": {"type": "path", "default": ""},
         "metrics": {"type": "path", "default": ""},
         "support_bundle": {"type": "path", "default": ""},
     }
@@ -85,8 +85,8 @@ class ActionModule(ControllerAction):
             result = {"report": document, "older": cluster.objects.needs_upgrade and not cluster.kubespray}
             if self.arguments["json"]:
                 output.write(self.arguments["json"], json.dumps(result["report"], indent=2) + "\n")
-            if self.arguments["page"]:
-                output.write(self.arguments["page"], check_page.render(cluster, problems, accepted, name))
+            if self.arguments["html"]:
+                output.write(self.arguments["html"], check_page.render(cluster, problems, accepted, name))
             if self.arguments["metrics"]:
                 output.write(self.arguments["metrics"], prometheus.render(document, name, cluster.now), atomic=True)
         except QuorumError as error:

@@ -14,12 +14,11 @@ description:
   - Returns as soon as another API server is ready. Returns immediately if the local API server is not ready,
     because a restart then interrupts no requests.
 options:
-  others:
+  peers:
     description: Addresses of the other control planes. Their API servers must listen on the same port as this one.
     type: list
     elements: str
     required: true
-    aliases: [peers]
   timeout:
     description: Seconds to wait.
     type: int
@@ -78,12 +77,12 @@ def run(
 ) -> Result:
     """Return the module's result. Raises QuorumError if this remains the last ready API server."""
     if disk.exists(paths.API_SERVER_MANIFEST) and not disk.has_content(paths.API_SERVER_MANIFEST):
-        return {"changed": False, "ready": False, "etcd_endpoints": list(map(etcd_client_url, module.params["others"]))}
+        return {"changed": False, "ready": False, "etcd_endpoints": list(map(etcd_client_url, module.params["peers"]))}
     api = pod_manifest.api_address(disk.read(paths.API_SERVER_MANIFEST))
     if api is None:
         raise QuorumError("E2210", "this host has no API server", "run this task on a control plane")
     local_address, port = api
-    peers = [peer for peer in module.params["others"] if peer != local_address]
+    peers = [peer for peer in module.params["peers"] if peer != local_address]
     ca_path = disk.path(paths.CA_CERTIFICATE)
     probes = {host: partial(cluster_facts.readyz, host, port, ca_path) for host in (local_address, *peers)}
 
@@ -104,7 +103,7 @@ def run(
 def main() -> None:
     module = AnsibleModule(
         argument_spec={
-            "others": {"type": "list", "elements": "str", "required": True, "aliases": ["peers"]},
+            "peers": {"type": "list", "elements": "str", "required": True},
             "timeout": {"type": "int", "default": 300},
         },
         supports_check_mode=True,

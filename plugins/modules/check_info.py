@@ -44,13 +44,12 @@ options:
     description: The directory on control planes in which backup.yml stores backups.
     type: path
     default: ''
-  speaker:
+  delegate_address:
     description: >-
       The IP address of the control plane that runs the cluster-wide queries. The other control planes skip them while
       its API server is ready. By default, every control plane runs them.
     type: str
     default: ''
-    aliases: [delegate_address]
   timeout:
     description: Seconds in which the host must return its facts. With more, fewer probes run concurrently.
     type: int
@@ -120,14 +119,13 @@ def main() -> None:
             "backups": {"type": "path", "default": ""},
             **restic.OPTION,
             "cluster": {"type": "str", "default": ""},
-            "speaker": {"type": "str", "default": "", "aliases": ["delegate_address"]},
+            "delegate_address": {"type": "str", "default": ""},
             "timeout": {"type": "int", "default": health_model.TIMEOUT_SECONDS},
             "support_bundle": {"type": "path", "default": ""},
         },
         supports_check_mode=True,
     )
     params = dict(module.params)
-    params["delegate_address"] = params.pop("speaker")
     del params["support_bundle"]  # for the action plugin
     options = health.Options(**params)
     finish(module, lambda: {"host": health.collect(SubprocessRunner(), Disk(), options).to_json()})

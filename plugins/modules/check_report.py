@@ -30,11 +30,10 @@ options:
     description: File on the controller to which the report is written as JSON. If empty, no file is written.
     type: path
     default: ''
-  page:
+  html:
     description: File on the controller to which the report is written as HTML. If empty, no file is written.
     type: path
     default: ''
-    aliases: [html]
   metrics:
     description: File on the controller to which the conditions are written in Prometheus' text format, unless empty.
     type: path

@@ -42,12 +42,11 @@ options:
     description: URL prefix for manifest downloads.
     type: str
     default: "https:/"
-  measured:
+  metrics_nodes:
     description: The nodes that an add-on's metrics API (C(measures)) must list. By default, all Ready nodes.
     type: list
     elements: str
     default: []
-    aliases: [metrics_nodes]
   wait:
     description: Whether to wait until the add-ons are ready.
     type: bool
@@ -201,7 +200,7 @@ def _update_record(kubectl: Kubectl, desired: dict[str, list[Reference]]) -> Non
 
 def _wait_ready(module: AnsibleModule, kubectl: Kubectl, objects: dict[str, list[Reference]]) -> None:
     def unmet_conditions(name: str) -> list[str]:
-        unmet = addons.missing(kubectl, objects[name], module.params["addons"][name], module.params["measured"])
+        unmet = addons.missing(kubectl, objects[name], module.params["addons"][name], module.params["metrics_nodes"])
         return [f"{name}: {reason}" for reason in unmet]
 
     for name in objects:
@@ -217,7 +216,7 @@ def main() -> None:
             "images": {"type": "dict", "default": {}},
             "mirror": {"type": "str", "default": "https:/"},
             "proxy": {"type": "dict", "default": {}, "no_log": True},  # a proxy URL may contain a password
-            "measured": {"type": "list", "elements": "str", "default": [], "aliases": ["metrics_nodes"]},
+            "metrics_nodes": {"type": "list", "elements": "str", "default": []},
             "wait": {"type": "bool", "default": True},
             "timeout": {"type": "int", "default": 600},
             "kubeconfig": {"type": "path", "default": "/etc/kubernetes/admin.conf"},

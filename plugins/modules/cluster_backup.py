@@ -39,14 +39,13 @@ options:
     description: Passphrase that encrypts the backup. At least twelve characters.
     type: str
     required: true
-  more_secrets:
+  host_archives:
     description: Encrypted archives from other hosts by host name, as M(quorum.kubernetes.sealed_files) returns them.
     type: dict
     default: {}
-    aliases: [host_archives]
   require_etcd_ca:
     description:
-      - Whether to fail if the cluster uses external etcd that this collection installed, and O(more_secrets) is empty.
+      - Whether to fail if the cluster uses external etcd that this collection installed, and O(host_archives) is empty.
         Otherwise the module only warns that the backup lacks the key of etcd's CA.
     type: bool
     default: false
@@ -133,7 +132,7 @@ def data_version(kubectl: Kubectl) -> str:
 def check_etcd_ca(module: AnsibleModule, client_certificate: str) -> list[str]:
     """Refuse or warn if the backup would lack the CA key of managed external etcd, which only its hosts have."""
     is_managed = client_certificate == f"{paths.EXTERNAL_ETCD_PKI}/apiserver.crt"
-    if not is_managed or module.params["more_secrets"] or Disk().exists(f"{paths.EXTERNAL_ETCD_PKI}/ca.key"):
+    if not is_managed or module.params["host_archives"] or Disk().exists(f"{paths.EXTERNAL_ETCD_PKI}/ca.key"):
         return []
     problem = "no etcd host has provided the key of etcd's CA, which a restore needs if all etcd hosts are lost"
     fix = "run backup.yml with a reachable etcd host"
@@ -170,7 +169,7 @@ def run(module: AnsibleModule, runner: Runner) -> Result:
             versions={"kubernetes": data_version(kubectl), "etcd": snapshot["etcd_version"]},
         )
         exports = [transfer.export(runner, Disk()), *map(transfer.Export.decode, filter(None, others.values()))]
-        secrets, warnings = backup_secrets.pack(encryption_path, params["more_secrets"], exports)
+        secrets, warnings = backup_secrets.pack(encryption_path, params["host_archives"], exports)
         warnings += [f"the backup lacks the static pods and files of {host}" for host in others if not others[host]]
         backup = backup_file.Backup(manifest, database, secrets, cluster_facts.stored_configuration(kubectl))
         manifest = backup_file.write(runner, backup, path, params["passphrase"])
@@ -190,7 +189,7 @@ def main() -> None:
             "directory": {"type": "path", "default": "/var/backups/kubernetes"},
             "keep": {"type": "int", "default": 7},
             "passphrase": {"type": "str", "required": True, "no_log": True},
-            "more_secrets": {"type": "dict", "default": {}, "no_log": False, "aliases": ["host_archives"]},
+            "host_archives": {"type": "dict", "default": {}, "no_log": False},
             "require_etcd_ca": {"type": "bool", "default": False},
             "exports": {"type": "dict", "default": {}, "no_log": True},
             "etcdutl": {"type": "path", "default": "/usr/local/bin/etcdutl"},

@@ -62,14 +62,13 @@ options:
     type: list
     elements: path
     default: []
-  of_other_host:
+  from_host_archive:
     description:
       - Whether to restore O(paths) from the archive of another host, such as an external etcd member, as created by
         M(quorum.kubernetes.sealed_files).
       - The first archive that contains all of the paths is used.
     type: bool
     default: false
-    aliases: [from_host_archive]
   encryption_config:
     description:
       - Restores the API server's EncryptionConfiguration to its original path, if the backup has one.
@@ -338,7 +337,7 @@ def run(module: AnsibleModule, runner: Runner) -> Result:
         encryption_paths = encryption.in_backup(manifest, archive)
         warnings = encryption_config_warnings(directory, encryption_paths)
         warnings += upgrade_warnings(data_version, params["kubernetes_version"])
-        if params["of_other_host"]:
+        if params["from_host_archive"]:
             archive, encryption_paths = (
                 secrets_of_other_host(params["paths"], params["passphrase"], archive, runner),
                 [],
@@ -381,7 +380,7 @@ def main() -> None:
             "passphrase": {"type": "str", "required": True, "no_log": True},
             "directory": {"type": "path", "required": True},
             "paths": {"type": "list", "elements": "path", "default": []},
-            "of_other_host": {"type": "bool", "default": False, "aliases": ["from_host_archive"]},
+            "from_host_archive": {"type": "bool", "default": False},
             "encryption_config": {"type": "str", "choices": ["", "replace", "if_missing"], "default": ""},
             "managed_files": {"type": "bool", "default": False},
             "data_directory": {"type": "path", "default": ""},

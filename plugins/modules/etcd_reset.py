@@ -40,11 +40,10 @@ options:
     description: Directory of the configuration and certificates.
     type: path
     default: /etc/etcd
-  programs:
+  bin_directory:
     description: Directory of the binaries. If empty, the binaries are not removed.
     type: path
     default: /usr/local/bin
-    aliases: [bin_directory]
 attributes:
   check_mode:
     support: full
@@ -132,7 +131,7 @@ def refuse_active_member(gateway: Gateway) -> None:
 def run(module: AnsibleModule, runner: Runner, gateway: Gateway, disk: Disk | None = None) -> Result:
     """Stop the service, remove its files, and return the module's result."""
     params, disk = module.params, disk or Disk()
-    config_dir, data_dir, bin_dir = params["configuration"], params["data_directory"], params["programs"]
+    config_dir, data_dir, bin_dir = params["configuration"], params["data_directory"], params["bin_directory"]
     unit = os.path.join(UNIT_DIRECTORY, f"{params['service']}.service")
     installed = os.path.lexists(unit)
     if installed and f"EnvironmentFile={config_dir}/{SETTINGS_FILE}" not in disk.read(unit):
@@ -171,7 +170,7 @@ def main() -> None:
             "service": {"type": "str", "default": "etcd"},
             "data_directory": {"type": "path", "default": ETCD_DATA},
             "configuration": {"type": "path", "default": EXTERNAL_ETCD},
-            "programs": {"type": "path", "default": "/usr/local/bin", "aliases": ["bin_directory"]},
+            "bin_directory": {"type": "path", "default": "/usr/local/bin"},
         },
         supports_check_mode=True,
     )

@@ -35,11 +35,10 @@ options:
     type: list
     elements: dict
     required: true
-  nobody_has_data:
+  all_members_empty:
     description: Whether no member has data. Only then can a new cluster be bootstrapped.
     type: bool
     default: false
-    aliases: [all_members_empty]
   in_use:
     description: Whether a Kubernetes cluster already uses this etcd. If so, no new cluster is bootstrapped.
     type: bool
@@ -311,7 +310,7 @@ class LocalMember:
         self._wait_until_healthy()
 
     def _decide_start(self) -> etcd_bootstrap.Start:
-        all_members_empty = self._params["nobody_has_data"]
+        all_members_empty = self._params["all_members_empty"]
         view = ClusterView(()) if all_members_empty else self._query_peers()
         return etcd_bootstrap.decide(self._name, self._peer_url, all_members_empty, view, self._params["in_use"])
 
@@ -394,7 +393,7 @@ def main() -> None:
             "state": {"type": "str", "choices": ["started", "joined", "restarted"], "default": "started"},
             "name": {"type": "str", "required": True},
             "members": {"type": "list", "elements": "dict", "required": True},
-            "nobody_has_data": {"type": "bool", "default": False, "aliases": ["all_members_empty"]},
+            "all_members_empty": {"type": "bool", "default": False},
             "in_use": {"type": "bool", "default": False},
             "token": {"type": "str", "default": "kubernetes", "no_log": False},
             "data_directory": {"type": "path", "default": ETCD_DATA},

@@ -72,7 +72,7 @@ options:
         description: First line of the files that this task writes.
         type: str
         required: true
-  theirs:
+  unmanaged_patterns:
     description: >-
       Patterns that detect unmanaged configuration on this host. If one matches, the task changes nothing, and fails if
       O(files) is not empty.
@@ -88,7 +88,6 @@ options:
         description: Regular expression that is matched at the start of each line.
         type: str
         required: true
-    aliases: [unmanaged_patterns]
   kernel_modules:
     description: Kernel modules to load now. Built-in modules count as loaded.
     type: list

@@ -18,7 +18,6 @@ description:
   - dnf holds packages by excluding them in the repositories that this module configured.
   - With O(absent) it purges packages and the dependencies that nothing else needs. If another package depends on one of
     them, the task fails (E2417) and changes nothing.
-  - Its earlier name, C(apt_packages), still works.
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 extends_documentation_fragment:
   - quorum.kubernetes.proxy
@@ -99,33 +98,29 @@ options:
         description: Name of the package.
         type: str
         required: true
-      proof:
+      marker_file:
         description: Marker file that this collection wrote with the package. If it is missing, the package is kept.
         type: path
-        aliases: [marker_file]
       repository:
-        description: Name of the repository whose file is the marker file. Required without O(absent[].proof).
+        description: Name of the repository whose file is the marker file. Required without O(absent[].marker_file).
         type: str
-      proof_line:
+      marker_line:
         description: Line that the marker file must contain. Surrounding whitespace is ignored.
         type: str
         default: "# Ansible managed (quorum.kubernetes)"
-        aliases: [marker_line]
-      theirs:
+      unmanaged_pattern:
         description: Regular expression for unmanaged configuration. If a marker file line matches, the package is kept.
         type: str
         default: ""
-        aliases: [unmanaged_pattern]
       service:
         description: The package's systemd service, which is stopped and disabled first.
         type: str
         default: ""
-      leaves:
+      leftovers:
         description: Leftover paths to remove with the package. A mount point is only emptied.
         type: list
         elements: path
         default: []
-        aliases: [leftovers]
   absent_repositories:
     description: Names of repositories to remove after O(absent). Files that this module did not write are kept.
     type: list
@@ -191,16 +186,16 @@ from ..module_utils._host.kernel import KernelView
 
 _ABSENT = {
     "name": {"type": "str", "required": True},
-    "proof": {"type": "path", "aliases": ["marker_file"]},
+    "marker_file": {"type": "path"},
     "repository": {"type": "str"},
-    "proof_line": {"type": "str", "default": HEADER, "aliases": ["marker_line"]},
-    "theirs": {"type": "str", "default": "", "aliases": ["unmanaged_pattern"]},
+    "marker_line": {"type": "str", "default": HEADER},
+    "unmanaged_pattern": {"type": "str", "default": ""},
     "service": {"type": "str", "default": ""},
-    "leaves": {**options.PATHS, "aliases": ["leftovers"]},
+    "leftovers": options.PATHS,
 }
 ARGUMENTS = {
     **options.PACKAGES,
-    "absent": {**options.DICT_LIST, "options": _ABSENT, "required_one_of": [["proof", "repository"]]},
+    "absent": {**options.DICT_LIST, "options": _ABSENT, "required_one_of": [["marker_file", "repository"]]},
     "absent_repositories": options.STRING_LIST,
     "proxy": {"type": "dict", "default": {}, "no_log": True},  # a proxy URL may contain a password
 }
@@ -217,11 +212,11 @@ def run(params: Params, check_mode: bool) -> Result:
     unwanted = [
         PackageToRemove(
             name=entry["name"],
-            marker_file=entry["proof"] or "",
-            marker_line=entry["proof_line"],
+            marker_file=entry["marker_file"] or "",
+            marker_line=entry["marker_line"],
             service=entry["service"],
-            leftovers=entry["leaves"],
-            unmanaged_pattern=entry["theirs"],
+            leftovers=entry["leftovers"],
+            unmanaged_pattern=entry["unmanaged_pattern"],
             repository=entry["repository"] or "",
         )
         for entry in params["absent"]

@@ -63,11 +63,10 @@ options:
     type: str
     choices: [run, maintenance]
     default: run
-  own_only:
+  own_cordon_only:
     description: With O(state=schedulable), only remove a cordon that this module has set for this O(purpose).
     type: bool
     default: false
-    aliases: [own_cordon_only]
   wait_for_workloads:
     description: With O(state=drained), also wait until its workloads are ready on other nodes, if they can move.
     type: bool
@@ -151,7 +150,7 @@ GATE_STATES = ("admitted", "recorded", "recovered")
 def run(
     drainer: Drainer,
     state: str,
-    own_only: bool,
+    own_cordon_only: bool,
     wait_for_workloads: bool = False,
     batch: Sequence[str] = (),
     pending: Sequence[str] | None = None,
@@ -160,7 +159,7 @@ def run(
     blockers: list[str] = []
     batch = list(dict.fromkeys([drainer.node, *batch]))
     if state == "schedulable":
-        drainer.uncordon(own_only)
+        drainer.uncordon(own_cordon_only)
     elif state == "cordoned":
         drainer.cordon(ahead_of_drain=True, record=drainer.purpose == MAINTENANCE)
     elif state == "recovered":
@@ -218,7 +217,7 @@ def main() -> None:
             "batch": {"type": "list", "elements": "str", "default": []},
             "pending": {"type": "list", "elements": "str"},
             "purpose": {"type": "str", "choices": ["run", "maintenance"], "default": "run"},
-            "own_only": {"type": "bool", "default": False, "aliases": ["own_cordon_only"]},
+            "own_cordon_only": {"type": "bool", "default": False},
             "empty_dir": {"type": "bool", "default": True},
             "unmanaged": {"type": "bool", "default": False},
             "wait_for_workloads": {"type": "bool", "default": False},
@@ -241,7 +240,7 @@ def main() -> None:
         purpose=params["purpose"],
         lock_path=params["kubeconfig"],
     )
-    options = (params[name] for name in ("state", "own_only", "wait_for_workloads", "batch", "pending"))
+    options = (params[name] for name in ("state", "own_cordon_only", "wait_for_workloads", "batch", "pending"))
     finish(module, lambda: run(drainer, *options))
 
 

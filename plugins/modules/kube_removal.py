@@ -24,11 +24,10 @@ options:
     type: list
     elements: str
     required: true
-  found:
+  host_plans:
     description: The per-host plans (C(plan.hosts)) that M(quorum.kubernetes.cluster_plan) returned.
     type: dict
     required: true
-    aliases: [host_plans]
   local_etcd:
     description: Whether the cluster uses stacked etcd.
     type: bool
@@ -221,7 +220,7 @@ def main() -> None:
     module = AnsibleModule(
         argument_spec={
             "hosts": {"type": "list", "elements": "str", "required": True},
-            "found": {"type": "dict", "required": True, "aliases": ["host_plans"]},
+            "host_plans": {"type": "dict", "required": True},
             "local_etcd": {"type": "bool", "default": True},
             "confirm_stranded_data": {"type": "list", "elements": "str", "default": []},
             "kubeconfig": {"type": "path", "default": "/etc/kubernetes/admin.conf"},
@@ -236,7 +235,7 @@ def main() -> None:
             raise QuorumError("E2520", "this host has no API server", "run this task on a control plane")
         members = etcd_members(Disk()) if module.params["local_etcd"] else []
         confirmed = module.params["confirm_stranded_data"]
-        return plan(module.params["hosts"], module.params["found"], kubectl, members, on_disk.api[1], confirmed)
+        return plan(module.params["hosts"], module.params["host_plans"], kubectl, members, on_disk.api[1], confirmed)
 
     finish(module, plan_removal)
 

@@ -20,11 +20,6 @@ options:
     description: The name of the host's Node object. It is used if the host's own files do not have it.
     type: str
     default: ''
-  node_ip:
-    description: >-
-      The node's IP address. It has no effect, because the API server's address is read from the host's files.
-    type: str
-    default: ''
   resolve:
     description: Names to resolve on this host.
     type: list
@@ -49,13 +44,12 @@ options:
     type: list
     elements: str
     default: []
-  asked:
+  controller_time:
     description:
       - The controller's time when it starts the module, in epoch seconds. It is returned with the host's time, to
         detect clock skew.
     type: float
     default: 0
-    aliases: [controller_time]
   peers:
     description: Whether to probe the etcd members and API servers that this host's files name.
     type: bool
@@ -119,7 +113,7 @@ host:
       description: The host's clock in epoch seconds.
       type: float
     asked:
-      description: The controller's time, as passed in O(asked).
+      description: The controller's time, as passed in O(controller_time).
       type: float
     machine_id:
       description: Content of C(/etc/machine-id).
@@ -402,7 +396,7 @@ COMPARE_SECONDS = 10
 
 
 class Params(gather.Options):
-    asked: float
+    controller_time: float
     compare_setup: bool
     running_timeout: int
 
@@ -413,7 +407,7 @@ def run(params: Params, runner: Runner, disk: Disk) -> Result:
     # A command that does not exit in time is reported in the fact `running`.
     with contextlib.suppress(QuorumError):
         waited = LongCommand(runner).wait_for_running(params["running_timeout"])
-    facts = replace(gather.host(runner, disk, params), asked=params["asked"], waited=waited)
+    facts = replace(gather.host(runner, disk, params), asked=params["controller_time"], waited=waited)
     result: Result = {"changed": False, "host": facts.to_json()}
     return {**result, "converged": _converged(runner, disk)} if params.get("compare_setup") else result
 
@@ -432,13 +426,12 @@ def main() -> None:
     module = AnsibleModule(
         argument_spec={
             "node_name": {"type": "str", "default": ""},
-            "node_ip": {"type": "str", "default": ""},
             "resolve": {"type": "list", "elements": "str", "default": []},
             "resolver_file": {"type": "str", "default": ""},
             "ports": {"type": "list", "elements": "int", "default": []},
             "paths": {"type": "list", "elements": "str", "default": []},
             "files": {"type": "list", "elements": "str", "default": []},
-            "asked": {"type": "float", "default": 0.0, "aliases": ["controller_time"]},
+            "controller_time": {"type": "float", "default": 0.0},
             "peers": {"type": "bool", "default": False},
             "vip": {"type": "str", "default": ""},
             "compare_setup": {"type": "bool", "default": False},

@@ -50,13 +50,12 @@ options:
     description: Whether to reset this host first after an interrupted join.
     type: bool
     default: false
-  forgotten:
+  removed_from_etcd:
     description:
       - Whether this control plane has been removed from etcd's member list. The host then rejoins even though its
         kubeadm files are complete.
     type: bool
     default: false
-    aliases: [removed_from_etcd]
   keep_node:
     description:
       - Whether to replace only the etcd member, with O(clean=true), if the node's files are complete and its kubelet is
@@ -166,7 +165,7 @@ class Params(CommonParams):
     certificate_key: str
     endpoint: str
     clean: bool
-    forgotten: bool
+    removed_from_etcd: bool
     keep_node: bool
     local_etcd: bool
     after: list[str]
@@ -185,7 +184,7 @@ def join(params: Params, check_mode: bool, runner: Runner, disk: Disk, long_comm
     waited = long_command.wait_for_running(params["timeout"])
     on_disk = disk_facts.read(disk)
     host_status = current_state.read(runner, disk, on_disk, document["nodeRegistration"]["name"])
-    if params["forgotten"] and host_status.state == host_state.COMPLETE:
+    if params["removed_from_etcd"] and host_status.state == host_state.COMPLETE:
         host_status = replace(host_status, state=host_state.PARTIAL, reasons=("this host is not an etcd member",))
     result: Result = {
         "changed": waited or host_status.state != host_state.COMPLETE,
@@ -343,7 +342,7 @@ def main() -> None:
         "certificate_key": {"type": "str", "default": "", "no_log": True},
         "endpoint": {"type": "str", "required": True},
         "clean": {"type": "bool", "default": False},
-        "forgotten": {"type": "bool", "default": False, "aliases": ["removed_from_etcd"]},
+        "removed_from_etcd": {"type": "bool", "default": False},
         "keep_node": {"type": "bool", "default": False},
         "local_etcd": {"type": "bool", "default": True},
         "after": {"type": "list", "elements": "str", "default": []},

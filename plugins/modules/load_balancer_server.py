@@ -19,7 +19,8 @@ options:
     default: ''
   state:
     description:
-      - With V(drained) the server gets no new connections. With O(cut), open ones are closed after O(grace).
+      - With V(drained) the server gets no new connections. With O(close_connections), open ones are closed after
+        O(grace).
       - With V(ready) the server gets connections again while its health checks pass.
     type: str
     choices: [drained, ready]
@@ -32,13 +33,12 @@ options:
     description: Seconds before the remaining connections are closed.
     type: float
     default: 3
-  cut:
+  close_connections:
     description:
       - Whether to close the remaining connections. Clients then lose their in-flight requests.
       - An API server that shuts down gracefully closes each connection itself, after its last response.
     type: bool
     default: true
-    aliases: [close_connections]
   exclusive:
     description:
       - Whether O(state=drained) first re-enables the other servers that are drained but healthy.
@@ -111,7 +111,7 @@ class Options(TypedDict):
     state: str
     backend: str
     grace: float
-    cut: bool
+    close_connections: bool
     exclusive: bool
     timeout: float
     socket: str
@@ -122,7 +122,7 @@ def run(params: Options, check_mode: bool, server: haproxy.Server) -> Result:
     """Drain or re-enable one server."""
     if params["state"] == "drained":
         changed = params["exclusive"] and server.enable_others(check_mode)
-        changed |= server.would_drain() if check_mode else server.drain(params["grace"], params["cut"])
+        changed |= server.would_drain() if check_mode else server.drain(params["grace"], params["close_connections"])
     else:
         changed = bool(server.states()[0].admin & haproxy.DRAINED) if check_mode else server.ready(params["timeout"])
     return {"changed": changed, "serves": server.states()[0].serves}
@@ -169,7 +169,7 @@ def main() -> None:
             "state": {"type": "str", "choices": ["drained", "ready"], "required": True},
             "backend": {"type": "str", "default": haproxy.BACKEND},
             "grace": {"type": "float", "default": 3},
-            "cut": {"type": "bool", "default": True, "aliases": ["close_connections"]},
+            "close_connections": {"type": "bool", "default": True},
             "exclusive": {"type": "bool", "default": False},
             "skip_unavailable": {"type": "bool", "default": False},  # see the action plugin
             "timeout": {"type": "float", "default": 120},

@@ -53,7 +53,7 @@ class ControlPlane:
     def back_up(self) -> str:
         params = {**self.common, "directory": str(self.saved), "keep": 0, "passphrase": PASSPHRASE}
         params |= {"api_server_manifest": paths.API_SERVER_MANIFEST, "request_timeout": 30}
-        params["more_secrets"] = {"etcd1": self.etcd_ca(PASSPHRASE)}
+        params["host_archives"] = {"etcd1": self.etcd_ca(PASSPHRASE)}
         return cluster_backup.run(FakeModule(params), self.runner)["path"]
 
     def run_timer(self, repository: str) -> None:
@@ -71,7 +71,7 @@ class ControlPlane:
     def open(self, backup: Path, passphrase: str, **given: object) -> dict[str, Any]:
         params = dict.fromkeys(("snapshot", "ca_cert_hash", "etcd_ca", "encryption_config", "data_directory"), "")
         params |= {**self.common, "backup": str(backup), "passphrase": passphrase, "paths": [], "managed_files": True}
-        params |= {"directory": str(self.directory / "opened"), "of_other_host": False, "related_ca_hashes": []}
+        params |= {"directory": str(self.directory / "opened"), "from_host_archive": False, "related_ca_hashes": []}
         params |= {"kubernetes_version": ""}
         return cluster_restore.run(FakeModule(params | given), self.runner)
 
@@ -139,7 +139,7 @@ def test_the_password_alone_restores_everything(
         assert 0 < time.time() - status["last"] < 600
         with pytest.raises(QuorumError, match="E2370"):
             host.use(repository, id="latest", cluster="other")
-    host.open(tmp_path / "download", servers.PASSWORD, paths=[str(host.etcd_key)], of_other_host=True)
+    host.open(tmp_path / "download", servers.PASSWORD, paths=[str(host.etcd_key)], from_host_archive=True)
     opened = host.open(tmp_path / "download", servers.PASSWORD, paths=[str(tmp_path / "pki")])
     assert {path: path.read_text() for path in lost} == lost
     assert host.restored_keys(opened) == expected

@@ -66,20 +66,20 @@ class Start:
     lost: bool = False
 
 
-def decide(own_name: str, own_peer_url: str, nobody_has_data: bool, view: ClusterView, in_use: bool = False) -> Start:
+def decide(own_name: str, own_peer_url: str, all_members_empty: bool, view: ClusterView, in_use: bool = False) -> Start:
     """Decide how a member without data starts. ``view`` is the cluster status that the other members report.
 
     ``in_use`` means that a Kubernetes cluster uses this etcd. Bootstrapping an empty etcd is then refused, because the
     kubelets would stop all pods.
     """
-    if nobody_has_data and in_use:
+    if all_members_empty and in_use:
         raise QuorumError(
             "E2338",
             "no etcd member has data, but a Kubernetes cluster already uses this etcd. This member was not started, "
             "because an empty etcd would make the kubelets stop all pods",
             "mount the etcd data disks, or run restore.yml if the data is lost",
         )
-    if nobody_has_data:
+    if all_members_empty:
         return Start("form")
     if not view.members:
         raise QuorumError(

@@ -201,7 +201,7 @@ class HostConfig:
 def configure(host: HostConfig, options: ConfigurationOptions) -> None:
     """Apply a task's options. The order matters: sysctls need their kernel modules, and services need their files."""
     files = [_desired_file(**entry) for entry in options["files"]]
-    unmanaged_patterns = options["theirs"]
+    unmanaged_patterns = options["unmanaged_patterns"]
     for entry in unmanaged_patterns:
         if host_files.has_unmanaged_config(host_files.read(entry["path"]).content or "", entry["pattern"]):
             if not files:

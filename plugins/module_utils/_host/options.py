@@ -58,11 +58,7 @@ CONFIGURATION = {
     "files": {**DICT_LIST, "options": _FILE},
     "absent": PATHS,
     "purge": {**DICT_LIST, "options": {"pattern": _REQUIRED_STR, "first_line": _REQUIRED_STR}},
-    "theirs": {
-        **DICT_LIST,
-        "options": {"path": _REQUIRED_PATH, "pattern": _REQUIRED_STR},
-        "aliases": ["unmanaged_patterns"],
-    },
+    "unmanaged_patterns": {**DICT_LIST, "options": {"path": _REQUIRED_PATH, "pattern": _REQUIRED_STR}},
     "kernel_modules": STRING_LIST,
     "selinux_booleans": STRING_LIST,
     "sysctls": {"type": "dict", "default": {}},
@@ -143,7 +139,7 @@ class ConfigurationOptions(TypedDict):
     files: list[Json]
     absent: list[str]
     purge: list[PurgeRule]
-    theirs: list[UnmanagedConfigPattern]
+    unmanaged_patterns: list[UnmanagedConfigPattern]
     kernel_modules: list[str]
     selinux_booleans: list[str]
     sysctls: dict[str, object]

@@ -79,7 +79,7 @@ def test_a_maintenance_is_refused_before_it_cordons_any_node():
     drainer = single_instance().drainer("w2")
     drainer.purpose = "maintenance"
     with pytest.raises(QuorumError, match="E2502 cannot drain w1"):
-        kube_drain.run(drainer, "admitted", own_only=False, batch=["w1"])
+        kube_drain.run(drainer, "admitted", own_cordon_only=False, batch=["w1"])
 
 
 @pytest.mark.parametrize(

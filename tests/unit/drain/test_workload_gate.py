@@ -222,7 +222,7 @@ def maintain(cluster, state):
     """One task of the maintenance role, which cordons all its nodes before it drains the first."""
     drainer = cluster.drainer()
     drainer.purpose = "maintenance"
-    kube_drain.run(drainer, state, own_only=False, wait_for_workloads=True)
+    kube_drain.run(drainer, state, own_cordon_only=False, wait_for_workloads=True)
 
 
 @pytest.mark.parametrize("earlier_states", [[], ["cordoned", "drained"]])

@@ -136,7 +136,7 @@ def test_the_next_run_recovers_from_an_interruption(member, text, inventory):
 
 def test_a_wrong_data_directory_is_refused_before_it_is_written(member):
     with pytest.raises(QuorumError, match="E2338"):
-        member.change("started", "new", data_directory=str(member.folder / "typo"), nobody_has_data=True, in_use=True)
+        member.change("started", "new", data_directory=str(member.folder / "typo"), all_members_empty=True, in_use=True)
     assert member.state == ("old", [], False)
 
 

@@ -35,7 +35,7 @@ def test_option_names_match_constructor_arguments(option, taken_by):
         (options.PACKAGES, options.PackageOptions),
         (options.CONFIGURATION, options.ConfigurationOptions),
         (options.CONFIGURATION["purge"]["options"], options.PurgeRule),
-        (options.CONFIGURATION["theirs"]["options"], options.UnmanagedConfigPattern),
+        (options.CONFIGURATION["unmanaged_patterns"]["options"], options.UnmanagedConfigPattern),
         (options.IMAGES, options.ImageOptions),
     ],
 )

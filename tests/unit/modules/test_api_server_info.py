@@ -28,7 +28,7 @@ def run(tmp_path: Path, monkeypatch: pytest.MonkeyPatch):
             return "" if sum(clock.slept) >= ready_after.get(host, 1e9) else "connection refused"
 
         monkeypatch.setattr(cluster_facts, "readyz", readyz)
-        module = SimpleNamespace(params={"others": [SECOND, THIRD], "timeout": 30}, check_mode=False)
+        module = SimpleNamespace(params={"peers": [SECOND, THIRD], "timeout": 30}, check_mode=False)
         result = api_server_info.run(module, disk, clock.sleep, clock)
         return result["ready"], sum(clock.slept)
 

@@ -97,7 +97,7 @@ def converge(runner: FakeRunner, directory: Path, check: bool = False, **selecte
         "timeout": 0,
         "kubeconfig": str(directory),
     }
-    params["measured"] = ["w1"]
+    params["metrics_nodes"] = ["w1"]
     return cluster_addons.converge(SimpleNamespace(params=params, check_mode=check, warn=print), kubectl_of(runner))
 
 
@@ -262,7 +262,7 @@ def test_broken_update_is_rolled_back_with_its_old_objects(tmp_path: Path, monke
         "wait": True,
         "timeout": 60,
         "kubeconfig": str(tmp_path),
-        "measured": [],
+        "metrics_nodes": [],
     }
     with pytest.raises(QuorumError, match=r"E2763 .*ImagePullBackOff"):
         cluster_addons.converge(SimpleNamespace(params=params, check_mode=False), running.kubectl)

@@ -58,7 +58,7 @@ def params(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, etcd: SavedEtcd) -> 
         "directory": str(tmp_path / "backups"),
         "keep": 2,
         "passphrase": PASSPHRASE,
-        "more_secrets": {"etcd1": "sealed elsewhere"},
+        "host_archives": {"etcd1": "sealed elsewhere"},
         "require_etcd_ca": False,
         "exports": {},
         "etcdutl": "etcdutl",
@@ -77,7 +77,7 @@ def restore(created: dict[str, Any], runner: FakeRunner, tmp_path: Path, **overr
         "related_ca_hashes": [],
         "directory": str(tmp_path / "opened" / "here"),
         "paths": [],
-        "of_other_host": False,
+        "from_host_archive": False,
         "encryption_config": "",
         "managed_files": False,
         "snapshot": "",
@@ -298,7 +298,7 @@ def test_managed_external_etcd_needs_its_ca(
     params: dict[str, Any], etcd: SavedEtcd, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     def warnings(**options: object) -> list[str]:
-        module = FakeModule({**params, "more_secrets": {}, "require_etcd_ca": True, **options})
+        module = FakeModule({**params, "host_archives": {}, "require_etcd_ca": True, **options})
         return cluster_backup.run(module, programs())["warnings"]
 
     monkeypatch.setattr(paths, "EXTERNAL_ETCD_PKI", str(tmp_path))
@@ -307,6 +307,6 @@ def test_managed_external_etcd_needs_its_ca(
         warnings()
     assert not os.path.exists(params["directory"])
     assert len(warnings(require_etcd_ca=False)) == 1
-    assert warnings(more_secrets={"etcd1": "archive"}) == []
+    assert warnings(host_archives={"etcd1": "archive"}) == []
     etcd.credentials = etcd_client.Credentials("/etc/ssl/etcd/ssl/ca.pem")
     assert warnings() == []

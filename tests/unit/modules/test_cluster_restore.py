@@ -84,7 +84,7 @@ class Backup:
             "passphrase": PASSPHRASE,
             "directory": str(self.path.parent / "opened" / "here"),
             "paths": [self.pki],
-            "of_other_host": False,
+            "from_host_archive": False,
             "encryption_config": "",
             "managed_files": False,
             "snapshot": "",
@@ -113,7 +113,7 @@ def backup(tmp_path: Path, runner: FakeRunner) -> Backup:
 
 @pytest.mark.parametrize("other", [False, True])
 def test_backup_is_restored_completely(backup: Backup, other: bool) -> None:
-    result = backup.restore(of_other_host=other)
+    result = backup.restore(from_host_archive=other)
     key = Path(backup.pki, "ca.key")
     assert result["written"] == [str(key)]
     assert (key.read_text(), key.stat().st_mode & 0o777) == (KEY, 0o600)
@@ -126,9 +126,9 @@ def test_backup_is_restored_completely(backup: Backup, other: bool) -> None:
 
 def test_keys_of_another_host_are_found_regardless_of_its_name(backup: Backup) -> None:
     key = f"{backup.pki}/ca.key"
-    assert backup.restore(of_other_host=True, paths=[backup.pki, key])["written"] == [key, key]
+    assert backup.restore(from_host_archive=True, paths=[backup.pki, key])["written"] == [key, key]
     with pytest.raises(QuorumError, match=r"E2357 the backup does not contain .*/ca.key and /etc/ca.crt"):
-        backup.restore(of_other_host=True, paths=[key, "/etc/ca.crt"])
+        backup.restore(from_host_archive=True, paths=[key, "/etc/ca.crt"])
 
 
 def test_check_mode_verifies_and_writes_nothing(backup: Backup) -> None:

@@ -33,7 +33,7 @@ def params(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> dict[str, Any]:
         (tmp_path / path).write_text("")
     (tmp_path / "units/etcd.service").write_text(f"EnvironmentFile={tmp_path}/etc/etcd.env\n")
     monkeypatch.setattr(etcd_reset, "UNIT_DIRECTORY", str(tmp_path / "units"))
-    folders = {"data_directory": "data", "configuration": "etc", "programs": "bin"}
+    folders = {"data_directory": "data", "configuration": "etc", "bin_directory": "bin"}
     return {
         "leave_cluster": False,
         "quorum_lost": False,

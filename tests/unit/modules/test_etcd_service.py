@@ -83,7 +83,7 @@ class Host:
             "members": [
                 {"name": name, "peer_url": url(n, 2380), "client_url": url(n, 2379)} for name, n in zip(NAMES, numbers)
             ],
-            "nobody_has_data": False,
+            "all_members_empty": False,
             "in_use": False,
             "token": "test",
             "data_directory": str(self.folder / "data"),
@@ -110,9 +110,9 @@ def host(tmp_path: Path) -> Host:
 
 
 def test_cluster_is_bootstrapped_once_if_no_member_has_data(host: Host) -> None:
-    predicted = host.apply("started", dry_run=True, nobody_has_data=True)
+    predicted = host.apply("started", dry_run=True, all_members_empty=True)
     assert (predicted["steps"], host.systemctl(), host.bootstrap) == (["bootstrap a new cluster"], [], "")
-    assert host.apply("started", nobody_has_data=True)["steps"] == ["bootstrap a new cluster"]
+    assert host.apply("started", all_members_empty=True)["steps"] == ["bootstrap a new cluster"]
     cluster = ",".join(f"{name}={url(n, 2380)}" for n, name in enumerate(NAMES, 1))
     assert f'ETCD_INITIAL_CLUSTER="{cluster}"' in host.bootstrap
     assert 'ETCD_INITIAL_CLUSTER_STATE="new"' in host.bootstrap
@@ -180,7 +180,7 @@ def test_a_member_whose_data_is_lost_is_removed_before_it_joins_again(host: Host
 def test_no_bootstrap_if_control_planes_exist(host: Host) -> None:
     for dry_run in (True, False):
         with pytest.raises(QuorumError, match=r"E2338 .* restore.yml"):
-            host.apply("started", dry_run, nobody_has_data=True, in_use=True)
+            host.apply("started", dry_run, all_members_empty=True, in_use=True)
     assert host.systemctl() == []
 
 

@@ -37,7 +37,9 @@ def _service(name: str, **more: Any) -> dict[str, Any]:
 
 
 def _run(tmp_path: Path, runner: FakeRunner, check_mode: bool = False, **parameters: Any) -> host_config.HostConfig:
-    lists: dict[str, Any] = {name: [] for name in ("files", "absent", "purge", "theirs", "kernel_modules", "services")}
+    lists: dict[str, Any] = {
+        name: [] for name in ("files", "absent", "purge", "unmanaged_patterns", "kernel_modules", "services")
+    }
     lists["selinux_booleans"] = []
     defaults = {**lists, "sysctls": {}, "swap_off": None}
     host = host_config.HostConfig(runner, KernelView(str(tmp_path)), check_mode)
@@ -78,7 +80,7 @@ def test_unmanaged_configuration_is_left_unchanged(tmp_path: Path) -> None:
             (keepalived, "vrrp_instance VI_1 {\n", True),
         ):
             target.write_text(text)
-            overrides = {"theirs": [{**pattern, "path": str(target)}]}
+            overrides = {"unmanaged_patterns": [{**pattern, "path": str(target)}]}
             assert _run(tmp_path, FakeRunner(), True, absent=[str(target)], **overrides).changes == (
                 [] if unmanaged else [f"remove {target}"]
             )

@@ -12,7 +12,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.fakes.objects import budge
 
 
 def result(host: FakeNode, state: str, check_mode: bool) -> Json:
-    return run(host.drainer(check_mode=check_mode), state, own_only=False)
+    return run(host.drainer(check_mode=check_mode), state, own_cordon_only=False)
 
 
 @pytest.mark.parametrize("state", ["drained", "cordoned", "schedulable", "absent"])

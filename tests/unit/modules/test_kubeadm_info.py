@@ -29,7 +29,7 @@ def test_waits_for_a_running_command_before_gathering_facts(tmp_path: Path, monk
 
     monkeypatch.setattr(LongCommand, "wait_for_running", wait)
     runner = FakeRunner().on("systemctl show", lambda _argv, _stdin: Result(0, state[0]))
-    facts = kubeadm_info.run({**PARAMS, "running_timeout": 9, "asked": 1.5}, runner, host.disk)["host"]
+    facts = kubeadm_info.run({**PARAMS, "running_timeout": 9, "controller_time": 1.5}, runner, host.disk)["host"]
     assert isinstance(facts, dict)
     assert facts["asked"] == 1.5
     assert (facts["kubeadm"]["state"], facts["running"], facts["waited"]) == (host_state.COMPLETE, [], True)

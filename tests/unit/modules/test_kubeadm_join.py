@@ -41,7 +41,7 @@ JOIN = {
     "endpoint": "10.0.0.100:6443",
     "ignore_preflight_errors": [],
     "clean": True,
-    "forgotten": False,
+    "removed_from_etcd": False,
     "local_etcd": True,
     "after": [],
     "trial": {},
@@ -179,7 +179,7 @@ def test_a_worker_whose_node_object_is_gone_joins_again(tmp_path: Path) -> None:
 def test_control_plane_removed_from_etcd_rejoins(tmp_path: Path) -> None:
     host, command = Host(tmp_path).control_plane(), FakeLongCommand()
     assert join_host(host, command=command)["changed"] is False
-    result = join_host(host, command=command, forgotten=True)
+    result = join_host(host, command=command, removed_from_etcd=True)
     assert (result["state"], result["reasons"]) == (host_state.PARTIAL, ["this host is not an etcd member"])
     assert [argv[1] for argv in command.started] == ["reset", "join"]
 
@@ -218,9 +218,9 @@ def test_a_rejoin_renames_the_data_and_keeps_earlier_copies(tmp_path: Path) -> N
     for path in earlier:
         host.write(path)
     before = host.files()
-    planned = join_host(host, True, forgotten=True)
+    planned = join_host(host, True, removed_from_etcd=True)
     assert host.files() == before and not any(paths.ETCD_DATA in line for line in planned["removed"])
-    kept = join_host(host, forgotten=True)["kept"]
+    kept = join_host(host, removed_from_etcd=True)["kept"]
     assert host.disk.read(f"{kept}/snap/db") == "newest"
     assert set(earlier) < host.files() and not data_guard.has_data(host.disk)
 
@@ -261,8 +261,8 @@ def test_a_rejoin_keeps_the_administrators_files_in_the_pki_directory(tmp_path: 
         host.write(path, path)
     if is_killed:
         with pytest.raises(InterruptedError):
-            join_host(host, command=EmptiesPki(host, True), forgotten=True)
-    join_host(host, command=EmptiesPki(host, False), forgotten=True)
+            join_host(host, command=EmptiesPki(host, True), removed_from_etcd=True)
+    join_host(host, command=EmptiesPki(host, False), removed_from_etcd=True)
     assert {path for path in host.files() if path.startswith(paths.PKI)} == files
     assert all(host.disk.read(path) == path for path in files)
 

@@ -43,7 +43,13 @@ def test_check_mode_and_idempotence(state: str) -> None:
     balancer = FakeHaproxy()
     if state == "ready":
         balancer.server().drain(0)
-    params: dict[str, Any] = {"state": state, "grace": 0.0, "cut": True, "exclusive": True, "timeout": 5.0}
+    params: dict[str, Any] = {
+        "state": state,
+        "grace": 0.0,
+        "close_connections": True,
+        "exclusive": True,
+        "timeout": 5.0,
+    }
     before = list(balancer.commands)
     assert run(params, True, balancer.server())["changed"] is True
     assert balancer.commands == before
@@ -56,5 +62,9 @@ def test_check_mode_and_idempotence(state: str) -> None:
 def test_an_exclusive_drain_ends_a_forgotten_one(exclusive, serving):
     balancer = FakeHaproxy(delay=0)
     balancer.server("cp3").drain(0)
-    run({"state": "drained", "grace": 0, "cut": False, "exclusive": exclusive}, False, balancer.server("cp1"))
+    run(
+        {"state": "drained", "grace": 0, "close_connections": False, "exclusive": exclusive},
+        False,
+        balancer.server("cp1"),
+    )
     assert [name for name in ("cp1", "cp2", "cp3") if balancer.server(name).states()[0].serves] == serving
