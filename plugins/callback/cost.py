@@ -5,7 +5,6 @@ DOCUMENTATION = r"""
 name: cost
 type: aggregate
 short_description: Count the round trips of a run and measure its CPU time
-version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Counts each host's round trips (modules that ran over a connection), results and changes.

@@ -5,7 +5,6 @@ DOCUMENTATION = r"""
 name: timeline
 type: stdout
 short_description: Show the phases of a run
-version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Shows each play as a phase, with its start time, the tasks that changed something or were slow, and its result.

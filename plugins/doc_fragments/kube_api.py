@@ -26,7 +26,6 @@ options:
     description: Whether to only warn about rejected replacement pods and about workloads that do not recover.
     type: bool
     default: false
-    version_added: 1.1.0
 """
 
     BUDGETS = r"""
@@ -38,7 +37,6 @@ options:
     type: list
     elements: str
     default: []
-    version_added: 1.2.0
 """
 
     ROLLOUT = r"""

@@ -4,7 +4,6 @@
 DOCUMENTATION = r"""
 name: api_server_sans
 short_description: List the SANs for the API server certificates
-version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Lists every name and address by which clients may reach an API server, in a stable order, without duplicates and

@@ -4,7 +4,6 @@
 DOCUMENTATION = r"""
 name: ca_cert_hash
 short_description: Compute the CA certificate hash for kubeadm join
-version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Returns the SHA-256 of the SubjectPublicKeyInfo of the first certificate in a PEM text, the form that

@@ -4,7 +4,6 @@
 DOCUMENTATION = r"""
 name: containerd_hosts_files
 short_description: Generate containerd's hosts.toml files for mirrors and private registries
-version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Turns registries and their mirrors into the C(hosts.toml) files that containerd reads, one for each registry.

@@ -4,7 +4,6 @@
 DOCUMENTATION = r"""
 name: etcd_initial_cluster
 short_description: Format a list of etcd members as the value of --initial-cluster
-version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Turns a list of members into C(name=https://address:2380,...), in the order given.

@@ -4,7 +4,6 @@
 DOCUMENTATION = r"""
 name: etcd_signing
 short_description: Choose the host that signs the certificate signing requests for etcd
-version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Takes each host's result of M(quorum.kubernetes.etcd_certificates), and returns the signing host and all requests.

@@ -4,7 +4,6 @@
 DOCUMENTATION = r"""
 name: kubeadm_documents
 short_description: Build the kubeadm configuration from settings
-version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Turns the settings of a cluster and of one node into the documents of C(kubeadm init) (InitConfiguration,

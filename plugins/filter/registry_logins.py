@@ -4,7 +4,6 @@
 DOCUMENTATION = r"""
 name: registry_logins
 short_description: Encode the credentials and certificates of private registries
-version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Converts C(kube_registries) for P(quorum.kubernetes.containerd_hosts_files#filter) and

@@ -4,7 +4,6 @@
 DOCUMENTATION = r"""
 name: to_toml
 short_description: Write a dictionary as TOML
-version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Renders nested dictionaries of strings, numbers, booleans and lists of those as a TOML document, in their order.

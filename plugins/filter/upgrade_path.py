@@ -4,7 +4,6 @@
 DOCUMENTATION = r"""
 name: upgrade_path
 short_description: List the upgrade steps between two Kubernetes versions
-version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Kubernetes is upgraded one minor version at a time. Lists the minor versions in between, and the target last.

@@ -4,7 +4,6 @@
 DOCUMENTATION = r"""
 name: worker_batches
 short_description: Split hosts into batches that each stay within one zone
-version_added: 1.1.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - A batch has at most C(kube_upgrade_batch) hosts, whose Nodes have the same label C(topology.kubernetes.io/zone).
@@ -30,7 +29,6 @@ options:
     type: list
     elements: list
     default: []
-    version_added: 1.2.0
 """
 
 EXAMPLES = r"""

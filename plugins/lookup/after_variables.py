@@ -4,7 +4,6 @@
 DOCUMENTATION = r"""
 name: after_variables
 short_description: Return a task file name after checking that all variable files can be parsed
-version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Ansible loads C(group_vars) and C(host_vars) before the first task, and aborts without naming the invalid file.

@@ -3,7 +3,6 @@
 DOCUMENTATION = r"""
 name: control_plane_files
 short_description: Read control plane files from the controller
-version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Turns entries of C(kube_control_plane_files) into the option C(files) of M(quorum.kubernetes.kubeadm_config).

@@ -4,7 +4,6 @@
 DOCUMENTATION = r"""
 name: forget_groups
 short_description: Remove the groups that an earlier playbook of this collection has created (internal)
-version_added: 1.2.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - No task can remove a host from a group. This lookup can in the C(hosts) of a play, which the main process evaluates.

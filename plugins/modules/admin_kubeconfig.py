@@ -8,7 +8,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: admin_kubeconfig
 short_description: Fetch the admin kubeconfig to the controller
-version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Copies C(/etc/kubernetes/admin.conf) from a control plane to a file on the controller, with mode 0600.

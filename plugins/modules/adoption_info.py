@@ -8,7 +8,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: adoption_info
 short_description: Read the settings of a host that kubespray set up
-version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Reads kubespray's files, and on a control plane the cluster. It first waits for a step of an interrupted run.

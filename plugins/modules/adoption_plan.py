@@ -7,7 +7,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: adoption_plan
 short_description: Describe a kubeadm or kubespray cluster, and plan its adoption
-version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Fails if the cluster cannot be adopted, with one line for each reason.
@@ -35,7 +34,6 @@ options:
       - Each host must have registered the result of M(quorum.kubernetes.kubeadm_info) as C(__preflight_info).
     type: bool
     default: false
-    version_added: 1.2.0
 """
 
 EXAMPLES = r"""
@@ -56,7 +54,6 @@ probes:
   description: For each host, the settings with which to gather the facts for O(preflight).
   returned: in check mode, unless the cluster is adopted already
   type: dict
-  version_added: 1.2.0
 plan:
   description: The remaining work.
   returned: with O(described), unless the cluster is adopted already

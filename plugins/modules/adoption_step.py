@@ -8,7 +8,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: adoption_step
 short_description: Run one step of the adoption on a host that kubespray set up
-version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - A step that restarts something verifies the host, and restores kubespray's files if it fails.
@@ -59,7 +58,6 @@ options:
     description: Whether V(node) leaves the container runtime as it is.
     type: bool
     default: false
-    version_added: 1.1.0
   signs:
     description: Whether V(etcd_ca) copies the private key too. Only one host may have it.
     type: bool

@@ -7,7 +7,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: api_server_info
 short_description: Wait until this host's API server is not the last ready one
-version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Runs on a control plane before its API server is restarted. Changes nothing.

@@ -9,7 +9,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: backup_repository
 short_description: Upload, list and download the backups in a restic repository
-version_added: 1.0.0
 description:
   - Lists the backups of a cluster in a restic repository, and optionally uploads or downloads one.
   - M(quorum.kubernetes.cluster_restore) opens a downloaded backup with the repository's password as its passphrase.
@@ -40,7 +39,6 @@ options:
     type: list
     elements: str
     default: []
-    version_added: 1.1.0
   dest:
     description: File to which the selected backup is downloaded. Its directory must exist.
     type: path

@@ -7,7 +7,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: check_info
 short_description: Gather health facts from a host
-version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Gathers the facts that M(quorum.kubernetes.check_report) evaluates - disks, services, certificates, crashed
@@ -60,7 +59,6 @@ options:
       contacted, and the host's logs are gathered too. That may take twice O(timeout) in addition.
     type: path
     default: ''
-    version_added: 1.1.0
 attributes:
   check_mode:
     support: full
@@ -86,7 +84,6 @@ cause:
   description: What is wrong with the login, sudo or Python. The values can change in any release.
   returned: when the host is not down, but cannot run the module
   type: str
-  version_added: 1.2.0
 late:
   description: Whether gathering facts timed out on a reachable host. The host may still be healthy.
   returned: when the host timed out
@@ -95,7 +92,6 @@ logs:
   description: A temporary file on the controller with the host's logs, for M(quorum.kubernetes.check_report).
   returned: with O(support_bundle)
   type: str
-  version_added: 1.1.0
 """
 
 from ansible.module_utils.basic import AnsibleModule

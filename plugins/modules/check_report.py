@@ -8,7 +8,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: check_report
 short_description: Report the problems of a cluster and their root causes
-version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Evaluates the results of M(quorum.kubernetes.check_info) from all hosts, registered as C(__check_info), and prints
@@ -44,7 +43,6 @@ options:
       if M(quorum.kubernetes.check_info) got this option too.
     type: path
     default: ''
-    version_added: 1.1.0
 """
 
 EXAMPLES = r"""
@@ -82,7 +80,6 @@ report:
         The upgrade trial, empty if there is none. It has C(version), C(emulated), C(previous) (the cluster's version),
         C(started) (epoch seconds), C(committed), and C(applied) (whether all control planes run it).
       type: dict
-      version_added: 1.1.0
     troubles:
       description: >-
         The root causes, the worst first. Each has C(condition), C(state), C(hosts), C(seen) (the message), C(detail),

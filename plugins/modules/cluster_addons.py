@@ -7,7 +7,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: cluster_addons
 short_description: Install the selected add-ons and remove all others
-version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Applies the objects of all add-ons as M(quorum.kubernetes.kube_apply) does, and waits until they are ready.

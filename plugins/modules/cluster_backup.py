@@ -9,7 +9,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: cluster_backup
 short_description: Back up a cluster to one encrypted file, with a verified etcd snapshot and the PKI
-version_added: 1.0.0
 description:
   - Takes an etcd snapshot from a healthy member and verifies it like M(quorum.kubernetes.etcd_snapshot).
   - Adds the PKI, the managed control plane files, the kubeadm configuration, and a manifest with versions and digests.
@@ -49,12 +48,10 @@ options:
         Otherwise the module only warns that the backup lacks the key of etcd's CA.
     type: bool
     default: false
-    version_added: 1.1.0
   exports:
     description: Internal. The user's static pods and files of each other control plane, empty if they are unknown.
     type: dict
     default: {}
-    version_added: 1.2.0
   etcdutl:
     description: Path of etcdutl, version 3.6 or later.
     type: path

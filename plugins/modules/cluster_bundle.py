@@ -9,7 +9,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: cluster_bundle
 short_description: Build an air-gap bundle for an inventory
-version_added: 1.1.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Downloads and verifies the packages, images and files that a cluster of this inventory needs, and writes them to one

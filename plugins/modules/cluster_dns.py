@@ -7,7 +7,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: cluster_dns
 short_description: Configure kubeadm's CoreDNS
-version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Sets the Corefile, the replicas and the resources of CoreDNS, and its PodDisruptionBudget. Runs on a control plane.

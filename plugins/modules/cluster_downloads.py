@@ -9,7 +9,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: cluster_downloads
 short_description: List everything that the hosts of an inventory download
-version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Prints every package, image, archive and manifest that a cluster of this inventory needs.

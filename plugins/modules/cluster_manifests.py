@@ -7,7 +7,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: cluster_manifests
 short_description: Apply bootstrap manifests when their content changes
-version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Applies each manifest once with server-side apply, and again when its text changes. Runs on a control plane. The

@@ -8,7 +8,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: cluster_plan
 short_description: Run preflight checks and plan the changes for each host
-version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Reads the inventory and each host's result of M(quorum.kubernetes.kubeadm_info), registered as
@@ -51,12 +50,10 @@ bundle:
   description: What each host needs from the air-gap bundle, as input for M(quorum.kubernetes.host_bundle).
   returned: success, if C(kube_bundle) is set
   type: dict
-  version_added: 1.1.0
 restore:
   description: The hosts of each phase of C(restore.yml). Only that playbook may rely on its keys.
   returned: success, if O(purpose=restore)
   type: dict
-  version_added: 1.1.0
 plan:
   description: The cluster-wide settings and the plan for each host. Roles read it as C(quorum_plan).
   returned: success

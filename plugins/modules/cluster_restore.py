@@ -9,7 +9,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: cluster_restore
 short_description: Unpack and verify a cluster backup, and restore its private keys
-version_added: 1.0.0
 description:
   - Unpacks a backup from M(quorum.kubernetes.cluster_backup). Fails before any change if the backup is truncated or
     modified, belongs to another cluster, was encrypted with another passphrase, or cannot be restored by the installed
@@ -91,7 +90,6 @@ options:
     description: The version that will serve the restored data. Data of a newer minor version is refused.
     type: str
     default: ""
-    version_added: 1.1.0
   etcdutl:
     description: Path of etcdutl.
     type: path

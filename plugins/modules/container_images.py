@@ -7,7 +7,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: container_images
 short_description: Pre-pull container images in parallel
-version_added: 1.0.0
 description:
   - Pulls missing images in parallel, with crictl.
   - This is faster than kubeadm, which pulls them one by one during init, join or upgrade.

@@ -8,7 +8,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: containerd_swap
 short_description: Replace an unmanaged containerd with containerd.io
-version_added: 1.1.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Internal to C(patch.yml) and C(upgrade.yml), and not part of the stable interface.

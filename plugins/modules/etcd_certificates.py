@@ -7,12 +7,11 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: etcd_certificates
 short_description: Generate keys and certificate signing requests for etcd, and sign them on the host with the CA key
-version_added: 1.0.0
 description:
   - With V(requested), generates the missing private keys on this host. Returns certificate signing requests (CSRs) for
     certificates that are missing, expire soon, or do not match their key, CA, SANs or usages.
   - With V(signed), signs the CSRs of all hosts with the CA key on this host. Creates the CA if there is none.
-  - With V(shared), added in version 1.1.0, installs a copy of the CA on this host. Existing files stay.
+  - With V(shared), installs a copy of the CA on this host. Existing files stay.
   - Returns signed certificates, but does not write them. Never returns a private key.
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 options:
@@ -115,12 +114,10 @@ ca_key_hash:
   description: The SHA-256 hash of the public part of that key. Empty if the key is missing or unreadable.
   returned: when O(state=requested)
   type: str
-  version_added: 1.1.0
 is_rotating:
   description: Whether this host takes part in an unfinished rotation of the etcd CA.
   returned: when O(state=requested)
   type: bool
-  version_added: 1.1.0
 requests:
   description: The CSRs, each with the name, SANs and usages of its certificate.
   returned: when O(state=requested)

@@ -7,7 +7,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: etcd_defrag
 short_description: Compact and defragment etcd, and clear its NOSPACE alarm
-version_added: 1.0.0
 description:
   - Each step first waits until all members are healthy. While the NOSPACE alarm is active, a quorum is enough.
   - The host does not need etcdctl, and the API server need not run.

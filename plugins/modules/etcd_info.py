@@ -7,7 +7,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: etcd_info
 short_description: Query the status of every etcd member, and wait until a change is safe
-version_added: 1.0.0
 description:
   - Queries every member for its health, leader, Raft term, revision, Raft index, alarms and member list, and reports
     whether the members agree.
@@ -39,7 +38,6 @@ options:
     description: Whether to return RV(nodes).
     type: bool
     default: false
-    version_added: 1.1.0
   step:
     description: A planned membership change or restart. The task fails if it would endanger etcd's quorum.
     type: dict
@@ -135,7 +133,6 @@ nodes:
   returned: when O(list_nodes) is set
   type: list
   elements: str
-  version_added: 1.1.0
 decision:
   description: Why the step is safe.
   returned: when O(step) is given

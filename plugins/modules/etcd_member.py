@@ -7,7 +7,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: etcd_member
 short_description: Add, promote and remove etcd members and move leadership, without risking quorum
-version_added: 1.0.0
 description:
   - Reconfigures one member through the healthy members of the cluster.
   - Checks before every step that it is safe for quorum, and fails with the reason if it is not.

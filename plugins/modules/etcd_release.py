@@ -7,7 +7,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: etcd_release
 short_description: Install the etcd binaries from a release archive and verify its checksum
-version_added: 1.0.0
 description:
   - Downloads an etcd release archive, verifies its SHA-256 digest and installs the binaries.
   - Does nothing if the binaries have the requested version. Does not restart a running etcd.

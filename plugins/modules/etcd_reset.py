@@ -7,7 +7,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: etcd_reset
 short_description: Remove external etcd from a host, with its service, data, certificates and binaries
-version_added: 1.0.0
 description:
   - Stops the service of an etcd member and removes everything that the C(etcd) role installed, including the data.
     Other files are kept, and so is an etcd that the role did not install.
@@ -24,7 +23,6 @@ options:
     description: Whether etcd has no quorum. With O(leave_cluster), the module then fails if the host has etcd data.
     type: bool
     default: false
-    version_added: 1.1.0
   service:
     description: Name of the systemd service.
     type: str

@@ -7,7 +7,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: etcd_restore
 short_description: Verify an etcd snapshot and restore a member from it
-version_added: 1.0.0
 description:
   - Fails before any change if the snapshot is truncated or corrupt, does not match its manifest, or cannot be restored
     by the installed etcd version.

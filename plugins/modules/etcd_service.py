@@ -7,7 +7,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: etcd_service
 short_description: Start, join and restart the etcd member of this host, without risking quorum
-version_added: 1.0.0
 description:
   - With V(started), starts the member without waiting, because a member is ready only when a majority is running. The
     member bootstraps a new cluster only if no member has data.
@@ -71,7 +70,6 @@ options:
     type: list
     elements: dict
     default: []
-    version_added: 1.1.0
     suboptions:
       path:
         description: Path of the file.
@@ -119,7 +117,6 @@ pending_files:
   returned: when O(files) is given
   type: list
   elements: dict
-  version_added: 1.1.0
 steps:
   description: The steps that were taken, or would be taken in check mode.
   returned: success

@@ -9,7 +9,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: etcd_snapshot
 short_description: Save an etcd snapshot on this host and verify it with a test restore
-version_added: 1.0.0
 description:
   - Takes a snapshot from a healthy member, restores it to a scratch directory, and compares revision, number of keys
     and the hash of all keys with the running member.

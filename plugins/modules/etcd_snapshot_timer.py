@@ -9,7 +9,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: etcd_snapshot_timer
 short_description: Schedule snapshots of the local etcd member with a systemd timer
-version_added: 1.0.0
 description:
   - Installs a program that takes and verifies a snapshot like M(quorum.kubernetes.etcd_snapshot), and a systemd timer
     that runs it.

@@ -8,7 +8,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: guarded
 short_description: Run another module with a deadline (internal)
-version_added: 1.2.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - The action plugin of modules that have none of their own. It also stops the changes of a run that has lost a host.

@@ -7,7 +7,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: host_baseline
 short_description: Install a time daemon and raise the inotify limits where a host needs it
-version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Changes nothing in a container.

@@ -7,7 +7,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: host_bundle
 short_description: Transfer what a host needs from an air-gap bundle
-version_added: 1.1.0
 description:
   - Copies the packages, images and files that the host needs and lacks to C(/var/lib/quorum-bundle), and verifies their
     digests. An interrupted transfer resumes. From then on, the other modules install from that directory.

@@ -7,7 +7,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: host_config
 short_description: Configure a host and its services in one task
-version_added: 1.0.0
 description:
   - Loads kernel modules, writes and removes files, sets sysctls, turns swap off, and starts, stops, restarts or reloads
     services.

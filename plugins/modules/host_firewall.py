@@ -7,7 +7,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: host_firewall
 short_description: Open the ports of a cluster in firewalld or ufw
-version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Adds rules to an active firewalld or ufw. They take effect at once, and survive a reload and a reboot.

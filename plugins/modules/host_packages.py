@@ -7,7 +7,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: host_packages
 short_description: Install packages from pinned repositories and hold them, in one task
-version_added: 1.0.0
 description:
   - Configures signed apt or dnf repositories, installs the requested package versions, and holds the packages.
   - Downloads a repository's signing key if something must be installed, or if the key on the host expires within 60

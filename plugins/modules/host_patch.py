@@ -7,7 +7,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: host_patch
 short_description: Update the operating system packages and containerd of a host
-version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Runs one step of C(patch.yml) on a host. The caller drains and reboots the host.
@@ -23,7 +22,7 @@ options:
       - V(update) records which probes pass, hands the virtual IP over, installs the updates and returns RV(reboot).
         A containerd that fails the probes is rolled back. Before a reboot, the API server closes its connections.
       - V(stop) stops the kubelet and, with their hooks and grace periods, the applications of a node that reboots
-        without a drain. Added in version 1.2.0.
+        without a drain.
       - V(verify) waits until the probes pass again, and until the Node object has the host's current boot ID.
       - V(complete) records that the host is back in service, and V(end) that all hosts are.
     type: str
@@ -37,7 +36,6 @@ options:
     description: Whether to leave the packages of the container runtime as they are.
     type: bool
     default: false
-    version_added: 1.1.0
   pins:
     description: Version patterns by package name. V(plan) and V(update) fail if an update does not match.
     type: dict
@@ -49,7 +47,6 @@ options:
     type: list
     elements: dict
     default: []
-    version_added: 1.1.0
   reboot:
     description: When the host is to be rebooted.
     type: str

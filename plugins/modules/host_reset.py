@@ -7,7 +7,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: host_reset
 short_description: Remove a cluster's firewall rules, bundle files and CAs from a host
-version_added: 1.1.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Undoes M(quorum.kubernetes.host_firewall), M(quorum.kubernetes.host_bundle) and M(quorum.kubernetes.host_trust).

@@ -7,7 +7,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: host_setup
 short_description: Install packages, configure a host and pull images in one call
-version_added: 1.0.0
 description:
   - Combines M(quorum.kubernetes.host_packages), M(quorum.kubernetes.host_config) and
     M(quorum.kubernetes.container_images), in this order. Hosts do not wait for each other between the steps.
@@ -150,7 +149,6 @@ restarts:
   returned: success
   type: list
   elements: str
-  version_added: 1.2.0
 """
 
 import contextlib

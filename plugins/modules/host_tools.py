@@ -7,7 +7,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: host_tools
 short_description: Install command-line tools for cluster administrators
-version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Downloads each tool, verifies its SHA-256 digest, and links it into C(/usr/local/bin).

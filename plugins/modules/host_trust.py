@@ -7,7 +7,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: host_trust
 short_description: Add CA certificates to the trust store of a host
-version_added: 1.1.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Installs the certificates with C(update-ca-certificates) or C(update-ca-trust), and removes those that it

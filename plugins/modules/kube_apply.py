@@ -7,7 +7,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kube_apply
 short_description: Apply objects to a cluster with server-side apply
-version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Applies objects with C(kubectl apply --server-side) as field manager C(quorum.kubernetes), and takes over
@@ -67,7 +66,6 @@ options:
       - If one of them is a workload, all objects are skipped.
     type: bool
     default: false
-    version_added: 1.1.0
 """
 
 EXAMPLES = r"""

@@ -7,7 +7,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kube_chart
 short_description: Apply the objects of a Helm chart with server-side apply
-version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Renders a chart with C(helm template), and applies what differs as M(quorum.kubernetes.kube_apply) does. Helm keeps
@@ -69,7 +68,6 @@ options:
       - If one of them is a workload, all objects are skipped.
     type: bool
     default: false
-    version_added: 1.1.0
 """
 
 EXAMPLES = r"""

@@ -7,7 +7,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kube_drain
 short_description: Cordon, drain or uncordon a node, or delete its Node object
-version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Runs on a control plane. Pods are evicted through the Eviction API, which respects PodDisruptionBudgets. A refused
@@ -36,7 +35,7 @@ options:
       - V(drained) cordons it and evicts its pods.
       - V(schedulable) uncordons it.
       - V(recovered) waits until this node, and all others that are back in service, provide what they did before, such
-        as ready pods, DaemonSets and budgets that allow a disruption. Added in version 1.1.0.
+        as ready pods, DaemonSets and budgets that allow a disruption.
       - V(admitted) and V(recorded) are internal. They precede a step that disturbs the node, and the latter replaces
         the drain of a node that keeps its pods.
       - V(steered) is internal. It only applies O(pending).
@@ -49,12 +48,10 @@ options:
     type: list
     elements: str
     default: []
-    version_added: 1.2.0
   pending:
     description: Internal. The nodes that later steps drain. Only they get a taint, which makes new pods prefer others.
     type: list
     elements: str
-    version_added: 1.2.0
   purpose:
     description:
       - Why the node is cordoned.
@@ -71,7 +68,6 @@ options:
     description: With O(state=drained), also wait until its workloads are ready on other nodes, if they can move.
     type: bool
     default: false
-    version_added: 1.1.0
   timeout:
     description: Seconds without progress after which the drain fails. Workloads get at least 120 to move.
     type: int
@@ -82,7 +78,6 @@ options:
       - With O(allow_downtime=true), only O(timeout) applies.
     type: int
     default: 3600
-    version_added: 1.2.0
 attributes:
   check_mode:
     support: full

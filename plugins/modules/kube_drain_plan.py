@@ -7,7 +7,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kube_drain_plan
 short_description: Predict the effect of draining nodes on their workloads
-version_added: 1.1.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Runs on a control plane and changes nothing. Names the workloads that have all their ready pods on these nodes, and
@@ -25,12 +24,10 @@ options:
     description: Internal. The size of the batches in which these nodes' kubelets restart. Only RV(apart) is computed.
     type: str
     default: ''
-    version_added: 1.2.0
   recheck:
     description: Internal. Only checks that these nodes can still be a batch, and returns RV(obstacle) and RV(alone).
     type: bool
     default: false
-    version_added: 1.2.0
 seealso:
   - module: quorum.kubernetes.kube_drain
 attributes:
@@ -54,18 +51,15 @@ apart:
   returned: with O(restart_batch)
   type: list
   elements: list
-  version_added: 1.2.0
 obstacle:
   description: What forbids draining the nodes together. Empty if nothing does.
   returned: with O(recheck)
   type: str
-  version_added: 1.2.0
 alone:
   description: The nodes that have to leave the batch because of RV(obstacle).
   returned: with O(recheck)
   type: list
   elements: str
-  version_added: 1.2.0
 lines:
   description: The plan as lines of text. Empty if there is nothing to report.
   returned: success

@@ -6,7 +6,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kube_encryption
 short_description: Turn the encryption of Secrets at rest on or off, step by step
-version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Manages C(/etc/kubernetes/quorum/encryption.yaml) on a control plane, and the Secrets that are stored with its key.
@@ -46,7 +45,7 @@ options:
       - V(defer) returns RV(needs_purge) if there are such values. Run the role C(defrag) then, which drains each API
         server from the load balancers, and repeat the step.
       - V(always_defer) also returns it if no such value is found, because an interrupted run may have left fragments.
-        Run the role C(defrag), and repeat the step with V(now). Added in version 1.1.0.
+        Run the role C(defrag), and repeat the step with V(now).
       - V(never) leaves them there, with a warning. If etcd needs space, the step waits for the API servers to
         compact it.
     type: str

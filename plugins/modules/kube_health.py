@@ -7,7 +7,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kube_health
 short_description: Wait until a cluster is healthy
-version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Checks the cluster from a control plane until all requested conditions are met. Fails after O(timeout) with the
@@ -74,7 +73,6 @@ options:
     description: Internal to C(upgrade.yml). Whether to replace the outdated kube-proxy pods in growing waves.
     type: bool
     default: false
-    version_added: 1.2.0
   etcd:
     description: Whether all etcd members must be healthy and consistent with each other.
     type: bool
@@ -94,13 +92,11 @@ options:
         plane nodes, once the conditions are met. A higher version is kept.
     type: bool
     default: false
-    version_added: 1.1.0
   all_nodes:
     description:
       - Whether RV(nodes) must list all nodes. With V(false), conditions about a single node read only that Node.
     type: bool
     default: true
-    version_added: 1.1.0
   timeout:
     description: Seconds to wait. They start again whenever the rollout of an awaited DaemonSet advances.
     type: int

@@ -7,7 +7,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kube_lock
 short_description: Lock a cluster against concurrent runs
-version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Acquires a lock on this host. If another run holds it, the module fails and reports who holds it and since when.
@@ -33,22 +32,18 @@ options:
       - This also applies to the run's later tasks of this module. O(state=absent) then releases the lock on all hosts.
     type: bool
     default: false
-    version_added: 1.1.0
   required:
     description: If V(false), succeed without the lock if the host is unreachable or cannot run modules.
     type: bool
     default: true
-    version_added: 1.1.0
   wait:
     description: Wait for a certificate renewal that is in progress.
     type: bool
     default: true
-    version_added: 1.1.0
   break_lock:
     description: The ID of a lock to take over. Set by the action plugin from the extra variable C(kube_break_lock).
     type: str
     default: ''
-    version_added: 1.1.0
   shared:
     description: Also store the lock in the Lease that certificate renewal timers check, even if this host has no timer.
     type: bool

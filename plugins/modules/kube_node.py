@@ -7,7 +7,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kube_node
 short_description: Label, taint and cordon nodes
-version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Changes many nodes in one call. Runs on a control plane.

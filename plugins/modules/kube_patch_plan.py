@@ -7,7 +7,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kube_patch_plan
 short_description: Plan the order in which hosts are patched
-version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Runs on a control plane and changes nothing. Hosts that an interrupted run left out of service come first, then
@@ -31,7 +30,6 @@ options:
     description: How many workers are patched at once, as a number, a percentage or V(auto).
     type: str
     default: '1'
-    version_added: 1.1.0
 attributes:
   check_mode:
     support: full
@@ -63,7 +61,6 @@ batches:
   returned: success
   type: list
   elements: list
-  version_added: 1.2.0
 lines:
   description: The plan as lines of text.
   returned: success

@@ -7,7 +7,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kube_removal
 short_description: Plan the removal of hosts from a running cluster
-version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Runs on a control plane that is not being removed. Returns the order of removal and the steps that each host needs.
@@ -37,7 +36,6 @@ options:
     type: list
     elements: str
     default: []
-    version_added: 1.2.0
 attributes:
   check_mode:
     support: full
@@ -70,7 +68,6 @@ lines:
   returned: success
   type: list
   elements: str
-  version_added: 1.2.0
 next:
   description: Next steps for the administrator after the removal.
   returned: success

@@ -6,7 +6,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kube_rotation
 short_description: Perform one step of a key rotation on a host
-version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Keeps the old keys, the new keys and the host's progress in C(/etc/kubernetes/pki/rotation).
@@ -45,16 +44,13 @@ options:
   old:
     description: The old keys and certificates that this host lacks, from M(quorum.kubernetes.kube_rotation_keys).
     type: dict
-    version_added: 1.1.0
   is_etcd_host:
     description: For V(admit), whether this host is a member of external etcd.
     type: bool
     default: false
-    version_added: 1.1.0
   journal:
     description: The progress with which the host joins. Used with V(admit).
     type: dict
-    version_added: 1.1.0
   resume_after:
     description: The last stage that an abandoned rotation skips. Used with V(abandon).
     type: str
@@ -65,7 +61,6 @@ options:
       - One control plane must do so in each of these steps.
     type: bool
     default: true
-    version_added: 1.1.0
   timeout:
     description: Seconds to wait for each component.
     type: int
@@ -102,7 +97,6 @@ shared:
   returned: for the step export
   type: list
   elements: dict
-  version_added: 1.1.0
 proofs:
   description: What was proved.
   returned: for the step verify

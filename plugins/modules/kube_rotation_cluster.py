@@ -6,7 +6,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kube_rotation_cluster
 short_description: Prepare the cluster's objects and pods for the next stage of a key rotation
-version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Runs on one control plane, after M(quorum.kubernetes.kube_rotation) has finished a stage on all hosts.
@@ -38,14 +37,12 @@ options:
         ready, or because it is a system workload and cannot be evicted.
     type: bool
     default: false
-    version_added: 1.1.0
   nodes:
     description: The only nodes that may renew their client certificate until V(verify), if the cluster CA is rotated.
       An empty list restricts nothing.
     type: list
     elements: str
     default: []
-    version_added: 1.1.0
   timeout:
     description: Seconds to wait for the ConfigMaps, or for progress in restarting pods.
     type: int
@@ -77,7 +74,6 @@ summary:
   returned: success
   type: list
   elements: str
-  version_added: 1.1.0
 """
 
 import time

@@ -7,7 +7,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kube_rotation_keys
 short_description: Generate the new keys of a rotation, and sign the new certificates
-version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Runs on the controller and writes no file. Run it with C(no_log), because the result contains private keys.
@@ -24,12 +23,10 @@ options:
     type: str
     choices: [prepare, admit, enroll]
     default: prepare
-    version_added: 1.1.0
   exports:
     description: The results C(shared) of the external etcd hosts and, except for V(prepare), of one control plane.
     type: dict
     default: {}
-    version_added: 1.1.0
 extends_documentation_fragment:
   - quorum.kubernetes.on_controller
 """
@@ -55,5 +52,4 @@ old:
   description: The old keys and certificates that each host lacks.
   returned: success
   type: dict
-  version_added: 1.1.0
 """

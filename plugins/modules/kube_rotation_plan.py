@@ -7,7 +7,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kube_rotation_plan
 short_description: Decide the next stage of a key rotation
-version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Fails if a host is missing, or if a key cannot be rotated.
@@ -35,7 +34,6 @@ options:
     type: str
     choices: [auto, always, never]
     default: never
-    version_added: 1.1.0
 """
 
 EXAMPLES = r"""
@@ -61,7 +59,7 @@ plan:
     hosts: {type: list, elements: str, description: "The hosts that have not finished the stage, in rollout order."}
     one_by_one: {type: int, description: "How many of these go one at a time. The others go in batches."}
     restarts: {type: dict, description: "The components that restart, by host."}
-    scanner: {type: str, description: "The control plane that checks the Secrets in etcd.", version_added: 1.1.0}
+    scanner: {type: str, description: "The control plane that checks the Secrets in etcd."}
     started: {type: bool, description: "Whether a host has started the stage."}
     abandoned: {type: bool, description: "Whether the cluster returns to the old keys."}
     resume_after: {type: str, description: "The last stage that an abandoned rotation skips."}

@@ -7,7 +7,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kube_runtime_classes
 short_description: Create and delete the RuntimeClasses of additional container runtimes
-version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Each RuntimeClass is named after its handler, and selects the nodes with the label

@@ -7,7 +7,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kube_upgrade_plan
 short_description: Plan the upgrade of a running cluster
-version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Runs on a control plane. Reports the order in which the hosts are upgraded, the remaining changes on each, the pods
@@ -39,7 +38,6 @@ options:
     type: list
     elements: str
     default: []
-    version_added: 1.2.0
   batch:
     description: How many workers are upgraded at once, as a number, a percentage or V(auto).
     type: str
@@ -50,33 +48,27 @@ options:
     elements: str
     choices: [dns, proxy]
     default: []
-    version_added: 1.1.0
   ignore_preflight_errors:
     description: The preflight errors that kubeadm will ignore. With V(CreateJob), its Job is not tested.
     type: list
     elements: str
     default: []
-    version_added: 1.1.0
   trial:
     description: Only report removed APIs. A trial neither drains nodes nor runs C(kubeadm upgrade).
     type: bool
     default: false
-    version_added: 1.1.0
   emulated:
     description: The minor version that a trial emulates, if this upgrade commits it.
     type: str
     default: ""
-    version_added: 1.1.0
   downgrade:
     description: Whether O(version) is an earlier patch release. A newer CoreDNS is then kept.
     type: bool
     default: false
-    version_added: 1.1.0
   route:
     description: Internal to C(upgrade.yml). Describes a step of an upgrade across several minor versions.
     type: dict
     default: {}
-    version_added: 1.1.0
 attributes:
   check_mode:
     support: full
@@ -107,19 +99,16 @@ disabled_addons:
   returned: unless O(trial=true)
   type: list
   elements: str
-  version_added: 1.1.0
 control_planes:
   description: The control planes that have work left, in order.
   returned: unless O(trial=true)
   type: list
   elements: str
-  version_added: 1.2.0
 batches:
   description: The workers that have work left, in batches.
   returned: unless O(trial=true)
   type: list
   elements: list
-  version_added: 1.2.0
 lines:
   description: The plan as lines of text.
   returned: success

@@ -8,7 +8,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kube_upgrade_sources
 short_description: Try the packages and images of later upgrades
-version_added: 1.1.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Internal to C(upgrade.yml), and not part of the stable interface.

@@ -7,7 +7,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kubeadm_certificate_key
 short_description: Upload the control plane certificates with a new certificate key
-version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Encrypts the shared control plane certificates with a new random key and uploads them to the cluster

@@ -7,7 +7,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kubeadm_certs_timer
 short_description: Schedule the renewal of a control plane's certificates
-version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Installs or removes C(quorum-renew-certs.timer), which renews certificates without a controller.

@@ -13,7 +13,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kubeadm_config
 short_description: Change the configuration of a running cluster, one host at a time
-version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Changes arguments, mounts and environment of static pods, the API server's SANs, and the kubelet's configuration

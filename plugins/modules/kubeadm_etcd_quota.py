@@ -7,7 +7,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kubeadm_etcd_quota
 short_description: Raise the storage quota of stacked etcd while it is full
-version_added: 1.0.0
 description:
   - Runs on a control plane. Changes no other setting, and never lowers the quota.
   - While etcd accepts writes, use M(quorum.kubernetes.kubeadm_config) instead.

@@ -7,7 +7,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kubeadm_etcd_version
 short_description: Change the image tag of stacked etcd
-version_added: 1.1.0
 description:
   - Runs on a control plane. Keeps the image's repository and everything else in the manifest.
   - Refuses to go to an older minor version, or to skip one.

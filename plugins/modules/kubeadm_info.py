@@ -7,7 +7,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kubeadm_info
 short_description: Gather all facts of a host and of its cluster
-version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Gathers the facts of a host in one call - system, network, packages, ports and kubeadm's files. On a control plane
@@ -54,19 +53,16 @@ options:
     description: Whether to probe the etcd members and API servers that this host's files name.
     type: bool
     default: false
-    version_added: 1.1.0
   vip:
     description:
       - A virtual IP to probe with ARP or IPv6 neighbor discovery, unless this host's keepalived already serves it.
     type: str
     default: ''
-    version_added: 1.1.0
   compare_setup:
     description:
       - Internal. Compare the host with the options of the last M(quorum.kubernetes.host_setup). See RV(converged).
     type: bool
     default: false
-    version_added: 1.1.0
   api_timeout:
     description:
       - Seconds to wait for the API server of an initialized control plane whose kubelet runs. The API server needs
@@ -100,7 +96,6 @@ converged:
   description: Internal. The fingerprint of the last host setup if the host still matches it, otherwise empty.
   returned: with O(compare_setup)
   type: str
-  version_added: 1.1.0
 host:
   description: The facts.
   returned: always
@@ -144,15 +139,12 @@ host:
       description: The cgroup v2 controllers that kubeadm requires and the host lacks.
       type: list
       elements: str
-      version_added: 1.1.0
     missing_kmsg:
       description: Whether the host lacks C(/dev/kmsg). Always false in a user namespace.
       type: bool
-      version_added: 1.1.0
     forwarding_overrides:
       description: The forwarding sysctls that another file turns off at each reload, each with that file.
       type: dict
-      version_added: 1.1.0
     python:
       description: Version of the Python that runs modules.
       type: str
@@ -165,15 +157,12 @@ host:
       description: C(interface) and IP C(family), V(4) or V(6), of each default route.
       type: list
       elements: dict
-      version_added: 1.1.0
     ssh_address:
       description: The address at which the SSH connection has reached the host, empty if unknown.
       type: str
-      version_added: 1.1.0
     etcd_member:
       description: The peer C(address) and data C(directory) of the host's external etcd member; null if it has none.
       type: dict
-      version_added: 1.1.0
     router_interfaces:
       description: Interfaces on which the kernel accepts IPv6 router advertisements.
       type: list
@@ -229,29 +218,23 @@ host:
     upgrading_to:
       description: The version of an upgrade that has begun on this node, and is not verified yet.
       type: str
-      version_added: 1.1.0
     upgrade_failed:
       description: Whether that upgrade has failed on this node.
       type: bool
-      version_added: 1.2.0
     static_pod_references:
       description: The static pod manifests that refer to an API object, each with such a field.
       type: dict
-      version_added: 1.1.0
     endpoint_pods:
       description: The running static pods that can assign the API endpoint's address to this host, such as kube-vip.
       type: list
       elements: str
-      version_added: 1.2.0
     restoring:
       description: Whether a restore of this control plane is unfinished.
       type: bool
-      version_added: 1.1.0
     peers:
       description: With O(peers), the C(name) and C(address) of each, whether it C(is_etcd), and whether it C(responds).
       type: list
       elements: dict
-      version_added: 1.1.0
     kubespray:
       description: V(managed) if kubespray manages this host, V(adopting) until C(adopt.yml) has finished, else empty.
       type: str
@@ -289,7 +272,6 @@ host:
     manager_policies:
       description: The policies in the checkpoints of the kubelet's C(cpu) and C(memory) managers.
       type: dict
-      version_added: 1.1.0
     missing_baseline:
       description: The steps of M(quorum.kubernetes.host_baseline) that would change this host.
       type: list
@@ -298,7 +280,6 @@ host:
       description: The files that M(quorum.kubernetes.host_trust) has installed.
       type: list
       elements: str
-      version_added: 1.1.0
     timers:
       description: A fingerprint of each systemd timer of this collection, by name. Empty for a timer that cannot run.
       type: dict
@@ -330,7 +311,6 @@ host:
     trial:
       description: The record of an upgrade trial on this control plane. Null if there is none.
       type: dict
-      version_added: 1.1.0
     rotation:
       description: The host's progress in a key rotation. Null if there is none.
       type: dict
@@ -343,7 +323,6 @@ host:
     vip_neighbor:
       description: The MAC address of the machine that responded to the probe for O(vip), empty if none did.
       type: str
-      version_added: 1.1.0
     theirs:
       description: >-
         Existing configuration. C(managed) says whether this collection has prepared the host, C(distribution) names a

@@ -7,7 +7,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kubeadm_init
 short_description: Initialize the first control plane node of a cluster
-version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Runs C(kubeadm init) as a systemd unit, so that it survives a lost connection. A later run waits for that unit.

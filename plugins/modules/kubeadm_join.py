@@ -7,7 +7,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kubeadm_join
 short_description: Join a host to a cluster as a worker or control plane node
-version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Runs C(kubeadm join) as a systemd unit, so that it survives a lost connection. A later run waits for that unit.
@@ -62,7 +61,6 @@ options:
         running. Its other pods keep running.
     type: bool
     default: false
-    version_added: 1.2.0
   local_etcd:
     description: Whether the cluster uses stacked etcd.
     type: bool
@@ -81,7 +79,6 @@ options:
         the files of an earlier trial are removed before the join.
     type: dict
     default: {}
-    version_added: 1.1.0
   timeout:
     description: Seconds after which C(kubeadm join) is stopped.
     type: int

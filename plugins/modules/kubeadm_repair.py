@@ -7,7 +7,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kubeadm_repair
 short_description: Restore deleted API objects that kubeadm installed
-version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Runs on a control plane. Restores CoreDNS, kube-proxy, the ConfigMaps C(kubeadm-config), C(kubelet-config) and
@@ -45,12 +44,10 @@ options:
         volumes and SANs of O(documents) that this control plane already runs with.
     type: str
     default: ""
-    version_added: 1.1.0
   upgrade_addons:
     description: Whether to upgrade CoreDNS and kube-proxy to O(version). All control planes must run that version.
     type: bool
     default: false
-    version_added: 1.1.0
 attributes:
   check_mode:
     support: full

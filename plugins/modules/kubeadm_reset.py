@@ -7,7 +7,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kubeadm_reset
 short_description: Remove Kubernetes from a host
-version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Runs C(kubeadm reset) as a systemd unit, so that it survives a lost connection. Also works without C(kubeadm).
@@ -30,7 +29,6 @@ options:
     description: Whether etcd has no quorum. With O(leave_cluster), the module then fails if the host has etcd data.
     type: bool
     default: false
-    version_added: 1.1.0
   timeout:
     description: Seconds after which C(kubeadm reset) is stopped.
     type: int

@@ -7,7 +7,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kubeadm_token
 short_description: Create and delete bootstrap tokens
-version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Creates a token for C(kubeadm join), deletes one by its public ID, or deletes all that this collection created.
@@ -39,7 +38,6 @@ options:
         M(quorum.kubernetes.kube_rotation).
     type: bool
     default: false
-    version_added: 1.1.0
   token_id:
     description: The public ID, the first six characters of a token.
     type: str

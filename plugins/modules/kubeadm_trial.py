@@ -7,7 +7,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kubeadm_trial
 short_description: Start, roll back or commit an upgrade trial on one control plane
-version_added: 1.1.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - In a trial, the API server, the controller manager and the scheduler run the next minor version, with

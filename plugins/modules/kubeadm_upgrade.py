@@ -7,7 +7,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kubeadm_upgrade
 short_description: Run kubeadm upgrade on one host
-version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Runs C(kubeadm upgrade apply) on the first control plane and C(kubeadm upgrade node) on every other host, as a
@@ -45,29 +44,24 @@ options:
     elements: str
     choices: [dns, proxy]
     default: []
-    version_added: 1.1.0
   keeps_kubelet:
     description: Whether this control plane skips the kubelet of this version.
     type: bool
     default: false
-    version_added: 1.1.0
   images:
     description: >-
       Internal to C(upgrade.yml). In check mode, the control plane binaries in these images validate the stored flags.
     type: list
     elements: str
     default: []
-    version_added: 1.2.0
   kubelet:
     description: Internal to C(upgrade.yml). The corrected C(flags) and C(patch) of this node's kubelet.
     type: dict
     default: {}
-    version_added: 1.2.0
   recover:
     description: Internal to C(upgrade.yml). Only verifies an interrupted restart of the static pods, or rolls it back.
     type: bool
     default: false
-    version_added: 1.2.0
   timeout:
     description: Seconds after which kubeadm is stopped.
     type: int
@@ -98,12 +92,10 @@ previous_kubelet:
   description: The kubelet version whose files are saved, also by an interrupted run.
   returned: when the kubelet can be rolled back
   type: str
-  version_added: 1.1.0
 kubelet_is_broken:
   description: Internal to C(upgrade.yml). Whether the new kubelet is installed, but not healthy.
   returned: with O(recover)
   type: bool
-  version_added: 1.2.0
 """
 
 import contextlib

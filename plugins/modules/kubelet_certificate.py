@@ -7,7 +7,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kubelet_certificate
 short_description: Renew a kubelet's client certificate after it has expired
-version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - A kubelet rotates its client certificate only while it is valid, and does not start with an expired one.

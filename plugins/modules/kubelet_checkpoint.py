@@ -7,7 +7,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kubelet_checkpoint
 short_description: Restore or discard the kubelet's files from before an upgrade
-version_added: 1.1.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - M(quorum.kubernetes.kubeadm_upgrade) saves the kubelet's configuration and flags, and before a minor upgrade also

@@ -7,7 +7,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: load_balancer_failover
 short_description: Move the virtual IP to another load balancer
-version_added: 1.1.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Stops keepalived, waits until another host serves the API on the virtual IP, and starts it again as a backup.

@@ -7,7 +7,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: load_balancer_server
 short_description: Drain an API server in a running haproxy, or re-enable it
-version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Runs on a host with haproxy and uses its admin socket. Does not change the configuration or reload haproxy.
@@ -45,14 +44,12 @@ options:
       - Otherwise a forgotten drain could leave the API with a single server.
     type: bool
     default: false
-    version_added: 1.1.0
   skip_unavailable:
     description:
       - Whether to warn instead of failing if the host is unreachable, or haproxy does not respond or lacks the server.
       - A host in C(quorum_plan.unreachable) is then not contacted.
     type: bool
     default: false
-    version_added: 1.1.0
   timeout:
     description: Seconds to wait until the server is up again. With V(0), the module does not wait.
     type: float

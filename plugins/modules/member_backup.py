@@ -9,7 +9,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: member_backup
 short_description: Back up a cluster from the files of a surviving etcd member
-version_added: 1.1.0
 description:
   - Writes the same file as M(quorum.kubernetes.cluster_backup), but needs neither etcd quorum nor the API.
   - A temporary etcd without network access replays a copy of the member's data. The member is not stopped or modified.

@@ -6,7 +6,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: pod_security_info
 short_description: List the pods that a default Pod Security level would reject
-version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Checks the existing pods against O(level) in every namespace that does not have the label

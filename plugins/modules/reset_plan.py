@@ -8,7 +8,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: reset_plan
 short_description: Decide which hosts a reset wipes
-version_added: 1.1.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Internal to C(reset.yml), and not part of the stable interface.

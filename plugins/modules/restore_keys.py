@@ -7,7 +7,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: restore_keys
 short_description: Return a control plane or etcd host to the keys of a backup from before a rotation
-version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Compares the host's CAs, service account key and encryption key with those of a backup, and warns if they differ.

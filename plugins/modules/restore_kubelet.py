@@ -7,7 +7,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: restore_kubelet
 short_description: Reconnect a worker to a cluster that was restored with earlier keys
-version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - With V(restored), installs the restored CA on a worker and restarts the kubelet. Containers keep running. If the

@@ -9,7 +9,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: restore_nodes
 short_description: Reconcile the Node objects of a restored cluster with its hosts
-version_added: 1.1.0
 description:
   - Deletes the Node objects that a restore brought back for hosts that are gone. A Node whose kubelet accepts
     connections is kept.

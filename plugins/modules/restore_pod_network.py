@@ -9,7 +9,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: restore_pod_network
 short_description: Reset flannel's network on a node to which a restore gave another pod CIDR
-version_added: 1.1.0
 description:
   - Deletes the bridge, whose address the CNI plugin refuses to change, and restarts all pods except static ones.
   - Without flannel, it only restarts the kubelet, which registers the node if its Node object is missing.

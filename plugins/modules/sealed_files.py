@@ -9,7 +9,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: sealed_files
 short_description: Encrypt files of a host for a backup
-version_added: 1.0.0
 description:
   - Archives files and directories, encrypts them with a passphrase, and returns the result as text.
   - On an etcd host of kubespray, C(/etc/etcd/pki/ca.crt) and C(ca.key) are read from C(/etc/ssl/etcd/ssl).

@@ -8,7 +8,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: skipped_host
 short_description: Count a host as unreachable (internal)
-version_added: 1.1.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - The playbooks end with it for each host that they had to skip, so that C(ansible-playbook) exits with status 4.

@@ -7,7 +7,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: static_pods
 short_description: Stop and start the static pods of a control plane
-version_added: 1.0.0
 description:
   - V(stopped) stops the kubelet, then the containers of the given components. Other pods of the host keep running.
   - V(started) starts the kubelet, which starts the static pods again.

@@ -7,7 +7,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: support_info
 short_description: Gather versions, logs and events for a support bundle
-version_added: 1.1.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - M(quorum.kubernetes.check_info) runs this module if a support bundle is requested.

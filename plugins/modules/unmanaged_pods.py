@@ -8,7 +8,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: unmanaged_pods
 short_description: Copy the user's static pods and configuration files, and move the virtual IP that they hold
-version_added: 1.2.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Internal to the playbooks, and not part of the stable interface.

@@ -7,7 +7,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: user_kubeconfig
 short_description: Issue, list and revoke personal kubeconfigs
-version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Runs on a control plane, and writes a kubeconfig with a short-lived client certificate on the controller.
@@ -49,12 +48,10 @@ options:
     description: If set, the module fails on a control plane of a cluster with another name.
     type: str
     default: ''
-    version_added: 1.1.0
   server:
     description: The C(host:port) in the kubeconfig. If empty, it is the cluster's API endpoint.
     type: str
     default: ''
-    version_added: 1.1.0
   kubeconfig:
     description: The admin kubeconfig on the host.
     type: path

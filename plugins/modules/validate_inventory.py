@@ -8,7 +8,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: validate_inventory
 short_description: Validate the whole inventory before any host is changed
-version_added: 1.0.0
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Checks the variables of all hosts together, regardless of C(--limit).
@@ -83,7 +82,6 @@ vip:
   description: The virtual IP that M(quorum.kubernetes.kubeadm_info) should probe on load balancers.
   returned: success
   type: str
-  version_added: 1.1.0
 deferred:
   description: The errors that did not stop the operation, for M(quorum.kubernetes.cluster_plan). Its format is private.
   returned: success

@@ -16,7 +16,6 @@ argument_specs:
         description: Cluster name, used in the context and the file name.
       kubeconfig_user_endpoint:
         type: str
-        version_added: 1.1.0
         description: The C(host:port) in personal kubeconfigs. If empty, it is the cluster's API endpoint.
       kubeconfig_user_name:
         type: str

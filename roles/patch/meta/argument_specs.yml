@@ -27,7 +27,6 @@ argument_specs:
         description: Whether pods with emptyDir volumes are evicted too. Their data is lost.
       patch_allow_downtime:
         type: bool
-        version_added: 1.1.0
         description: Whether to only warn about rejected replacement pods and about workloads that do not recover.
       patch_unmanaged:
         type: bool

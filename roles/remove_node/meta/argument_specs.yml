@@ -33,7 +33,6 @@ argument_specs:
         description: Whether pods with emptyDir volumes are evicted too. Their data is lost.
       remove_node_allow_downtime:
         type: bool
-        version_added: 1.1.0
         description: Whether to only warn about rejected replacement pods and about workloads that do not recover.
       remove_node_unmanaged:
         type: bool

@@ -56,7 +56,6 @@ argument_specs:
         description: How many workers upgrade.yml upgrades at once, as a number or a percentage. Used for the time estimate.
       upgrade_allow_downtime:
         type: bool
-        version_added: 1.1.0
         description: Whether to only warn about rejected replacement pods and about workloads that do not recover.
       upgrade_unmanaged:
         type: bool
@@ -102,30 +101,24 @@ argument_specs:
     options: *options
   workloads:
     short_description: Wait until the evicted workloads are ready
-    version_added: 1.1.0
     options: *options
   fetch:
     short_description: Download packages and images in advance
     options: *options
   recover:
     short_description: Verify a control plane whose upgrade was interrupted, or roll it back
-    version_added: 1.2.0
     options: *options
   corrections:
     short_description: Store the settings that were corrected after a failed upgrade
-    version_added: 1.2.0
     options: *options
   etcd_fetch:
     short_description: Pull the images for an upgrade of stacked etcd
-    version_added: 1.1.0
     options: *options
   etcd_member:
     short_description: Upgrade one stacked etcd member
-    version_added: 1.1.0
     options: *options
   etcd_store:
     short_description: Store etcd's image tag in kubeadm-config
-    version_added: 1.1.0
     options: *options
   snapshot:
     short_description: Take and verify an etcd snapshot
@@ -135,37 +128,28 @@ argument_specs:
     options: *options
   trial_plan:
     short_description: Show what a trial, its rollback or its commit will do
-    version_added: 1.1.0
     options: *options
   trial_fetch:
     short_description: Pull the images of a trial or its rollback
-    version_added: 1.1.0
     options: *options
   trial:
     short_description: Start or roll back the trial on one control plane
-    version_added: 1.1.0
     options: *options
   trial_result:
     short_description: Show the result of a trial or its rollback
-    version_added: 1.1.0
     options: *options
   trial_commit:
     short_description: Record the commit of a trial on all control planes
-    version_added: 1.1.0
     options: *options
   trial_finish:
     short_description: Remove the record of a committed trial
-    version_added: 1.1.0
     options: *options
   route_sources:
     short_description: Try the downloads of a route (internal)
-    version_added: 1.1.0
     options: *options
   route_gate:
     short_description: Verify a step of a route (internal)
-    version_added: 1.1.0
     options: *options
   route_pause:
     short_description: Report that a route ends early (internal)
-    version_added: 1.1.0
     options: *options
