@@ -73,10 +73,7 @@ class Store:
         return journal
 
     def record(self, journal: stages.Journal) -> None:
-        fields = asdict(journal)
-        if not journal.joining:
-            del fields["joining"]  # version 1.0.0 rejects unknown fields
-        self.write({paths.ROTATION_JOURNAL: json.dumps(fields)})
+        self.write({paths.ROTATION_JOURNAL: json.dumps(asdict(journal))})
 
     def finish(self, stage: str) -> None:
         self.record(replace(self.journal, finished=stage, interrupted=False))
