@@ -69,7 +69,7 @@ def _generate(
     supplied = {name: Pair(entry.certificate, entry.key) for name, entry in entries.items()}
     issued = new_keys.issue(applicants, supplied, datetime.fromtimestamp(now, UTC))
     keys = {host: Generations({}, new) for host, new in issued.items()}
-    # Until cluster.yml has run, only one external etcd member of a cluster from version 1.0.0 has the CA key.
+    # Until cluster.yml has shared it, the CA key may be on only one external etcd member.
     if holder := next((host for host, stored in exports.items() if stored.old[ETCD_CA].private), ""):
         for host in exports:
             keys[host].old[ETCD_CA], keys[host].new[ETCD_CA] = exports[holder].old[ETCD_CA], issued[holder][ETCD_CA]

@@ -286,7 +286,7 @@ def secrets_of_other_host(paths: Sequence[str], passphrase: str, archive: bytes,
 
 
 def encryption_config_warnings(directory: str, encryption_paths: Sequence[str]) -> list[str]:
-    """Warn if the backup lacks the EncryptionConfiguration, as backups from earlier releases sometimes do."""
+    """Warn if the backup lacks the EncryptionConfiguration, as one without `encryption_config` may."""
     if encryption_paths or encryption.FLAG not in backup_file.read_part(directory, backups.CONFIGURATION):
         return []
     return [

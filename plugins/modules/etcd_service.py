@@ -277,7 +277,7 @@ class LocalMember:
             raise QuorumError(error.code, f"{error.problem}; it exited: {service.exit_reason()}", error.fix) from error
 
     def _remove_bootstrap_file(self) -> None:
-        """Remove the environment file for the first start, which older releases of this collection left behind."""
+        """Remove the environment file for the first start, if the unit that started the member has left it."""
         path = self._params["bootstrap_file"]
         if not os.path.exists(path):
             return

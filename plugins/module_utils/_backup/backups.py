@@ -122,7 +122,7 @@ def prune(
 def own_files(directory: str, own: authorities.State, unseal: Callable[[str], bytes] | None = None) -> list[str]:
     """The archives in a directory, except those of a cluster with other CAs. Cluster names are often not unique.
 
-    An older backup has its CA only in the encrypted part, for which `unseal` is needed.
+    If a manifest lacks `cas`, the CA is only in the encrypted part, for which `unseal` is needed.
     """
     names = (name for name in Disk().names(directory) if name.endswith(".tar"))
     return [name for name in names if not _is_foreign(os.path.join(directory, name), own, unseal)]

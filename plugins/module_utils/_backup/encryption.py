@@ -56,8 +56,8 @@ def _missing_keys_error(cause: str) -> QuorumError:
 def in_backup(manifest: backups.Manifest, content: bytes) -> list[str]:
     """The host paths of the EncryptionConfiguration in the encrypted part of a backup.
 
-    Backups from earlier releases do not record the path. For those, return the files outside the PKI directories, or
-    else the files of kind EncryptionConfiguration.
+    A manifest of format 1 may lack `encryption_config`. Then return the files outside the PKI directories, or else
+    the files of kind EncryptionConfiguration.
     """
     if "encryption_config" in manifest:
         return [manifest["encryption_config"]] if manifest["encryption_config"] else []

@@ -44,7 +44,7 @@ class Record:
 
     @classmethod
     def of(cls, node: Node) -> Record:
-        """Records written by 6b798027 and earlier have only the workloads."""
+        """A record may have only the workloads, without `operators` and `drained`."""
         try:
             stored = json.loads(node["metadata"]["annotations"][RECORD])
             operators = {_parse(key): _parse(owner) for key, owner in stored.pop("operators", {}).items()}

@@ -73,7 +73,7 @@ def fingerprint(path: str, content: str) -> str:
 
 
 def _matches_scrypt(file: File, recorded: str) -> bool:
-    """Whether `recorded` is this file's fingerprint as version 1.0 wrote it."""
+    """Whether `recorded` is this file's fingerprint in the scrypt format, which an index may still have."""
     if len(recorded) != 2 * _SCRYPT_BYTES or is_inside(file["path"], paths.MANAGED_FILES):
         return False
     data, salt = file["content"].encode(errors="surrogateescape"), file["path"].encode()

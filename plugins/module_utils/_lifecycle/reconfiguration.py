@@ -74,7 +74,6 @@ KUBELET_FILES = {
     "kubelet.conf": paths.KUBELET_CONF,
 }
 # Scratch directory for all components. It is on the same file system as the PKI, so certificates move atomically.
-# It keeps the name from an earlier release, so that leftovers of that release are removed too.
 SCRATCH = f"{paths.KUBEADM_SCRATCH}/quorum-apiserver"
 # Workers have no API server, but without an address kubeadm needs a default route, which an air-gapped host may lack.
 PLACEHOLDER_API_ADDRESS = ("192.0.2.1", pod_manifest.DEFAULT_API_PORT)

@@ -34,7 +34,7 @@ class Checkpoint(NamedTuple):
     version: str
     target: str
     files: dict[str, str | None]
-    failed: bool = True  # 1.1.0 did not record it
+    failed: bool = True  # a checkpoint without this field counts as failed
 
 
 # Remains after a rollback. The files would become stale, but the next run must know of the failure.

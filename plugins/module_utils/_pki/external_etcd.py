@@ -133,7 +133,7 @@ def signing_plan(reports: Mapping[str, Report], candidates: Sequence[str]) -> Si
             problem = f"the etcd CA key (ca.key) may be on {absent}, which is unreachable or excluded from this run"
     reporters = list(reports) if problem else []  # the signer reports the problem, so it must be reachable
     signer = next(iter([*signers, *keys, *reporters, *candidates]), "")
-    # A rotation writes ca.key itself. One that version 1.0.0 started would leave a copy of the old key behind.
+    # A rotation writes ca.key itself, and could leave a copy of the old key behind on a host that lacked it.
     lacking = [host for host in members if host not in (*keys, signer) and not members[host].get("is_rotating")]
     can_share = not problem and bool(signers or (requests and not known_cas))
     return {

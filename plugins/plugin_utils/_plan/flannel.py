@@ -18,7 +18,7 @@ def installed(first_cp: HostFacts | None) -> Flannel | None:
 
 
 def legacy_mtu(first_cp: HostFacts | None) -> int | None:
-    """The MTU that an earlier release may have copied from kube_network_mtu. 0 for none, and None if it is unknown."""
+    """Backend.MTU of a flannel without the annotation pod-mtu. 0 for none, and None if it is unknown."""
     found = first_cp.cluster.flannel if first_cp and first_cp.cluster else NOT_REPORTED
     return None if isinstance(found, Unknown) else (found or Flannel()).legacy_mtu
 

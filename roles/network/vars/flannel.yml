@@ -5,7 +5,7 @@ __network_cidrs: "{{ network_pod_subnet | split(',') | map('trim') }}"
 __network_ipv4: "{{ __network_cidrs | reject('search', ':') | first | default('') }}"
 __network_ipv6: "{{ __network_cidrs | select('search', ':') | first | default('') }}"
 # flannel expects the MTU of the node's interface, and subtracts 50 bytes with both IP families.
-# Earlier releases did not add them. Their MTU is kept, because a larger one may not fit the network.
+# A flannel without the annotation pod-mtu lacks them. Its MTU is kept, because a larger one may not fit the network.
 __network_flannel_legacy_mtu: "{{ __network_info.host.cluster.flannel.legacy_mtu | default(quorum_plan.flannel_legacy_mtu) | default(0) }}"
 __network_flannel_adds_headers: "{{ network_mtu | int not in [0, __network_flannel_legacy_mtu] }}"
 __network_flannel_backend: >-

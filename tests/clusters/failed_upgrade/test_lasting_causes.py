@@ -101,7 +101,7 @@ def test_4_the_corrected_inventory_gets_past_the_control_plane(site):
     remote.output(
         host, f"grep etcd:3.6 /etc/kubernetes/manifests/etcd.yaml && sed -i 's/, .failed.: true//' {CHECKPOINT}"
     )
-    set_flags(site)  # the checkpoint now has the format of 1.1.0
+    set_flags(site)  # the checkpoint now lacks the field failed
     kill_at(Moment(host, f"[ ! -e {CHECKPOINT} ]", every=0.5, timeout=15 * MINUTE), site, *UPGRADE)
     assert "kube-apiserver --runtime-config" in site.last_log()
     assert "runtime-config" not in remote.output(host, f"grep -q v{NEW} {API_SERVER} && cat {API_SERVER}")

@@ -49,7 +49,7 @@ def test_the_json_report_has_the_same_content() -> None:
     assert {"HostsAnswer", "EtcdHasQuorum", "ApiAnswers"} <= broken
 
 
-def test_the_json_report_keeps_the_fields_of_922012a() -> None:
+def test_the_json_report_keeps_its_fields() -> None:
     world = World()
     lose_quorum(world)
     document = report.document(world.cluster, world.look(), [])
