@@ -5,13 +5,11 @@
 
 from __future__ import annotations
 
-import calendar
-import time
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import islice
 from typing import TypedDict, cast
 
-from .._core import log_lines
+from .._core import log_lines, timestamps
 from .kubectl import Kubectl, event_time
 from .lists import path_of
 from .schema import Event, Metadata, Pod, PodStatus, condition, of_kind
@@ -176,8 +174,8 @@ def _unbound_claim_reason(pod: Pod, events: Sequence[Event]) -> str:
 
 
 def parse_time(text: str) -> int:
-    """Convert an API timestamp, with or without microseconds, to epoch seconds."""
-    return calendar.timegm(time.strptime(text[:19], "%Y-%m-%dT%H:%M:%S"))
+    """An API timestamp in whole epoch seconds, because only some of them have microseconds."""
+    return int(timestamps.epoch(text))
 
 
 def reason(status: PodStatus) -> str:

@@ -9,10 +9,9 @@ import contextlib
 import json
 import re
 from collections.abc import Iterator, Sequence
-from datetime import datetime
 from typing import TypedDict
 
-from .._core import log_lines
+from .._core import log_lines, timestamps
 from .._core.disk import Disk
 from .._core.errors import QuorumError
 from .._core.runner import RC_TIMEOUT, Runner, run_checked
@@ -109,10 +108,10 @@ def _has_crashed(exited: Exited, status: _Status) -> bool:
     if status.get("exitCode", 0) in (0, *_SIGNAL_EXIT_CODES) and status.get("reason") != "OOMKilled":
         return False  # it was stopped
     try:
-        finished = datetime.strptime(re.sub(r"\.\d+", "", status.get("finishedAt", "")), "%Y-%m-%dT%H:%M:%S%z")
+        finished = timestamps.epoch(status.get("finishedAt", ""))
     except ValueError:
         return True
-    return exited["replaced_at"] - finished.timestamp() >= CRASH_LOOP_BACKOFF_SECONDS
+    return exited["replaced_at"] - finished >= CRASH_LOOP_BACKOFF_SECONDS
 
 
 def last_exits(containers: Sequence[CriContainer], now: float) -> Iterator[Exited]:
