@@ -37,8 +37,10 @@ LEADER_ELECTION_FLAGS = {
 }
 DUAL_STACK_MASKS = {4: "node-cidr-mask-size-ipv4", 6: "node-cidr-mask-size-ipv6"}
 
-_DURATION = re.compile(r"(?:\d+(?:\.\d+)?(?:ns|us|ms|s|m|h))+", re.ASCII)
-_NANOSECONDS = {"ns": 1, "us": 10**3, "ms": 10**6, "s": 10**9, "m": 60 * 10**9, "h": 3600 * 10**9}
+_NANOSECONDS = {"ns": 1, "us": 10**3, "µs": 10**3, "ms": 10**6, "s": 10**9, "m": 60 * 10**9, "h": 3600 * 10**9}
+_DURATION_PART = rf"([0-9]+(?:\.[0-9]*)?|\.[0-9]+)({'|'.join(_NANOSECONDS)})"
+#: What Go's time.ParseDuration accepts, without a sign.
+DURATION = rf"0|(?:{_DURATION_PART})+"
 
 Document = dict[str, object]
 """A document that is only built and serialized, never read back."""
@@ -109,9 +111,9 @@ def _parse_settings(values: Json) -> Settings:
 
 def seconds(duration: object) -> float | None:
     """Convert a Go duration such as ``1m30s`` to seconds; None for any other value."""
-    if not isinstance(duration, str) or not _DURATION.fullmatch(duration):
+    if not isinstance(duration, str) or not re.fullmatch(DURATION, duration):
         return None
-    parts = re.findall(r"([\d.]+)(ns|us|ms|s|m|h)", duration)
+    parts = re.findall(_DURATION_PART, duration)
     return sum(float(number) * _NANOSECONDS[unit] for number, unit in parts) / 1e9
 
 

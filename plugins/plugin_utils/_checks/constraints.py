@@ -166,12 +166,8 @@ def _value_problems(configured: Settings) -> Iterator[_Problem]:
         number, (lowest, highest) = _number(setting), LIMITS.get(name, (-inf, inf))
         if number is not None and not lowest <= number <= highest:
             limits = f"below the minimum of {lowest}" if highest == inf else f"outside the range {lowest} to {highest}"
-            yield _Problem(
-                _INVALID,
-                setting,
-                f"is {limits}{' seconds' * (seconds(setting.value) is not None)}",
-                "use a value in the valid range",
-            )
+            unit = " seconds" if flag_number(setting.text) is None else ""
+            yield _Problem(_INVALID, setting, f"is {limits}{unit}", "use a value in the valid range")
         form = (_ETCD_FORMATS if setting.component == ETCD else _FORMATS).get(name)
         for item in setting.items if form else ():
             if form and not re.fullmatch(form.pattern, item):

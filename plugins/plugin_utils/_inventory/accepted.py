@@ -8,12 +8,12 @@ from functools import cache
 from math import inf
 from typing import NamedTuple
 
+from ...module_utils._kubeadm.documents import DURATION
 lazy from .kubernetes import CHANGES  # most inventories do not need this large table
 
 Table = Mapping[str, Mapping[str, str]]
 """The value type of each field or flag, by section and name. The data is in kubernetes.py."""
 
-_DURATION = r"0|((\d+\.?\d*|\.\d+)(ns|us|µs|ms|s|m|h))+"
 _QUANTITY = r"[+-]?(\d+\.?\d*|\.\d+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?\d+)?"
 
 
@@ -26,7 +26,7 @@ class ValueType(NamedTuple):
     types: tuple[type, ...]
 
 
-_DURATION_TYPE = ValueType("a duration", "30s, 4m or 24h", _DURATION, (str,))
+_DURATION_TYPE = ValueType("a duration", "30s, 4m or 24h", DURATION, (str,))
 VALUE_TYPES = {
     "": ValueType("text", "text", r"(.|\n)*", (str,)),
     "bool": ValueType("true or false", "true or false", r"(?i:true|false|t|f)|1|0", (bool,)),

@@ -257,3 +257,9 @@ def test_a_desired_mount_is_compared_with_that_of_the_pod() -> None:
     assert drift.host_changes(HOST, STORED, wanted) == {"kube-scheduler": ["+ mount /etc/a at /a read-only"]}
     there = {**HOST.components, "kube-scheduler": ["mount /etc/a at /a read-only"]}
     assert drift.host_changes(replace(HOST, components=there), STORED, wanted) == {}
+
+
+@pytest.mark.parametrize(("actual", "desired"), [("0s", "0"), ("0", "0s"), ("30m0s", ".5h")])
+def test_spellings_of_a_duration_are_equivalent(actual: str, desired: str) -> None:
+    assert drift.equivalent(actual, desired)
+    assert not drift.equivalent("1s", desired)

@@ -144,6 +144,10 @@ RIGHT: dict[str, Callable[[], World]] = {
         ),
     ),
     "flags of an audit backend that is off": lambda: world().set(API, line("audit-log-format=text")),
+    "a percentage of 0, which is also a duration": lambda: world().set(
+        FLAGS, line("image-gc-low-threshold=0 image-gc-high-threshold=70")
+    ),
+    "a duration of 0, which is also a number": lambda: world().set(KUBELET, {"imageMaximumGCAge": "0"}),
     "kubelet settings at their limits": lambda: world().set(
         KUBELET,
         {
