@@ -18,7 +18,7 @@ description:
 requirements:
   - skopeo 1.6 or later, and pip
   - apt, for Debian and Ubuntu hosts
-  - rpm and zstd, for hosts of the Red Hat family
+  - rpm, for hosts of the Red Hat family
 extends_documentation_fragment:
   - quorum.kubernetes.on_controller
 options:

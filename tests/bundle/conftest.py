@@ -11,7 +11,7 @@ from tests.bundle import upstream as servers
 
 @pytest.fixture(scope="session", autouse=True)
 def _tools():
-    needs = {"skopeo": "skopeo", "docker-registry": "docker-registry", "zstd": "zstd", "gpg": "gnupg", **rpms.NEEDS}
+    needs = {"skopeo": "skopeo", "docker-registry": "docker-registry", "gpg": "gnupg", **rpms.NEEDS}
     if system.missing_packages(system.is_available, needs):  # installing them needs root
         system.ensure(needs)
 

@@ -11,6 +11,7 @@ from dataclasses import replace
 from pathlib import Path
 from typing import NamedTuple
 from xml.etree import ElementTree
+lazy from compression import zstd  # a Python that was built without libzstd can still add debs
 
 from ...module_utils._core.architectures import ARCHITECTURES
 from ...module_utils._distro import rpm
@@ -19,7 +20,7 @@ from . import systems
 from .manifest import File, System
 from .workspace import Workspace, public_url, run, unavailable
 
-PROGRAMS = ("rpm", "rpmkeys", "zstd")
+PROGRAMS = ("rpm", "rpmkeys")
 _DECOMPRESS: dict[str, Callable[[bytes], bytes]] = {"gz": gzip.decompress, "xz": lzma.decompress, "bz2": bz2.decompress}
 
 
@@ -69,7 +70,10 @@ def _read_xml(workspace: Workspace, url: str) -> ElementTree.Element:
     path, suffix = workspace.download(url), url.rpartition(".")[2]
     content = _DECOMPRESS.get(suffix, bytes)(path.read_bytes())
     if suffix == "zst":
-        content = run(["zstd", "--decompress", "--stdout", path]).stdout.encode(errors="replace")
+        try:
+            content = zstd.decompress(content)
+        except zstd.ZstdError as error:
+            raise unavailable(public_url(url), f"it is invalid: {error}") from error
     return ElementTree.fromstring(content)  # noqa: S314  # expat 2.4 and later limit entity expansion
 
 

@@ -3,7 +3,9 @@
 """The parts of a build that need no other program. tests/bundle has those with skopeo, apt, rpm and pip."""
 
 import time
+from compression import zstd
 from contextlib import nullcontext
+from types import SimpleNamespace
 
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
@@ -11,6 +13,7 @@ from ansible_collections.quorum.kubernetes.plugins.plugin_utils._bundle import (
     build,
     controller,
     files,
+    rpms,
     systems,
     workspace,
 )
@@ -118,3 +121,14 @@ def test_a_long_wheel_name_keeps_its_first_platform():
 
 def test_the_wheels_have_the_limits_of_the_requirements():
     assert set(controller.REQUIREMENTS[1:]) <= set((ROOT / "requirements.txt").read_text().split())
+
+
+def test_rpm_metadata_in_zstd_needs_no_program(tmp_path, monkeypatch):
+    monkeypatch.setenv("PATH", str(tmp_path))
+    path, url = tmp_path / "download", "https://example.com/primary.xml.zst"
+    downloaded = SimpleNamespace(download=lambda _url: path)
+    path.write_bytes(compressed := zstd.compress(b"<metadata/>"))
+    assert rpms._read_xml(downloaded, url).tag == "metadata"
+    path.write_bytes(compressed[:-1])
+    with pytest.raises(QuorumError, match=r"E2449.*invalid"):
+        rpms._read_xml(downloaded, url)
