@@ -97,8 +97,8 @@ def strings(path: Path) -> dict[str, str]:
 
 
 def load(text: str) -> Doc:
-    """Parse a documentation string, with libyaml if it is available."""
-    return dict(yaml.load(text, Loader=getattr(yaml, "CSafeLoader", yaml.SafeLoader)) or {})  # noqa: S506 (both are safe)
+    """Parse a documentation string."""
+    return dict(yaml.load(text, Loader=yaml.CSafeLoader) or {})
 
 
 def fragment(name: str) -> Doc:

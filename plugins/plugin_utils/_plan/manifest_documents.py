@@ -6,11 +6,11 @@ from collections.abc import Iterator
 from typing import cast
 
 import yaml
+from ansible.module_utils.common.yaml import SafeLoader
 
 from ...module_utils._api.kubectl import parse_stream
 from ...module_utils._core.errors import QuorumError
 
-_LOADER = getattr(yaml, "CBaseLoader", yaml.BaseLoader)
 _NULLS = ("", "~", "null", "Null", "NULL")
 
 
@@ -19,7 +19,7 @@ def parse(text: str) -> list[object]:
     try:
         return list(parse_stream(text))
     except QuorumError:
-        events = yaml.parse(text, _LOADER)
+        events = yaml.parse(text, SafeLoader)
         return [_value(next(events), events, {}) for event in events if isinstance(event, yaml.DocumentStartEvent)]
 
 

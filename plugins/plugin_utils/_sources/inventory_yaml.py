@@ -5,6 +5,7 @@
 from collections.abc import Collection
 
 import yaml
+from ansible.module_utils.common.yaml import SafeLoader
 from yaml import MappingNode, Node, SequenceNode
 
 from .._inventory.model import SkippedSource
@@ -13,7 +14,6 @@ from . import inventory_parser, lookalikes
 from .inventory_ini import HostValues
 
 _SECTIONS = ("hosts", "children", "vars")
-_LOADER = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
 _NULL, _STRING = "tag:yaml.org,2002:null", "tag:yaml.org,2002:str"
 
 
@@ -22,7 +22,7 @@ def problems(path: str, text: str, defined_groups: Collection[str]) -> list[Skip
     if text.lstrip().startswith("{"):  # JSON may be indented with tabs, YAML may not
         text = text.replace("\t", " ")
     try:
-        root = yaml.compose(text, _LOADER)
+        root = yaml.compose(text, SafeLoader)
     except (yaml.YAMLError, UnicodeError) as error:
         cause = lookalikes.cause_of_syntax_error(text)
         return [cause.in_file(path) if cause else inventory_parser.describe(path, error)]

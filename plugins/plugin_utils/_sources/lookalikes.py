@@ -9,10 +9,10 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 import yaml
+from ansible.module_utils.common.yaml import SafeLoader
 
 from .._inventory.model import SkippedSource
 
-_LOADER = getattr(yaml, "CBaseLoader", yaml.BaseLoader)
 _ZERO_WIDTH = r"\u200b-\u200d\u2060\ufeff"
 _SPACE = rf"[\s{_ZERO_WIDTH}]"
 _INDENT_AND_KEY = re.compile(rf"{_SPACE}*(-{_SPACE}+)?([\w./-]+{_SPACE}*[:\uff1a]{_SPACE}?)?")
@@ -60,7 +60,7 @@ def _retyped(start: str) -> str:
 def _error_line(text: str) -> int:
     """`sys.maxsize` if the syntax is valid, and 0 if the error has no line."""
     try:
-        for _event in yaml.parse(text.encode(), _LOADER):  # libyaml rejects Ansible's subclass of str
+        for _event in yaml.parse(text.encode(), SafeLoader):  # libyaml rejects Ansible's subclass of str
             pass
     except (yaml.YAMLError, UnicodeError) as error:
         mark = getattr(error, "problem_mark", None)
