@@ -4,6 +4,13 @@ releases:
   2.0.0:
     changes:
       breaking_changes:
+        - Add-ons - with Traefik 3.7.23, an HTTPRoute's backend on port 443 needs
+          ``appProtocol`` set to ``https`` in its Service. The generated router names
+          change, also in metrics and logs.
+        - Air gap - with a mirror, run ``downloads.yml`` and add the new images and
+          files before ``cluster.yml``. With a bundle, build a new one, or pass the
+          old one as ``kube_bundle`` to every ``cluster.yml``, which then uses its
+          versions (W2469).
         - Controller - An air-gapped controller needs Python 3.15 and the wheels of
           a new bundle. Run ``bundle.yml`` with this version, and install the controller
           from that bundle as in ``docs/offline.md``.
@@ -41,10 +48,27 @@ releases:
           ``answer`` of ``renew_certs``, and ``earlier`` and ``lost`` of ``restore``
           are gone. So does a copy of the ``restore.yml`` of 1.2.0, which uses ``legacy_cleanup``.
           Replace each copy with an import, such as ``import_playbook: quorum.kubernetes.cluster``.'
+        - Versions - the next ``cluster.yml`` rolls out flannel 0.29.0 with its plugin
+          1.10.0-flannel1, Calico 3.32.4, Cilium 1.20.6, Helm 4.3.3, Kustomize 5.8.3,
+          metrics-server 0.9.2 and cert-manager 1.21.4. To keep a version, set its
+          ``kube_*_version``, ``kube_flannel_cni_plugin_image`` or ``kube_addon_images``.
+        - etcd - new clusters and Kubernetes upgrades get etcd 3.5.37, 3.6.18 or 3.7.5,
+          also from a mirror or another registry. Running clusters keep their version.
+          Select another with ``kube_stacked_etcd_version`` or ``kube_etcd_version``.
       bugfixes:
+        - Install - Debian and Ubuntu nodes get ``iptables``, which the kubelet package
+          now only recommends. Without it, pods with a ``hostPort`` may not start,
+          and ``reset.yml`` leaves firewall rules behind. Run ``cluster.yml`` to install
+          it where it is missing; nothing restarts. If a bundle of 1.2.0 lacks it,
+          the run warns (W2461) until you build a new bundle. ``kube_reset_packages``
+          no longer removes it.
+        - Install - On version 10 of the RHEL family, a kernel that waits for a reboot
+          gets ``kernel-modules-extra`` too. Without it, the node loses its pod network
+          at that reboot. Run ``cluster.yml`` before you reboot such nodes.
         - Inventory - A duration of ``0`` or ``.5h`` equals the ``0s`` or ``30m0s``
           that kubeadm stores, and no longer counts as a change.
       minor_changes:
+        - Add-ons - ``kube_addon_images`` replaces any add-on's image.
         - Air-gapped installation - ``bundle.yml`` no longer needs the program ``zstd``.
       release_summary: Not released yet. To update from 1.2.0, follow the breaking
         changes, then run ``cluster.yml --check --diff``. The formats of backups,
@@ -54,7 +78,12 @@ releases:
           on it.
         - Lab - ``python -m lab controller`` is gone. Run the command in the environment
           of ``make venv``, which has ansible-core 2.22.
+      security_fixes:
+        - Add-ons - ``gateway`` installs Traefik 3.7.23, which fixes several authentication
+          bypasses. Run ``cluster.yml``.
     fragments:
+      - current-components.yml
       - plumbing.yml
       - upgrade.yml
+      - upstream-assumptions.yml
     release_date: '2027-01-08'
