@@ -14,6 +14,7 @@ from pathlib import Path
 from statistics import median
 from typing import Any
 
+from lab.images import FLANNEL_CNI_PLUGIN_IMAGE, FLANNEL_IMAGE
 from lab.sources import CONTAINERD
 from tests.support.hosts.inventory import Inventory, node_ip, tool
 from tests.support.hosts.nodes import ROOT
@@ -205,8 +206,8 @@ def flannel_manifest(inventory: Inventory) -> str:
     """flannel's manifest with the site's images and the pod network."""
     text = FLANNEL.read_text(encoding="utf-8")
     for name, default in (
-        ("kube_flannel_image", ""),
-        ("kube_flannel_cni_plugin_image", ""),
+        ("kube_flannel_image", FLANNEL_IMAGE),
+        ("kube_flannel_cni_plugin_image", FLANNEL_CNI_PLUGIN_IMAGE),
         ("kube_pod_subnet", "10.244.0.0/16"),
     ):
         text = text.replace(f"@{name}@", str(inventory.variable(name, default)))

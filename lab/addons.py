@@ -72,7 +72,7 @@ def publish(mirror: Mirror, names: Collection[str]) -> None:
     for name in names:
         build.programs(component(name))
     with locked("mirror"), step("Add-ons in the mirror"):
-        images.publish(_recipes(names), Registry("127.0.0.1", mirror.registry_port), architecture())
+        images.publish(recipes(names), Registry("127.0.0.1", mirror.registry_port), architecture())
         for name in names:
             if manifest := ORIGINS[name].manifest:
                 path = ADDONS[name]["manifest"]
@@ -92,7 +92,7 @@ def ensure(mirror: Mirror, gateway: str) -> dict[str, object]:
     }
 
 
-def _recipes(names: Iterable[str]) -> Iterable[Recipe]:
+def recipes(names: Iterable[str]) -> Iterable[Recipe]:
     """Yield each image with the binary of the same name, or else with the only one."""
     for name in names:
         programs = {path.name: path for path in build.programs(component(name)).iterdir()}

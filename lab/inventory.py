@@ -11,12 +11,11 @@ from pathlib import Path
 from lab import system, yaml
 from lab.archives import ETCD_PATH
 from lab.cache import CLUSTERS, SSH_KEY, write_file
-from lab.images import FLANNEL_CNI_PLUGIN_IMAGE, FLANNEL_IMAGE
 from lab.mirror import Mirror
 from lab.nodeimage import PASSWORD, USER
 from lab.nodes import ssh_command, ssh_options
 from lab.repository import CONTAINERD_PATH, KEY_FILE, kubernetes_path
-from lab.sources import DEFAULT_KUBERNETES, FLANNEL, Release
+from lab.sources import DEFAULT_KUBERNETES, Release
 from lab.topology import GATEWAY_HOST, GROUPS, VIRTUAL_IP_HOST, Node, Topology, address, ipv6_network
 from lab.traits import BASTION, DOMAIN, MANAGEMENT_NETWORK, NAMES, NO_PIPELINING, Trait
 
@@ -155,9 +154,6 @@ def _mirror(gateway: str, release: Release, mirror: Mirror) -> dict[str, object]
         "kube_containerd_key_url": f"{files}/{CONTAINERD_PATH}/{KEY_FILE}",
         "kube_containerd_key_fingerprint": mirror.containerd_key,
         "kube_registry_mirrors": {host: [registry] for host in MIRRORED_REGISTRIES},
-        "kube_flannel_version": FLANNEL,
-        "kube_flannel_image": FLANNEL_IMAGE,
-        "kube_flannel_cni_plugin_image": FLANNEL_CNI_PLUGIN_IMAGE,
     }
 
 

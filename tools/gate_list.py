@@ -82,7 +82,7 @@ LONG = {
     "tutorial": ("the commands of the tutorial work with the installed archive", 30),
     "workflows": ("make native and make upstream work against the stand-in for the public repositories", 40),
     "public": ("make lab and the quick start work with the default URLs, for which the mirror stands in", 30),
-    "released": ("the clusters, backups and bundles of four earlier releases still work", 100),
+    "released": ("a cluster, a backup and a bundle of the last release still work, and move to the new defaults", 50),
     "take_over": ("a cluster built by kubeadm's instructions is adopted, upgraded and scaled down", 40),
     "take_over_ha": ("manually built HA clusters are adopted under load; one with kube-vip is also restored", 100),
     "take_over_external": ("a control plane with external etcd from kubeadm's phases is adopted", 30),

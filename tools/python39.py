@@ -56,7 +56,7 @@ def without_new_syntax(source: str) -> str:
     ]
     for node in ast.walk(tree):
         if isinstance(node, ast.Import | ast.ImportFrom):
-            node.is_lazy = 0
+            vars(node)["is_lazy"] = 0
     return f"from __future__ import annotations\n{ast.unparse(tree)}\n"
 
 

@@ -29,11 +29,12 @@ def choose(names: Sequence[str], cpus: float = 32) -> tuple[list[list[str]], flo
         node["metadata"]["name"] = name
         node["status"]["allocatable"] = {**node["status"]["capacity"], "cpu": str(cpus)}
     for number in range(len(names) * PODS_PER_NODE // 3):
-        owner = objects.deployment(number) | {"kind": "ReplicaSet"}
+        owner: Json = objects.deployment(number) | {"kind": "ReplicaSet"}
         owner["metadata"] |= {"uid": str(number), "namespace": "shop"}
         owner["spec"]["template"]["spec"]["containers"][0]["resources"]["requests"]["cpu"] = f"{50 + number % 500}m"
         for replica, name in enumerate(chance.sample(names, 3)):
-            pod = objects.pod(owner, replica, 0) | {"status": {"conditions": [{"type": "Ready", "status": "True"}]}}
+            pod = objects.pod(owner, replica, 0)
+            pod["status"] = {"conditions": [{"type": "Ready", "status": "True"}]}
             pod["metadata"]["namespace"], pod["spec"]["nodeName"] = "shop", name
             pods.append(pod)
 

@@ -1,15 +1,10 @@
-# The current playbooks run on the clusters, backups and bundles of 6b798027 and 8a4800f6, then on those of 73046c7b
-# and 70bc996.
+# The current playbooks run on a cluster, a backup and a bundle of the last release. The tests run both versions.
 ---
 ansible:
   env:
     LAB_TOPOLOGY: ha
-    QUORUM_RELEASED_COMMIT: 70bc996
 scenario:
   test_sequence:
-    - destroy
-    - create
-    - verify ../../tests/clusters/released_unchanged
     - destroy
     - create
     - verify

@@ -34,7 +34,7 @@ def apply(inventory: Inventory) -> tuple[Inventory, list[str]]:
         return inventory, []
     images = [image.name for manifest in manifests for image in manifest.images]
     digests = [manifest.members[file.path].sha256 for manifest in manifests for file in manifest.files]
-    names = [item.name for item in (*last.images, *last.files)]
+    names = [*(image.name for image in last.images), *(file.name for file in last.files)]
     settings = {
         variable: value
         for variable, pattern in _NAMES.items()

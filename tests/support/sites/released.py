@@ -33,11 +33,7 @@ class ReleasedSite(RestoreSite):
         self._collections = folder / commit
         self._tree = install(commit, self._collections)
 
-    def playbook(self, name: str) -> str:
-        """The path of a playbook of that commit, which anybody may have copied, for a run with today's roles."""
-        return str(self._tree / "playbooks" / name)
-
     def start(self, playbook: str, *arguments: str, more: Mapping[str, str] = MappingProxyType({})) -> PlaybookRun:
         """Start a playbook of that commit."""
         found = {**more, "ANSIBLE_COLLECTIONS_PATH": os.fspath(self._collections)}
-        return super().start(self.playbook(playbook), *arguments, more=found)
+        return super().start(str(self._tree / "playbooks" / playbook), *arguments, more=found)

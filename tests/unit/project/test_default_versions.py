@@ -11,7 +11,6 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils._core import ver
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import world
 
 from lab import sources
-from tests.support.servers import stand_in
 from tools.collection_link import ROOT
 from tools.gate_list import GATES
 
@@ -31,5 +30,5 @@ def test_the_lab_serves_it_the_default_versions() -> None:
     assert release.module == versions.DEFAULT, "a release candidate stands in for the default"
     assert fnmatch(sources.CONTAINERD, made.inventory.text("kube_containerd_version"))
     assert made.inventory.text("kube_flannel_version") == sources.FLANNEL
-    assert f"registry.k8s.io/etcd:{stand_in.ETCD}-0" in images
-    assert (sources.MODULES / f"etcd-{stand_in.ETCD}").is_dir()
+    assert f"registry.k8s.io/etcd:{release.etcd_image_tag}" in images
+    assert (sources.MODULES / f"etcd-{release.etcd}").is_dir()

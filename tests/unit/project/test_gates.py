@@ -155,7 +155,6 @@ def test_long_and_optional_gates_run_only_when_named() -> None:
     asked_for = {
         "bundle",
         "control-plane",
-        "controller",
         "dead-ends-deep",
         "dnf",
         "faults",
