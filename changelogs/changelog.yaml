@@ -4,20 +4,21 @@ releases:
   2.0.0:
     changes:
       breaking_changes:
-        - Add-ons - with Traefik 3.7.23, an HTTPRoute's backend on port 443 needs
+        - Add-ons - With Traefik 3.7.23, an HTTPRoute's backend on port 443 needs
           ``appProtocol`` set to ``https`` in its Service. The generated router names
           change, also in metrics and logs.
-        - Air gap - with a mirror, run ``downloads.yml`` and add the new images and
-          files before ``cluster.yml``. With a bundle, build a new one, or pass the
-          old one as ``kube_bundle`` to every ``cluster.yml``, which then uses its
-          versions (W2469).
+        - Air gap - With a mirror, run ``downloads.yml`` and add the new images and
+          files right away, because a restore needs them too. With a bundle, build
+          a new one, or pass the old one as ``kube_bundle`` to every ``cluster.yml``
+          and ``restore.yml``, which then use its versions (W2469).
         - Controller - An air-gapped controller needs Python 3.15 and the wheels of
           a new bundle. Run ``bundle.yml`` with this version, and install the controller
           from that bundle as in ``docs/offline.md``.
         - Controller - Python 3.15 and ansible-core 2.22 are required (E0922). Managed
           hosts still need only Python 3.9. Create a new virtual environment with
-          ``python3.15 -m venv ~/quorum && . ~/quorum/bin/activate``, and run ``pip
-          install 'ansible-core==2.22.*' 'cryptography<51'``.
+          ``python3.15 -m venv ~/quorum-3.15 && . ~/quorum-3.15/bin/activate``, and
+          run ``pip install 'ansible-core==2.22.*' 'cryptography<51'``. Then install
+          the collection with ``--force``.
         - Controller - Rebuild an execution environment from the base image ``docker.io/library/python:3.15-slim``,
           with the definition in ``docs/controller.md``.
         - Controller - ``locks/`` has only ``python3.15.txt``. Pass that file to ``pip
@@ -48,11 +49,13 @@ releases:
           ``answer`` of ``renew_certs``, and ``earlier`` and ``lost`` of ``restore``
           are gone. So does a copy of the ``restore.yml`` of 1.2.0, which uses ``legacy_cleanup``.
           Replace each copy with an import, such as ``import_playbook: quorum.kubernetes.cluster``.'
-        - Versions - the next ``cluster.yml`` rolls out flannel 0.29.0 with its plugin
+        - Versions - The next ``cluster.yml`` rolls out flannel 0.29.0 with its plugin
           1.10.0-flannel1, Calico 3.32.4, Cilium 1.20.6, Helm 4.3.3, Kustomize 5.8.3,
           metrics-server 0.9.2 and cert-manager 1.21.4. To keep a version, set its
           ``kube_*_version``, ``kube_flannel_cni_plugin_image`` or ``kube_addon_images``.
-        - etcd - new clusters and Kubernetes upgrades get etcd 3.5.37, 3.6.18 or 3.7.5,
+          If you set a ``*_checksum`` or a URL for one of these defaults, or for etcd,
+          also set its version.
+        - etcd - New clusters and Kubernetes upgrades get etcd 3.5.37, 3.6.18 or 3.7.5,
           also from a mirror or another registry. Running clusters keep their version.
           Select another with ``kube_stacked_etcd_version`` or ``kube_etcd_version``.
       bugfixes:
@@ -81,9 +84,4 @@ releases:
       security_fixes:
         - Add-ons - ``gateway`` installs Traefik 3.7.23, which fixes several authentication
           bypasses. Run ``cluster.yml``.
-    fragments:
-      - current-components.yml
-      - plumbing.yml
-      - upgrade.yml
-      - upstream-assumptions.yml
     release_date: '2027-01-08'

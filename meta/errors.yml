@@ -2013,7 +2013,7 @@ Rollouts of host settings:
   W2469:
     title: The bundle has other versions than the collection's defaults
     explanation: >-
-      An earlier collection or another inventory built it. Its versions apply where the inventory selects none, and may lack
+      An earlier collection built it. Its versions apply where the inventory selects none, and may lack
       security fixes.
   E2472:
     title: A file system is full

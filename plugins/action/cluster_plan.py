@@ -116,7 +116,11 @@ def _with_bundle(
     found, warnings = demand.check(later_steps)
     for host in found:
         plan["hosts"][host]["groups"].append(needs.GROUP)
-    return {**result, "bundle": found, "warnings": [*warnings, *outdated] if found else warnings}
+    return {
+        **result,
+        "bundle": found,
+        "warnings": [*warnings, *outdated] if context.playbook in needs.SCOPES else warnings,
+    }
 
 
 def _registered_info(hostvars: HostVars, host: str) -> Json:

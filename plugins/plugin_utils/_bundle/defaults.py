@@ -3,63 +3,64 @@
 """A bundle has the default versions of the collection that built it. They apply where the inventory selects none."""
 
 import os
-import re
-from collections.abc import Iterable
 from pathlib import Path
 
 from ...module_utils._core.errors import QuorumError
 from .._inventory.model import Inventory
-from .._plan import addons
+from .._plan import addons, downloads
 from .manifest import step_path
 from .reader import Bundle
 
-#: Each variable, and the pattern of the image or file whose name has its value.
-_NAMES = {
-    "kube_flannel_version": r".*/flannel:v(\d[\d.]*)",
-    "kube_flannel_cni_plugin_image": r"(.*/flannel-cni-plugin:[\w.-]+)",
-    "kube_calico_version": r"quay\.io/calico/node:v([\d.]+)",
-    "kube_cilium_version": r"cilium-([\d.]+)\.tgz",
-    "kube_helm_version": r"helm-v([\d.]+)-linux-.*",
-    "kube_kustomize_version": r"kustomize_v([\d.]+)_linux_.*",
-}
+#: The earlier defaults that users' bundles may have. Add an entry whenever a default changes.
+_SETTINGS = (
+    ("kube_flannel_version", "0.28.10"),
+    ("kube_flannel_cni_plugin_image", "ghcr.io/flannel-io/flannel-cni-plugin:v1.9.1-flannel3"),
+    ("kube_calico_version", "3.32.1"),
+    ("kube_cilium_version", "1.20.5"),
+    ("kube_helm_version", "4.3.0"),
+    ("kube_kustomize_version", "5.8.1"),
+)
+_ADDON_IMAGES = (
+    "docker.io/library/traefik:v3.7.13",
+    "registry.k8s.io/metrics-server/metrics-server:v0.9.1",
+    *(f"quay.io/jetstack/cert-manager-{one}:v1.21.3" for one in ("controller", "webhook", "cainjector", "acmesolver")),
+)
 
 
 def apply(inventory: Inventory) -> tuple[Inventory, list[str]]:
-    """The inventory with the versions in its bundle, and a warning if those are not today's defaults."""
-    path = Path(os.path.expanduser(inventory.text("kube_bundle"))).resolve()
+    """The inventory with each earlier default of which its bundle has more, and a warning if there is one."""
     try:
-        last = Bundle(str(path)).manifest
-        manifests = [last, *(Bundle(str(step)).manifest for step in _steps(path, last.steps))]
+        inventory = inventory.with_bundled(_content(Path(os.path.expanduser(inventory.text("kube_bundle"))).resolve()))
     except QuorumError:  # `Demand.check` reports it
         return inventory, []
-    images = [image.name for manifest in manifests for image in manifest.images]
-    digests = [manifest.members[file.path].sha256 for manifest in manifests for file in manifest.files]
-    names = [*(image.name for image in last.images), *(file.name for file in last.files)]
-    settings = {
-        variable: value
-        for variable, pattern in _NAMES.items()
-        if not inventory.deciding_host(variable) and (value := _instead(inventory.text(variable), pattern, names))
-    }
-    selected = inventory.mapping(addons.IMAGES)
-    replaced = {
-        repository: name
-        for repository, image in addons.images(inventory).items()
-        if repository not in selected and (name := _instead(image, rf"({re.escape(repository)}:[\w.-]+)", names))
-    }
-    inventory = inventory.with_bundled([*images, *digests]).with_value(addons.IMAGES, selected | replaced)
-    for variable, value in settings.items():
-        inventory = inventory.with_value(variable, value)
-    used = [*(f"{variable} {value}" for variable, value in settings.items()), *replaced.values()]
+    used = []
+    for name, value in _SETTINGS:
+        if not inventory.deciding_host(name) and _has_more(earlier := inventory.with_value(name, value), inventory):
+            inventory = earlier
+            used.append(f"{name} {value}")
+    for image in _ADDON_IMAGES:
+        images = {image.rpartition(":")[0]: image, **inventory.mapping(addons.IMAGES)}
+        if _has_more(earlier := inventory.with_value(addons.IMAGES, images), inventory):
+            inventory = earlier
+            used.append(image)
     problem = f"the bundle lacks this collection's default versions, so the run uses its own: {', '.join(used)}"
     return inventory, [str(QuorumError("W2469", problem, "build a new bundle"))] if used else []
 
 
-def _steps(last: Path, versions: Iterable[str]) -> list[Path]:
-    """The bundles of a route's earlier steps. They need not be there once the route is finished."""
-    return [path for version in versions if (path := step_path(last, version)).exists()]
+def _content(path: Path) -> list[str]:
+    """The image names and file digests. The bundles of a route's earlier steps count while they are there."""
+    last = Bundle(str(path)).manifest
+    steps = (step_path(path, version) for version in last.steps)
+    manifests = [last, *(Bundle(str(step)).manifest for step in steps if step.exists())]
+    digests = [manifest.members[file.path].sha256 for manifest in manifests for file in manifest.files]
+    return [*digests, *(image.name for manifest in manifests for image in manifest.images)]
 
 
-def _instead(default: str, pattern: str, names: Iterable[str]) -> str:
-    """The value that the first matching name has. "" if none matches, or if one has the default."""
-    values = [match[1] for name in names if (match := re.fullmatch(pattern, name))]
-    return values[0] if values and default not in values else ""
+def _has_more(earlier: Inventory, current: Inventory) -> bool:
+    """Whether the bundle has more of what the first inventory downloads."""
+
+    def bundled(inventory: Inventory) -> int:
+        images, files = downloads.required_images(inventory, ()), downloads.files(inventory)
+        return len(inventory.bundled & {*map(str, images), *(file.sha256 for file in files)})
+
+    return bundled(earlier) > bundled(current)

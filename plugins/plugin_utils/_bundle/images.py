@@ -78,7 +78,7 @@ def add(
             if reference in uncertain:
                 workspace.warn(downloads.uncertain_warning(f"it was skipped: {error.problem}"))
             else:
-                workspace.warn(f"Skipped an image that only upgrades use: {error.problem}")
+                workspace.warn(f"Skipped an image that only existing clusters use: {error.problem}")
             continue
         if absent := [name for name in architectures if name not in images[-1].blobs]:
             workspace.warn(f"The image {reference} is not available for {', '.join(absent)}.")

@@ -129,9 +129,9 @@ def check_addon_images(inventory: Inventory) -> Iterator[Finding]:
     defaults = addons.default_images(inventory.addons.values())
     for repository, image in inventory.mapping(addons.IMAGES).items():
         if repository not in defaults:
-            similar = [
-                one for one in defaults if parse_reference(str(repository)).path.endswith(one.rpartition("/")[2])
-            ]
+            name = parse_reference(str(repository)).path.rpartition("/")[2]
+            of_addon = addons.default_images([inventory.addons[name]] if name in inventory.addons else [])
+            similar = [one for one in defaults if one.endswith(f"/{name}") or one in of_addon]
             problem, fix = "is not the repository of an add-on's image", f"use {' or '.join(similar or defaults)}"
             yield about(inventory, "E0811", addons.IMAGES, problem, fix, observed=show(repository))
         elif not (isinstance(image, str) and _PINNED_IMAGE.fullmatch(image)):

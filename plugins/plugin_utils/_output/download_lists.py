@@ -36,7 +36,9 @@ def table(downloads: Downloads) -> list[str]:
         "Packages (their dependencies are needed too)": downloads.packages.versions,
         "Additional package repositories and their signing keys": downloads.packages.repositories,
         "Images": [(str(image), digest or UNKNOWN) for image, digest in downloads.images.items()],
-        "Images for an upgrade from the previous minor version": [(str(one), "") for one in downloads.upgrade_images],
+        "Images that only existing clusters and their upgrades need": [
+            (str(one), "") for one in downloads.upgrade_images
+        ],
         "Further images, which this collection cannot list": [(hint, "") for hint in downloads.elsewhere],
         "Files": [(file.url, f"sha256:{file.sha256}" if file.sha256 else UNKNOWN) for file in downloads.files],
     }

@@ -55,7 +55,7 @@ def uncertain_warning(problem: str) -> str:
 
 
 def optional_images(inventory: Inventory) -> list[Image]:
-    """The images that an upgrade to this version uses if they are available."""
+    """The images that an existing cluster or its upgrade may use."""
     return list(map(parse_reference, plan_images.upgrade_images(inventory)))
 
 

@@ -11,8 +11,8 @@ from .._inventory.model import Inventory
 def version(inventory: Inventory, running: str = "") -> str:
     """The archive's version for a cluster that runs this etcd. "" for an unknown later Kubernetes version.
 
-    A new cluster gets the newest default that its source has. A running one keeps the oldest default that serves it,
-    so that external etcd does not restart, and a backup needs nothing new from a mirror.
+    A new cluster gets the newest default that its source has. External etcd keeps a default that it runs, so that
+    it does not restart. Older stacked etcd keeps the oldest, so that a backup or restore needs nothing new.
     """
     needed, current = _of_kubeadm(inventory), versions.etcd_version(running)
     if inventory.text("kube_etcd_version") or needed is None:
@@ -23,9 +23,8 @@ def version(inventory: Inventory, running: str = "") -> str:
     if inventory.etcd_hosts and current in defaults:
         return str(current)
     offered = [one for one in defaults if _is_offered(inventory, one)] or defaults
-    if current and current.line == needed.line:
-        return str(next((one for one in offered if one >= current), offered[-1]))
-    return str(offered[-1])
+    is_older = current and current.line == needed.line and current < offered[-1] and not inventory.etcd_hosts
+    return str(offered[0] if is_older else offered[-1])
 
 
 def _of_kubeadm(inventory: Inventory) -> Version | None:

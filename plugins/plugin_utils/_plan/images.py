@@ -102,9 +102,10 @@ def without_running(missing: Sequence[str], present: Sequence[str], keeps_sandbo
 
 
 def upgrade_images(inventory: Inventory) -> list[str]:
-    """The etcd images other than kubeadm's: for an upgrade, for a new cluster, or because a cluster runs one."""
-    tags = (stacked_etcd.intermediate_tag(inventory), *stacked_etcd.newer_tags(inventory))
-    return [etcd_image(inventory, tag) for tag in tags if tag]
+    """The etcd images that only an existing cluster needs from a mirror: for its upgrade, or because it runs one."""
+    newer = stacked_etcd.newer_tags(inventory)
+    earlier = [stacked_etcd.default_tag(inventory), *newer[:-1]] if newer else []
+    return [etcd_image(inventory, tag) for tag in (stacked_etcd.intermediate_tag(inventory), *earlier) if tag]
 
 
 def required_images(inventory: Inventory, etcd_tag: str = "") -> Images:
@@ -134,7 +135,8 @@ def required_images(inventory: Inventory, etcd_tag: str = "") -> Images:
 
 def all_images(inventory: Inventory) -> list[str]:
     """All Kubernetes and CNI images, without duplicates."""
-    images = [*required_images(inventory)["control_plane"], *_cni_images(inventory), *_on_demand_images(inventory)]
+    required = required_images(inventory, stacked_etcd.patched_tag(inventory))
+    images = [*required["control_plane"], *_cni_images(inventory), *_on_demand_images(inventory)]
     return list(dict.fromkeys(images))
 
 
@@ -151,7 +153,7 @@ def kubeadm_configuration(inventory: Inventory) -> dict[str, object]:
     """A ClusterConfiguration with only the fields that select images. kubeadm treats an empty string as unset."""
     etcd = {
         "imageRepository": _nested_text(inventory, _CONFIGURATION, "etcd.local.imageRepository"),
-        "imageTag": stacked_etcd.pin(inventory).tag,
+        "imageTag": stacked_etcd.pin(inventory).tag or stacked_etcd.patched_tag(inventory),
     }
     coredns = {key: _nested_text(inventory, _CONFIGURATION, f"dns.{key}") for key in ("imageRepository", "imageTag")}
     return {

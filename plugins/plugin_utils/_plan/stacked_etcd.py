@@ -14,6 +14,7 @@ from ...module_utils._core.versions import Version
 from ...module_utils._facts.model import HostFacts
 from ...module_utils._kubeadm import drift
 from ...module_utils._kubeadm.documents import merge
+from ...module_utils._kubeadm.host_state import COMPLETE
 from .._inventory.model import Inventory
 from . import state
 from .model import EtcdUpgrade
@@ -49,13 +50,21 @@ def pin(inventory: Inventory) -> Pin:
 
 
 def running_tag(inventory: Inventory, facts: Mapping[str, HostFacts]) -> str:
-    """The tag of the newest member. "" if none is known, or if the inventory asks for another Kubernetes release."""
+    """The tag of the newest member, "" for a new cluster.
+
+    If no API server of the inventory's Kubernetes release responds, the joined control planes' images tell it.
+    """
     line = inventory.text("kube_version").lstrip("v").rpartition(".")[0]
     servers = [
         one for one in facts.values() if one.cluster_version.startswith(f"v{line}.") and not inventory.etcd_hosts
     ]
     texts = [member["version"] for one in servers for member in one.etcd_members]
     texts += [drift.value_at(one.cluster.running_configuration, TAG.split(".")) for one in servers if one.cluster]
+    joined = [facts[host] for host in inventory.control_planes if host in facts and facts[host].state == COMPLETE]
+    if joined and not any(texts) and not inventory.etcd_hosts:
+        same_line = f"/etcd:{default_tag(inventory).rpartition('.')[0]}."
+        texts = [image.rpartition(":")[2] for one in joined for image in one.images or () if same_line in image]
+        texts.append(default_tag(inventory))
     newest = max(filter(None, (versions.etcd_version(text or "") for text in texts)), default=None)
     return versions.etcd_tag(newest) if newest else ""
 

@@ -2,8 +2,11 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """A bundle with earlier default versions has all that a run then needs."""
 
+from dataclasses import replace
+
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._bundle import defaults
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._bundle.manifest import File, Member
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._plan import cluster, downloads
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import world
 from ansible_collections.quorum.kubernetes.tests.unit.modules.test_host_bundle import make_bundle
@@ -28,39 +31,42 @@ def site(plugin="flannel", **settings):
     return made
 
 
-def bundle_for(made, directory, more_images=()):
+def bundle_for(made, directory, monkeypatch, more_images=()):
     inventory = made.inventory
     images = [*downloads.required_images(inventory, ()), *downloads.optional_images(inventory), *more_images]
-    files = [file.url.rpartition("/")[2] for file in downloads.files(inventory, ["amd64"])]
-    return make_bundle(directory, "1.37.1", files, images=[(str(image), str(image)) for image in images])
+    bundle = make_bundle(directory, "1.37.1", images=[(str(image), str(image)) for image in images])
+    # The pinned digests belong to files that a test cannot have, so only the manifest lists them.
+    digests = [file.sha256 for file in downloads.files(inventory, ["amd64"])]
+    files = tuple(File("", "", "", digest) for digest in digests)
+    bundle.manifest = replace(bundle.manifest, files=files, members={one: Member(0, one) for one in digests})
+    monkeypatch.setattr(defaults, "Bundle", lambda _path: bundle)
+    return bundle
 
 
 @pytest.mark.parametrize("plugin", ["flannel", "calico", "cilium"])
-def test_an_earlier_bundle_has_every_image_and_file_of_the_plan(plugin, tmp_path):
-    earlier = site(plugin, **EARLIER)
-    bundle = bundle_for(earlier, tmp_path)
-    made = site(plugin, kube_bundle=bundle.path)
+def test_an_earlier_bundle_has_every_image_and_file_of_the_plan(plugin, tmp_path, monkeypatch):
+    renamed = {"kube_flannel_image": "example.com/copy-of-flannel:{version}"}
+    bundle = bundle_for(site(plugin, **EARLIER, **renamed), tmp_path, monkeypatch, [f"{TRAEFIK}:v2.11.0"])
+    made = site(plugin, kube_bundle=bundle.path, **renamed)
     inventory, [warning] = defaults.apply(made.inventory)
     plan = cluster.make(inventory, made.context.facts, True)
     assert set(plan["images"]["control_plane"]) <= {image.name for image in bundle.manifest.images}
-    needed = {file.url.rpartition("/")[2] for file in downloads.files(inventory, ["amd64"]) if "etcd" not in file.url}
-    assert "kustomize_v5.8.1_linux_amd64.tar.gz" in needed
-    assert needed <= {file.name for file in bundle.manifest.files}
+    assert {file.sha256 for file in downloads.files(inventory, ["amd64"])} == bundle.manifest.members.keys()
     assert plan["versions"]["addon_images"] == EARLIER["kube_addon_images"]
     assert warning.startswith("W2469 ")
     assert f"{TRAEFIK}:v3.7.13" in warning
 
 
-def test_the_defaults_stay_if_the_bundle_also_has_other_versions(tmp_path):
-    others = ["ghcr.io/flannel-io/flannel:v0.1.0", f"{TRAEFIK}:v2.0.0"]
-    made = site(kube_bundle=bundle_for(site(), tmp_path, others).path)
+def test_the_defaults_stay_if_the_bundle_also_has_other_versions(tmp_path, monkeypatch):
+    others = ["ghcr.io/flannel-io/flannel:v0.28.10", f"{TRAEFIK}:v3.7.13"]
+    made = site(kube_bundle=bundle_for(site(), tmp_path, monkeypatch, others).path)
     inventory, warnings = defaults.apply(made.inventory)
     assert (cluster.make(inventory, made.context.facts, True)["images"], warnings) == (made.plan()["images"], [])
 
 
-def test_a_version_in_the_inventory_is_never_replaced(tmp_path):
+def test_a_version_in_the_inventory_is_never_replaced(tmp_path, monkeypatch):
     selected = {"kube_flannel_version": "0.29.0", "kube_addon_images": {TRAEFIK: f"{TRAEFIK}:v3.7.23"}}
-    made = site(kube_bundle=bundle_for(site(**EARLIER), tmp_path).path, **selected)
+    made = site(kube_bundle=bundle_for(site(**EARLIER), tmp_path, monkeypatch).path, **selected)
     inventory, _warnings = defaults.apply(made.inventory)
     assert {name: inventory.value(name) for name in selected} == selected
 

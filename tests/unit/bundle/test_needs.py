@@ -31,7 +31,7 @@ def check(made, path, playbook="cluster", manifests=(), later=(), **plan):
 def test_each_host_needs_only_what_its_roles_use(path):
     needs, warnings = check(behind_a_vip().set("kube_bundle_images", ["app:1"]), path)
     only_servers = set(needs["cp1"]["images"]) - set(needs["w1"]["images"])
-    assert len(only_servers) == 5  # with kubeadm's etcd and the default
+    assert len(only_servers) == 4
     assert "docker.io/library/app:1" in needs["w1"]["images"]
     assert [name.endswith("amd64.tar.gz") for name in needs["cp1"]["files"].values()] == [True]
     assert (needs["w1"]["files"], needs["lb1"]["images"], warnings) == ({}, [], [])

@@ -61,7 +61,7 @@ def test_a_new_cluster_gets_a_fixed_release_without_a_warning(make, line):
     (cluster,) = (one for one in plan(made)["hosts"]["cp1"]["documents"] if one["kind"] == "ClusterConfiguration")
     assert (cluster["etcd"]["local"]["imageTag"], pulled(made)) == (tag, [tag])
     assert "W0611" not in {one.code for one in findings(made)}
-    assert tag in {image.tag for image in downloads.optional_images(made.inventory)}
+    assert tag in {image.tag for image in downloads.required_images(made.inventory, ())}
 
 
 def test_a_running_cluster_keeps_an_earlier_default_without_a_warning():
@@ -196,7 +196,7 @@ def test_the_warning_says_if_the_version_is_not_running_yet(make, is_future):
 
 def test_the_intermediate_image_is_listed_only_where_it_is_used():
     assert images.upgrade_images(world().inventory) == [
-        f"registry.k8s.io/etcd:{version}-0" for version in ("3.6.11", "3.7.1", "3.7.3", "3.7.5")
+        f"registry.k8s.io/etcd:{version}-0" for version in ("3.6.11", "3.7.0", "3.7.1", "3.7.3")
     ]
     assert images.upgrade_images(external_etcd().inventory) == []
-    assert images.upgrade_images(world().set("kube_version", "1.38.0").inventory) == ["registry.k8s.io/etcd:3.7.5-0"]
+    assert images.upgrade_images(world().set("kube_version", "1.38.0").inventory) == ["registry.k8s.io/etcd:3.7.3-0"]

@@ -44,7 +44,7 @@ def test_external_etcd_keeps_a_default_that_it_runs(running, expected):
 
 
 def test_external_etcd_follows_a_kubeadm_that_has_overtaken_it():
-    assert version(external("3.7.1").set("kube_version", "1.38.0")) == "3.7.3"
+    assert version(external("3.7.1").set("kube_version", "1.38.0")) == "3.7.5"
 
 
 @pytest.mark.parametrize("installed", ["3.7.1", "3.7.3"])
@@ -75,6 +75,7 @@ def test_a_checksum_selects_its_release_but_never_downgrades():
     [
         ("1.37.3", "", "3.7.5"),
         ("1.37.3", "3.7.0-0", "3.7.1"),
+        ("1.37.3", "3.7.3-0", "3.7.1"),
         ("1.37.3", "3.7.5-0", "3.7.5"),
         ("1.37.3", "3.7.9-0", "3.7.5"),
         ("1.37.3", "3.6.8-0", "3.6.14"),
@@ -85,6 +86,14 @@ def test_a_checksum_selects_its_release_but_never_downgrades():
 )
 def test_a_backup_of_stacked_etcd_needs_no_newer_archive_than_its_members(kubernetes, running, expected):
     assert cluster.etcd_version(behind_a_vip().inventory.with_value("kube_version", kubernetes), running) == expected
+
+
+@pytest.mark.parametrize(("tag", "expected"), [("3.7.0-0", "3.7.1"), ("3.7.5-0", "3.7.5"), ("3.8.0-0", "3.7.1")])
+def test_without_the_api_the_images_on_the_hosts_select_the_archive(tag, expected):
+    made = deployed().unset("kube_etcd_version")
+    for host in made.inventory.control_planes:
+        made.facts[host] |= {"cluster": None, "images": [f"registry.k8s.io/etcd:{tag}"]}
+    assert version(made) == expected
 
 
 @pytest.mark.parametrize(

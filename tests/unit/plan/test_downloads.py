@@ -69,7 +69,7 @@ def test_names_are_normalized_as_in_containerd(name: str, read: str) -> None:
 def test_only_hosts_know_their_architecture() -> None:
     etcd = {
         f"etcd-v{version}-linux-{arch}.tar.gz": KNOWN_DIGESTS[version, arch][:4]
-        for version in ("3.7.1", "3.7.3", "3.7.5")
+        for version in ("3.7.1", "3.7.5")
         for arch in ("amd64", "arm64")
     }
     assert files(world()) == etcd
