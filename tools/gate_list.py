@@ -174,6 +174,7 @@ _TYPED = (str(LINK.relative_to(ROOT) / "plugins"), "lab", "tools", "bench")
 UNIT_TESTS = (
     *("-m", "pytest", "tests/unit", "-q", "--numprocesses=logical", "--maxprocesses=8"),
     *("--dist=loadfile", "--no-loadscope-reorder"),  # tests/unit/conftest.py sets the order
+    *("-Werror::DeprecationWarning", "-Wignore:This process (pid=:DeprecationWarning"),  # xdist's threads, in a fork
 )
 
 GATES: tuple[Gate, ...] = (

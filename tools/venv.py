@@ -27,7 +27,8 @@ LOCK = ROOT / "locks" / f"python{PYTHON}.txt"
 
 def main() -> int:
     """Bring `.venv` up to date; return the exit status."""
-    if (running := f"{sys.version_info[0]}.{sys.version_info[1]}") != PYTHON:
+    running = f"{sys.version_info[0]}.{sys.version_info[1]}"
+    if running != PYTHON:
         print(f"This is Python {running}. Install Python {PYTHON}, and add PYTHON=python{PYTHON} to the make command.")
         return 1
     ensure_link()

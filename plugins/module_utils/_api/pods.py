@@ -9,7 +9,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from itertools import islice
 from typing import TypedDict, cast
 
-from .._core import log_lines, timestamps
+from .._core import log_lines
 from .kubectl import Kubectl, event_time
 from .lists import path_of
 from .schema import Event, Metadata, Pod, PodStatus, condition, of_kind
@@ -175,7 +175,7 @@ def _unbound_claim_reason(pod: Pod, events: Sequence[Event]) -> str:
 
 def parse_time(text: str) -> int:
     """An API timestamp in whole epoch seconds, because only some of them have microseconds."""
-    return int(timestamps.epoch(text))
+    return int(log_lines.epoch(text))
 
 
 def reason(status: PodStatus) -> str:

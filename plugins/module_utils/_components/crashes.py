@@ -11,7 +11,7 @@ import re
 from collections.abc import Iterator, Sequence
 from typing import TypedDict
 
-from .._core import log_lines, timestamps
+from .._core import log_lines
 from .._core.disk import Disk
 from .._core.errors import QuorumError
 from .._core.runner import RC_TIMEOUT, Runner, run_checked
@@ -108,7 +108,7 @@ def _has_crashed(exited: Exited, status: _Status) -> bool:
     if status.get("exitCode", 0) in (0, *_SIGNAL_EXIT_CODES) and status.get("reason") != "OOMKilled":
         return False  # it was stopped
     try:
-        finished = timestamps.epoch(status.get("finishedAt", ""))
+        finished = log_lines.epoch(status.get("finishedAt", ""))
     except ValueError:
         return True
     return exited["replaced_at"] - finished >= CRASH_LOOP_BACKOFF_SECONDS

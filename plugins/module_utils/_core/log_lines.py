@@ -1,13 +1,14 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Extract the reason why a process exited from its log. Logs are untrusted input, so they are sanitized."""
+"""Extract timestamps, and the reason why a process exited, from logs. Logs are untrusted, so they are sanitized."""
 
 from __future__ import annotations
 
 import json
 import re
 from collections.abc import Sequence
+from datetime import datetime
 
 MAX_LENGTH = 240
 
@@ -24,6 +25,7 @@ _SECRETS = (
     (re.compile(r"((?:passw\w*|token|secret|api_?key)\\*[\"']?\s*[=:]\s*|\bbearer\s+)[^\s,;]+", re.IGNORECASE), r"\1…"),
 )
 _KLOG = re.compile(r"^[IWEF]\d{4} [\d:.]+ +\d+ \S+:\d+\] ")
+_RFC_3339 = re.compile(r"([0-9-]{10}T[0-9:]{8})(\.[0-9]+)?(?:Z|([+-][0-9:]{5}))")
 
 
 def printable(text: str) -> str:
@@ -59,3 +61,11 @@ def _strip_log_metadata(line: str) -> str:
     if not isinstance(entry, dict):
         return line
     return ": ".join(str(entry[key]) for key in ("msg", "error") if entry.get(key)) or line
+
+
+def epoch(text: str) -> float:
+    """Parse an RFC 3339 timestamp, or raise ValueError. Python 3.9's fromisoformat takes neither Z nor nanoseconds."""
+    if not (match := _RFC_3339.fullmatch(text)):
+        raise ValueError(f"{text!r} is not an RFC 3339 timestamp")
+    seconds, fraction, offset = match.groups()
+    return datetime.fromisoformat(seconds + (offset or "+00:00")).timestamp() + float(fraction or 0)

@@ -12,7 +12,7 @@ from collections.abc import Callable, Sequence
 from functools import partial
 from typing import NamedTuple, TypedDict
 
-from .._core import log_lines, paths, timestamps
+from .._core import log_lines, paths
 from .._core.addresses import join_host_port
 from .._core.disk import Disk
 from .._core.runner import Runner
@@ -180,7 +180,7 @@ def _connect(address: str) -> str:
 def parse_renew_time(text: str) -> float:
     """A Lease's renewTime in epoch seconds of its node's clock; 0 if it is missing or malformed."""
     try:
-        return timestamps.epoch(text)
+        return log_lines.epoch(text)
     except ValueError:
         return 0.0
 

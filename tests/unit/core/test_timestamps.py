@@ -3,7 +3,7 @@
 """RFC 3339 timestamps as the API server, a Lease and the container runtime write them."""
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils._core import timestamps
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core import log_lines
 
 
 @pytest.mark.parametrize(
@@ -18,10 +18,10 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils._core import tim
     ],
 )
 def test_a_timestamp_is_converted(text: str, expected: float) -> None:
-    assert timestamps.epoch(text) == expected
+    assert log_lines.epoch(text) == expected
 
 
 @pytest.mark.parametrize("text", ["", "2001-09-09", "2001-09-09T01:46:40", "2001-13-09T01:46:40Z"])
 def test_other_text_is_refused(text: str) -> None:
     with pytest.raises(ValueError, match=r"RFC 3339|month"):
-        timestamps.epoch(text)
+        log_lines.epoch(text)

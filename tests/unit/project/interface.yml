@@ -27,7 +27,7 @@ lab:
   node: [--topology, balanced, compact, dual-stack, edge, external-etcd, five-etcd, five-nodes, ha, life, local-lb, nine-workers,
     pair, single, small, workers, --name, stop, kill, start, restart, replace, node]
   mirror: [--kubernetes, 1.38.0, 1.37.3, 1.37.1, 1.36.3, 1.35.12, 1.34.3, 1.33.4, 1.32.3, 1.31.4, before, --containerd,
-    2.4.3, 2.3.7]
+    2.4.4, 2.3.7]
   status: []
 playbooks:
   adopt.yml: []
@@ -53,23 +53,24 @@ variables: {kube_version: str, kube_cluster_name: str, kube_dns_domain: str, kub
   kube_calico_manifest_checksum: str, kube_cilium_version: str, kube_cilium_hubble: bool, kube_cilium_values: dict, kube_cilium_chart_url: str,
   kube_cilium_chart_checksum: str, kube_helm_version: str, kube_helm_archive_url: str, kube_helm_archive_checksum: str,
   kube_proxy_mode: str, kube_dns_upstreams: list, kube_dns_zones: dict, kube_dns_hosts: dict, kube_dns_corefile: str, kube_dns_replicas: int,
-  kube_dns_resources: dict, kube_dns_disruption_budget: bool, kube_addons: list, kube_load_balancer_addresses: list, kube_addons_mirror: str,
-  kube_manifests: list, kube_cloud_provider: str, kube_tools: list, kube_kompose_version: str, kube_kompose_url: str, kube_kompose_checksum: str,
-  kube_kustomize_version: str, kube_kustomize_archive_url: str, kube_kustomize_archive_checksum: str, kube_api_port: int,
-  kube_api_endpoint: str, kube_api_vip: str, kube_api_vip_interface: str, kube_api_vip_router_id: int, kube_load_balancer_port: int,
-  kube_local_load_balancer_port: int, kube_api_on_localhost: bool, kube_confirm_endpoint: str, kube_confirm_rejoin: str,
-  kube_certificate_authorities: dict, kube_cert_extra_sans: list, kube_image_repository: str, kube_sandbox_image: str, kube_registry_mirrors: dict,
-  kube_registries: dict, kube_trusted_cas: str, kube_package_repository: str, kube_package_key_url: str, kube_package_key_fingerprint: str,
-  kube_containerd_version: str, kube_containerd_repository: dict, kube_containerd_key_url: str, kube_containerd_key_fingerprint: str,
-  kube_downloads_directory: str, kube_downloads_os_family: str, kube_bundle: str, kube_bundle_checksum: str, kube_bundle_systems: list,
-  kube_bundle_images: list, kube_http_proxy: str, kube_https_proxy: str, kube_no_proxy: str, kube_node_ip: str, kube_node_name: str,
-  kube_node_labels: dict, kube_node_taints: taints, kube_swap_off: bool, kube_host_packages: list, kube_firewall: str, kube_firewall_api_clients: list,
-  kube_time_sync: bool, kube_runtimes: dict, kube_node_kubelet_config: dict, kube_adopt_containerd: bool, kube_containerd_config: dict,
-  kube_container_runtime: str, kube_docker_config: dict, kube_cri_dockerd_version: str, kube_cri_dockerd_archive_url: str,
-  kube_cri_dockerd_archive_checksum: str, kube_apiserver_extra_args: args, kube_controller_manager_extra_args: args, kube_scheduler_extra_args: args,
-  kube_kubelet_extra_args: args, kube_kubelet_config: dict, kube_proxy_config: dict, kube_cluster_configuration: dict, kube_leader_election: dict,
-  kube_timeouts: dict, kube_ignore_preflight_errors: list, kube_encrypt_secrets: bool, kube_audit: bool, kube_audit_policy: dict,
-  kube_oidc: records, kube_hardening: str, kube_hardening_skip: list, kube_hardening_pod_security: str, kube_allow_pod_security_violations: bool,
+  kube_dns_resources: dict, kube_dns_disruption_budget: bool, kube_addons: list, kube_load_balancer_addresses: list, kube_addon_images: dict,
+  kube_addons_mirror: str, kube_manifests: list, kube_cloud_provider: str, kube_tools: list, kube_kompose_version: str,
+  kube_kompose_url: str, kube_kompose_checksum: str, kube_kustomize_version: str, kube_kustomize_archive_url: str, kube_kustomize_archive_checksum: str,
+  kube_api_port: int, kube_api_endpoint: str, kube_api_vip: str, kube_api_vip_interface: str, kube_api_vip_router_id: int,
+  kube_load_balancer_port: int, kube_local_load_balancer_port: int, kube_api_on_localhost: bool, kube_confirm_endpoint: str,
+  kube_confirm_rejoin: str, kube_certificate_authorities: dict, kube_cert_extra_sans: list, kube_image_repository: str,
+  kube_sandbox_image: str, kube_registry_mirrors: dict, kube_registries: dict, kube_trusted_cas: str, kube_package_repository: str,
+  kube_package_key_url: str, kube_package_key_fingerprint: str, kube_containerd_version: str, kube_containerd_repository: dict,
+  kube_containerd_key_url: str, kube_containerd_key_fingerprint: str, kube_downloads_directory: str, kube_downloads_os_family: str,
+  kube_bundle: str, kube_bundle_checksum: str, kube_bundle_systems: list, kube_bundle_images: list, kube_http_proxy: str,
+  kube_https_proxy: str, kube_no_proxy: str, kube_node_ip: str, kube_node_name: str, kube_node_labels: dict, kube_node_taints: taints,
+  kube_swap_off: bool, kube_host_packages: list, kube_firewall: str, kube_firewall_api_clients: list, kube_time_sync: bool,
+  kube_runtimes: dict, kube_node_kubelet_config: dict, kube_adopt_containerd: bool, kube_containerd_config: dict, kube_container_runtime: str,
+  kube_docker_config: dict, kube_cri_dockerd_version: str, kube_cri_dockerd_archive_url: str, kube_cri_dockerd_archive_checksum: str,
+  kube_apiserver_extra_args: args, kube_controller_manager_extra_args: args, kube_scheduler_extra_args: args, kube_kubelet_extra_args: args,
+  kube_kubelet_config: dict, kube_proxy_config: dict, kube_cluster_configuration: dict, kube_leader_election: dict, kube_timeouts: dict,
+  kube_ignore_preflight_errors: list, kube_encrypt_secrets: bool, kube_audit: bool, kube_audit_policy: dict, kube_oidc: records,
+  kube_hardening: str, kube_hardening_skip: list, kube_hardening_pod_security: str, kube_allow_pod_security_violations: bool,
   kube_control_plane_files: records, kube_etcd_snapshot_schedule: str, kube_etcd_snapshot_keep: int, kube_etcd_version: str,
   kube_stacked_etcd_version: str, kube_etcd_archive_url: str, kube_etcd_archive_checksum: str, kube_etcd_data_directory: str,
   kube_etcd_quota_mib: int, kube_etcd_compaction_retention: str, kube_etcd_config: dict, kube_metrics: bool, kube_check_metrics: str,
@@ -131,8 +132,8 @@ codes: [E0101, E0103, E0110, E0111, E0112, E0113, E0116, E0117, E0118, E0119, E0
   W1039, W1040, W1043, W1051, W1056, W1057, W1058, W1060, W1062, W1071, W1073, W1074, W1075, W1082, W1083, W1093, W1097,
   W1121, W1122, W1123, W1144, W1145, W1146, W1147, W1148, W1151, W1152, W1173, W1207, W1209, W1232, W1233, W1234, W1250,
   W1272, W1290, W1291, W1341, W1349, W1352, W1380, W1381, W1391, W1393, W2016, W2373, W2429, W2460, W2461, W2462, W2467,
-  W2468, W2506, W2509, W2514, W2515, W2568, W2809, W2811, W2812, W2843, W2867, W2881, W2900, W2922, W2923, W2924, W2934,
-  W2940, W2953, W2980, W2982]
+  W2468, W2469, W2506, W2509, W2514, W2515, W2568, W2809, W2811, W2812, W2843, W2867, W2881, W2900, W2922, W2923, W2924,
+  W2934, W2940, W2953, W2980, W2982]
 conditions: [AddressIsHeld, AdoptionFinished, ApiAnswers, ApiServersAreReady, ApisAreServed, ApisStay, ApplicationsRun,
   BalancersServeAll, CertificatesAreValid, ClocksAgree, CniIsManaged, ComponentsRun, ConnectionsHaveRoom, ContainerdIsCurrent,
   ContainerdRuns, ContainersCanSignal, ControllersWork, DisksHaveRoom, DisksMounted, DnsAnswers, DnsHasNoLoop, EndpointAnswers,
@@ -143,7 +144,7 @@ conditions: [AddressIsHeld, AdoptionFinished, ApiAnswers, ApiServersAreReady, Ap
   SwapIsOff, SystemPodsRun, VersionsAgree, WebhooksAnswer]
 roles:
   addons:
-    main: {addons_names: list, addons_mirror: str, addons_load_balancer_addresses: list, addons_control_planes_answer: bool,
+    main: {addons_names: list, addons_images: dict, addons_mirror: str, addons_load_balancer_addresses: list, addons_control_planes_answer: bool,
       addons_measured_nodes: list, addons_wait: bool, addons_timeout: int}
     certificates: {addons_kubelets: dict}
     tools: {addons_tools: list helm kompose kustomize etcdctl, addons_helm_version: str, addons_helm_archive_url: str, addons_helm_archive_checksum: str,
@@ -468,7 +469,8 @@ modules:
     options: {accept: list, strict: bool, json: path, html: path, metrics: path, support_bundle: path}
     returns: [older, report]
   cluster_addons:
-    options: {addons: dict, mirror: str, metrics_nodes: list, wait: bool, timeout: int, kubeconfig: path, proxy: dict}
+    options: {addons: dict, images: dict, mirror: str, metrics_nodes: list, wait: bool, timeout: int, kubeconfig: path,
+      proxy: dict}
     returns: [others, removed, shared]
   cluster_backup:
     options: {cluster: str required, directory: path, keep: int, passphrase: str required, host_archives: dict, require_etcd_ca: bool,

@@ -16,6 +16,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.roles.rendering import ren
 
 from tools.collection_link import ROOT
 
+CONFIGURATION = "kube_cluster_configuration"
 FLAGS = [{"name": "v", "value": "3"}]
 SETTINGS: dict[str, Any] = {
     "kube_apiserver_extra_args": FLAGS,
@@ -36,8 +37,9 @@ SECRET_TASKS = {"quorum.kubernetes.kubeadm_token", "quorum.kubernetes.kubeadm_ce
 def test_a_role_without_a_plan_builds_the_same_configuration_as_the_plan(
     settings: dict[str, Any], host: str, kind: str
 ) -> None:
-    # Without a mirror, only the plan selects etcd's security release.
-    made = world().set("kube_registry_mirrors", {"_default": ["https://mirror.example.com"]})
+    # Only the plan selects a later etcd than kubeadm's, unless the user selects the image.
+    local = {**settings.get(CONFIGURATION, {}).get("etcd", {}).get("local", {}), "imageTag": "3.7.5-0"}
+    made, settings = world(), {**settings, CONFIGURATION: {"etcd": {"local": local}}}
     for name, value in settings.items():
         made.set(name, value)
     plan: Any = cluster.make(made.inventory, made.context.facts)

@@ -54,7 +54,7 @@ Additional package repositories and their signing keys
   https://download.docker.com/linux/ubuntu {{codename}} stable  https://download.docker.com/linux/ubuntu/gpg
 
 Images
-  registry.k8s.io/kube-apiserver:v1.37.1                 unknown
+  registry.k8s.io/kube-apiserver:v1.37.1                  unknown
 """
 
 

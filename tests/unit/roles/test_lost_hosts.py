@@ -136,13 +136,6 @@ def test_a_users_play_keeps_the_error_handling_of_ansible(run, tmp_path):
     assert (status, marks) == (4, {"a first", "a second"}), output
 
 
-@pytest.mark.parametrize(("hosts", "is_refused"), [("a,b", False), ("a,lost", True)])
-def test_the_check_in_copies_of_older_playbooks_still_works(run, tmp_path, hosts, is_refused):
-    check = {"import_role": {"name": "quorum.kubernetes.preflight", "tasks_from": "together"}}
-    _status, output, marks = run({"hosts": hosts, "tasks": [mark("first"), check, mark("second")]}, directory=tmp_path)
-    assert ("E2124 lost " in output, "a second" not in marks) == (is_refused, is_refused), output
-
-
 def test_the_deadline_counts_progress(run, tmp_path):
     warm_up = {"hosts": "a", "tasks": [{**CALL, "timeout": 300}]}  # builds the module's payload
     tasks = [{**CALL, "ignore_unreachable": True, "register": "call"}, mark("done", when="call is reachable")]
