@@ -54,10 +54,14 @@ def without_new_syntax(source: str) -> str:
     tree.body = [
         ast.parse(f"{node.name.id} = object").body[0] if isinstance(node, ast.TypeAlias) else node for node in tree.body
     ]
+    tree.body.insert(ast.get_docstring(tree) is not None, ast.parse("from __future__ import annotations").body[0])
     for node in ast.walk(tree):
         if isinstance(node, ast.Import | ast.ImportFrom):
             vars(node)["is_lazy"] = 0
-    return f"from __future__ import annotations\n{ast.unparse(tree)}\n"
+            node.names = [ast.alias("timezone") if one.name == "UTC" else one for one in node.names]
+        elif isinstance(node, ast.Name) and node.id == "UTC":
+            node.id = "timezone.utc"
+    return ast.unparse(tree)
 
 
 def copy_clone() -> Path:
@@ -66,8 +70,9 @@ def copy_clone() -> Path:
     shutil.rmtree(copy, ignore_errors=True)
     for name in ("docs", "meta", "playbooks", "plugins", "roles", "tests", "tools"):
         shutil.copytree(ROOT / name, copy / name)
-    for path in (*copy.glob("plugins/plugin_utils/**/*.py"), *copy.glob("plugins/filter/*.py")):
-        path.write_text(without_new_syntax(path.read_text(encoding="utf-8")), encoding="utf-8")
+    for name in ("plugins/plugin_utils", "plugins/filter", "tests/support"):
+        for path in copy.glob(f"{name}/**/*.py"):
+            path.write_text(without_new_syntax(path.read_text(encoding="utf-8")), encoding="utf-8")
     return copy
 
 

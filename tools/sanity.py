@@ -18,7 +18,8 @@ from tools.artefact import BUILD, build
 
 ROOT = Path(__file__).resolve().parent.parent
 HOMES = BUILD / "sanity-home"
-CHECKOUT = BUILD / "ansible_collections" / "quorum" / "kubernetes"
+COLLECTIONS = BUILD / "checked"  # pylint cannot be installed below it
+CHECKOUT = COLLECTIONS / "ansible_collections" / "quorum" / "kubernetes"
 
 #: Sanity tests that are left out, and why.
 EXCLUDED = {
@@ -32,11 +33,15 @@ def main() -> int:
     for name, reason in EXCLUDED.items():
         print(f"not run: {name} ({reason})")
     version = f"{sys.version_info[0]}.{sys.version_info[1]}"
-    argv = ["ansible-test", "sanity", "--python", version, "--color", "no"]
+    argv = ["sanity", "--python", version, "--color", "no"]
     for name in EXCLUDED:
         argv += ["--skip-test", name]
     # ansible-test uses one core, so the slowest test runs next to all others.
-    parts = [start([*argv, f"--{option}", "import"], HOMES / option) for option in ("test", "skip-test")]
+    launcher = [sys.executable, "-P", str(ROOT / "tools/run_ansible_test.py")]
+    parts = [
+        start(["ansible-test", *argv, "--test", "import"], HOMES / "test"),
+        start([*launcher, *argv, "--skip-test", "import"], HOMES / "skip-test"),
+    ]
     return max(abs(part.wait()) for part in parts)
 
 
@@ -47,11 +52,10 @@ def start(argv: list[str], home: Path) -> subprocess.Popen[bytes]:
 
 
 def lay_out(tarball: Path) -> None:
-    """Unpack the artefact below `build/ansible_collections`, with the ignore files of `tests/sanity`."""
-    shutil.rmtree(BUILD / "ansible_collections", ignore_errors=True)
+    """Unpack the artefact below `COLLECTIONS`, with the ignore files of `tests/sanity`."""
+    shutil.rmtree(COLLECTIONS, ignore_errors=True)
     CHECKOUT.mkdir(parents=True)
-    # Not tarfile: Debian 12's Python lacks its extraction filters, and later versions warn without one.
-    subprocess.run(["tar", "-xf", tarball, "-C", CHECKOUT], check=True)
+    shutil.unpack_archive(tarball, CHECKOUT)
     for name in ("MANIFEST.json", "FILES.json"):
         CHECKOUT.joinpath(name).unlink()
     shutil.copy(ROOT / "galaxy.yml", CHECKOUT)
