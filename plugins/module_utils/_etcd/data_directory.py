@@ -96,7 +96,7 @@ def managed_entries(names: Iterable[str]) -> list[str]:
 def managed_entry_of(path: str, directory: str) -> str:
     """The entry of the data directory that contains this path, if `managed_entries` accepts it. Otherwise ""."""
     root = normalize(directory)
-    name = posixpath.relpath(normalize(path), root).split("/")[0]
+    name = posixpath.relpath(normalize(path), root).partition("/")[0]
     return posixpath.join(root, name) if managed_entries([name]) else ""
 
 

@@ -9,6 +9,9 @@ this host. The addresses that a node reports are not trusted, because the same C
 The addons role installs this file as a standalone script, so it must not import anything from the collection.
 """
 
+# It runs as a service, without AnsibleModule.
+# pylint: disable=ansible-bad-function
+
 from __future__ import annotations
 
 import base64

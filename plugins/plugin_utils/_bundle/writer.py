@@ -7,15 +7,13 @@ import io
 import json
 import os
 import tarfile
+from collections.abc import Buffer
 from pathlib import Path
-from typing import TYPE_CHECKING, BinaryIO, NamedTuple
+from typing import BinaryIO, NamedTuple
 
 from ...module_utils._core.disk import sha256_of
 from ...module_utils._facts import records
 from .manifest import CHECKSUM, MANIFEST, Manifest, Member
-
-if TYPE_CHECKING:
-    from _typeshed import ReadableBuffer
 
 SIZE_LIMIT = 8 << 30  # of a member in a ustar archive
 
@@ -34,7 +32,7 @@ class _HashingWriter(io.BufferedWriter):
         super().__init__(io.FileIO(path, "w"))
         self.digest = hashlib.sha256()
 
-    def write(self, data: ReadableBuffer, /) -> int:
+    def write(self, data: Buffer, /) -> int:
         self.digest.update(data)
         return super().write(data)
 

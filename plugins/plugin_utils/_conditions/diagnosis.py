@@ -84,7 +84,7 @@ class Problem:
 
     condition: Condition
     fault: Fault
-    effects: tuple[Problem, ...] = ()
+    effects: tuple[Problem, ...] = ()  # pylint: disable=undefined-variable  # annotations are lazy
 
     @property
     def fix(self) -> str:

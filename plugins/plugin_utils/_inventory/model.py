@@ -7,7 +7,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date
 from functools import lru_cache
-from typing import NamedTuple, TypedDict
+from typing import NamedTuple, Self, TypedDict
 
 from ...module_utils._core.module import Json
 from .codes import ERROR, severity
@@ -232,18 +232,18 @@ class Inventory:
         self._control_plane_set = frozenset(self.control_planes)
         self.nodes = self.control_planes + self.workers
 
-    def with_value(self, name: str, value: object) -> Inventory:
+    def with_value(self, name: str, value: object) -> Self:
         """A copy in which all hosts have this value."""
         values = {host: {**self.values.get(host, {}), name: value} for host in (*self.values, *self.hosts)}
         return self._copy(self.groups, values, self.joined)
 
-    def with_bundled(self, content: Iterable[str]) -> Inventory:
+    def with_bundled(self, content: Iterable[str]) -> Self:
         """A copy that knows these image names and file digests."""
         result = self._copy(self.groups, self.values, self.joined)
         result.bundled = frozenset(content)
         return result
 
-    def with_joined(self, joined: Joined) -> Inventory:
+    def with_joined(self, joined: Joined) -> Self:
         """A copy with these node names, in which the regrouped hosts have the other role."""
         promoted = [host for host in self.control_planes if host in joined.regrouped]
         demoted = [host for host in self.workers if host in joined.regrouped]
@@ -255,9 +255,9 @@ class Inventory:
 
     def _copy(
         self, groups: Mapping[str, Sequence[str]], values: Mapping[str, Mapping[str, object]], joined: Joined
-    ) -> Inventory:
+    ) -> Self:
         rest = (self.origins, self.plain, self.today, self.secrets, self.addons, self.deferred, self.sources)
-        return Inventory(groups, values, *rest, joined, self.bundled)
+        return type(self)(groups, values, *rest, joined, self.bundled)
 
     def has(self, host: str, name: str) -> bool:
         """Whether the inventory sets a valid value of the variable for this host."""

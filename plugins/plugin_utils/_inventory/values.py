@@ -5,6 +5,7 @@
 import re
 from collections.abc import Callable, Iterator, Mapping
 from decimal import Decimal, InvalidOperation
+from typing import Self
 
 from .credentials import masked
 from .variables import CIDR_VARIABLES, VERSIONS, Variable
@@ -27,7 +28,7 @@ class Misread(str):
 
     read: int | float | None
 
-    def __new__(cls, text: str, read: int | float | None = None) -> Misread:
+    def __new__(cls, text: str, read: int | float | None = None) -> Self:
         misread = super().__new__(cls, text)
         misread.read = read
         return misread

@@ -10,7 +10,7 @@ import sys
 import textwrap
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
-from typing import ClassVar
+from typing import ClassVar, Self
 
 from .timeline_text import NAMESPACE
 
@@ -60,10 +60,10 @@ class Layout:
     options: Mapping[str, object] = field(default_factory=dict)
 
     #: Set by the timeline callback. Workers, which print findings themselves, inherit it.
-    current: ClassVar[Layout]
+    current: ClassVar[Layout]  # pylint: disable=undefined-variable  # annotations are lazy
 
     @classmethod
-    def of_terminal(cls, playbook: str, options: Mapping[str, object]) -> Layout:
+    def of_terminal(cls, playbook: str, options: Mapping[str, object]) -> Self:
         is_terminal = sys.stdout.isatty() and sys.stderr.isatty()
         return cls(shutil.get_terminal_size().columns if is_terminal else 0, playbook, options)
 

@@ -5,7 +5,7 @@
 
 import re
 from collections.abc import Collection, Iterable, Mapping
-from typing import NamedTuple
+from typing import NamedTuple, Self
 
 from ...module_utils._core.versions import Version
 from ...module_utils._facts.model import KubeadmState
@@ -21,7 +21,7 @@ class ClockOffset(NamedTuple):
     lower: float = 0.0
     upper: float = 0.0
 
-    def ahead_of(self, other: ClockOffset) -> float:
+    def ahead_of(self, other: Self) -> float:
         """The minimum number of seconds by which this clock is ahead of the other; 0 if it may not be ahead."""
         return max(self.lower - other.upper, 0.0)
 

@@ -138,3 +138,14 @@ def test_patching_renews_an_expired_key(reader: Reader, inventory: Inventory) ->
     output = reader.run(INSTALL.replace(PLAYBOOK, f"quorum.kubernetes.patch -e '{json.dumps(pins)}'"))
     assert "W2429" not in output
     remote.on_all(inventory.control_planes, STRICT_UPDATE)
+
+
+def test_the_release_archive_builds_the_cluster_too(reader: Reader) -> None:
+    reader.run(INSTALL.replace(PLAYBOOK, "quorum.kubernetes.reset -e kube_confirm_reset=kubernetes"))
+    reader.run(f"cd {shlex.quote(str(ROOT))} && ansible-galaxy collection build --output-path ~")
+    manual = (ROOT / "docs/controller.md").read_text(encoding="utf-8")
+    [archive] = re.findall(r"`(\./quorum-kubernetes-.+?)`", manual)
+    write_file(reader.workstation.home / "requirements.yml", re.sub(r"git\+\S+", archive, quick_start("yaml")))
+    reader.run("cd && rm -r .ansible/collections mycluster")
+    nodes = reader.workstation.run(". ~/shell", "export EDITOR=edit", "cd", *SETUP[2:], INSTALL, GET_NODES)
+    assert re.findall(r"^(cp\d) +Ready .* v\d", nodes, re.MULTILINE)[-3:] == ["cp1", "cp2", "cp3"]
