@@ -18,7 +18,6 @@ from tests.support.clients.kube_api import is_ready
 from tests.support.clients.watch import Watch
 from tests.support.hosts import remote
 from tests.support.hosts.cpu_priority import prioritize_servers
-from tests.support.runs.playbook import parse_codes
 from tests.support.sites import stacked_etcd
 from tests.support.sites.released import ReleasedSite
 from tests.support.sites.restoring import RestoreSite, passphrase
@@ -82,7 +81,7 @@ def site(released, old_backup, scenario_directory):
 def test_with_its_bundle_no_container_and_no_service_restarts(site, figure):
     before = instances(site)
     first = site.succeed("cluster.yml")
-    assert "W2469" in parse_codes(site.last_log())
+    assert "W2469 " in site.last_log()
     assert site.succeed("cluster.yml").changed == {}
     assert (instances(site), flannel_tags(site)) == (before, {FLANNEL_TAGS["flannel-io/flannel"]})
     figure(f"none of {sum(map(len, before.values()))} containers and services restarted; changed: {first.changed}")
@@ -115,7 +114,7 @@ def test_a_new_bundle_brings_the_new_defaults_and_restarts_only_flannel(site, la
         outcome = site.succeed("cluster.yml")
         seen = watch.seen()
     figure(f"the new defaults took {outcome.seconds:.0f} s: {seen}")
-    assert not {"W2461", "W2469"} & parse_codes(site.last_log())
+    assert "W246" not in site.last_log()
     assert (seen.lost, seen.failed) == ((), 0)
     assert (instances(site, ignored="kube-flannel"), flannel_tags(site)) == (before, {f"v{sources.FLANNEL}"})
     remote.on_all(site.inventory.kubernetes_hosts, "iptables --version")
