@@ -22,7 +22,9 @@ def version(inventory: Inventory, running: str = "") -> str:
     defaults = [one for one in versions.ETCD_DEFAULTS.get(needed.line, ()) if one >= needed] or [needed]
     if inventory.etcd_hosts and current in defaults:
         return str(current)
-    offered = [one for one in defaults if _is_offered(inventory, one)] or defaults
+    offered = [one for one in defaults if _is_offered(inventory, one)]
+    # An unknown checksum is of the user's own copy, whose version must never change.
+    offered = offered or (defaults[:1] if inventory.text("kube_etcd_archive_checksum") else defaults)
     is_older = current and current.line == needed.line and current < offered[-1] and not inventory.etcd_hosts
     return str(offered[0] if is_older else offered[-1])
 

@@ -5,6 +5,7 @@
 
 import base64
 import json
+import os
 import ssl
 import subprocess
 import threading
@@ -50,6 +51,13 @@ def identity(folder):
 
 def coded(path):
     return base64.b64encode(path.read_bytes()).decode()
+
+
+@pytest.fixture(autouse=True)
+def memfd(monkeypatch, tmp_path):
+    """The distributions' Pythons have it, but portable builds for a controller may not."""
+    if not hasattr(os, "memfd_create"):
+        monkeypatch.setattr(os, "memfd_create", lambda _name: os.open(tmp_path, os.O_TMPFILE | os.O_RDWR), False)
 
 
 @pytest.fixture(scope="module")

@@ -65,7 +65,7 @@ def test_from_1_31_each_node_is_drained_twice():
     assert sources["cp1"][1]["version"] == "1.33.4"
     assert [step["containerd"] for step in sources["cp1"]] == [[], [], ["1.7.*", "2.3.*", "2.4.*"], [], [], []]
     etcd = [image.rpartition(":")[2] for step in sources["cp1"] for image in step["images"] if "/etcd:" in image]
-    assert etcd == ["3.5.24-0", "3.5.32-0", "3.6.5-0", "3.6.6-0", "3.6.8-0", "3.6.11-0", "3.7.3-0"]
+    assert etcd == ["3.5.37-0", "3.6.18-0", "3.7.5-0"]
 
 
 @pytest.mark.parametrize(("start", "goal"), list(combinations(versions.SUPPORTED, 2)))

@@ -83,7 +83,7 @@ def test_a_checksum_of_the_inventory_is_that_of_one_archive() -> None:
     made = world().set("kube_etcd_archive_checksum", f"sha256:{KNOWN_DIGESTS['3.7.1', 'arm64'].upper()}")
     assert files(made) == {"etcd-v3.7.1-linux-arm64.tar.gz": KNOWN_DIGESTS["3.7.1", "arm64"][:4]}
     made.set("kube_etcd_archive_checksum", f"sha256:{'12ab' * 16}")
-    assert files(made) == {"etcd-v3.7.5-linux-amd64.tar.gz": "12ab"}
+    assert files(made) == {"etcd-v3.7.1-linux-amd64.tar.gz": "12ab"}
     made.unset("kube_etcd_archive_checksum").set("kube_etcd_archive_url", "https://example.com/etcd.tgz")
     assert files(made) == {"etcd.tgz": ""}
 

@@ -48,16 +48,6 @@ WRONG = [
         )
         for site in (world, upgrading)
     ),
-    *(
-        Case("E0811", value("kube_addon_images", images), "kube_addon_images", text, fix=unset("kube_addon_images"))
-        for images, text in (
-            ({"gateway": "traefik:v3.7.24"}, "Fix: use docker.io/library/traefik."),
-            ({"traefik": "traefik:v3.7.24"}, "add-on's image. Fix: use docker.io/library/traefik."),
-            ({"docker.io/library/traefik": "v3.7.24"}, "'v3.7.24' is not an image reference with a tag"),
-            ({"docker.io/library/traefik": 'a:1", "command": "sh'}, "is not an image reference"),
-            ({"docker.io/library/traefik": 3.7}, "such as docker.io/library/traefik:v"),
-        )
-    ),
     Case(
         "E0460",
         value("kube_addons", ["metrics-servr"]),

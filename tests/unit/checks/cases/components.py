@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import CONF, KUBELET, Case, both, value
+from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import CONF, KUBELET, Case, both, unset, value
 from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import dual_stack
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, world
 
@@ -66,6 +66,16 @@ WRONG = [
         "'registry.example.com/k8s'",
     ),
     Case("E0811", value("kube_flannel_image", "ghcr.io/Flannel"), "kube_flannel_image", "'ghcr.io/flannel'"),
+    *(
+        Case("E0811", value("kube_addon_images", images), "kube_addon_images", text, fix=unset("kube_addon_images"))
+        for images, text in (
+            ({"gateway": "traefik:v3.7.24"}, "Fix: use docker.io/library/traefik."),
+            ({"traefik": "traefik:v3.7.24"}, "add-on's image. Fix: use docker.io/library/traefik."),
+            ({"docker.io/library/traefik": "v3.7.24"}, "'v3.7.24' is not an image reference with a tag"),
+            ({"docker.io/library/traefik": 'a:1", "command": "sh'}, "is not an image reference"),
+            ({"docker.io/library/traefik": 3.7}, "such as docker.io/library/traefik:v"),
+        )
+    ),
     Case("E0811", value("kube_sandbox_image", "pause image"), "kube_sandbox_image", "image reference"),
     Case(
         "E0825",
