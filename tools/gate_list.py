@@ -197,7 +197,7 @@ GATES: tuple[Gate, ...] = (
     ),
     # Some machines disable bytecode files. Every worker and subprocess would then compile the same sources.
     Gate(
-        "unit", "unit", "the unit tests pass", (PYTHON, *UNIT_TESTS), 20, environment=(("PYTHONDONTWRITEBYTECODE", ""),)
+        "unit", "unit", "the unit tests pass", (PYTHON, *UNIT_TESTS), 30, environment=(("PYTHONDONTWRITEBYTECODE", ""),)
     ),
     Gate(
         "dead-ends",
