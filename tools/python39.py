@@ -67,7 +67,7 @@ def without_new_syntax(source: str) -> str:
 def copy_clone() -> Path:
     """Return a copy of the clone in which only the controller's code differs."""
     copy = WORK / "clone"
-    shutil.rmtree(copy, ignore_errors=True)
+    shutil.rmtree(copy, ignore_errors=True)  # absent on the first run; copytree fails on a leftover
     for name in ("docs", "meta", "playbooks", "plugins", "roles", "tests", "tools"):
         shutil.copytree(ROOT / name, copy / name)
     for name in ("plugins/plugin_utils", "plugins/filter", "tests/support"):

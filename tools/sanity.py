@@ -53,7 +53,7 @@ def start(argv: list[str], home: Path) -> subprocess.Popen[bytes]:
 
 def lay_out(tarball: Path) -> None:
     """Unpack the artefact below `COLLECTIONS`, with the ignore files of `tests/sanity`."""
-    shutil.rmtree(COLLECTIONS, ignore_errors=True)
+    shutil.rmtree(COLLECTIONS, ignore_errors=True)  # absent on the first run; mkdir fails on a leftover
     CHECKOUT.mkdir(parents=True)
     shutil.unpack_archive(tarball, CHECKOUT)
     for name in ("MANIFEST.json", "FILES.json"):

@@ -43,7 +43,7 @@ def apply(inventory: Inventory) -> tuple[Inventory, list[str]]:
         if _has_more(earlier := inventory.with_value(addons.IMAGES, images), inventory):
             inventory = earlier
             used.append(image)
-    problem = f"the bundle lacks this collection's default versions, so the run uses its own: {', '.join(used)}"
+    problem = f"the bundle lacks the current default versions, so these older ones apply: {', '.join(used)}"
     return inventory, [str(QuorumError("W2469", problem, "build a new bundle"))] if used else []
 
 

@@ -49,6 +49,7 @@ def test_nothing_of_kubernetes_runs(machine: Host, system: testinfra.host.Host) 
 
 
 def test_no_kubernetes_firewall_rule_is_left(kubernetes_host: Host, system: testinfra.host.Host) -> None:
+    # A reset keeps iptables, so only a host that was never prepared lacks it. Such a host has no rules.
     if not system.exists("iptables-save"):
         pytest.skip("the packages were never installed on this host")
     rules = system.check_output("iptables-save") + system.check_output("ip6tables-save")

@@ -303,7 +303,7 @@ def test_unremovable_directory_is_reported(prepared: Path, monkeypatch: pytest.M
         host(packages(), prepared)[1].apply(Plan(leftovers=("/opt/containerd",)), lambda arguments: Result(0))
 
 
-@pytest.mark.skipif(not shutil.which("apt-get"), reason="needs apt")
+@pytest.mark.skipif(not shutil.which("apt-get"), reason="needs apt")  # real apt simulates the purge
 @pytest.mark.parametrize("relation", ["Depends", "Recommends"])
 def test_iptables_stays_even_if_it_came_with_the_kubelet(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, relation: str
