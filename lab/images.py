@@ -13,6 +13,7 @@ from lab.progress import step
 from lab.sources import Release
 
 FLANNEL_IMAGE = f"ghcr.io/flannel-io/flannel:v{sources.FLANNEL}"
+KUBE_ROUTER_IMAGE = f"docker.io/cloudnativelabs/kube-router:v{sources.KUBE_ROUTER}"
 FLANNEL_CNI_PLUGIN_IMAGE = f"ghcr.io/flannel-io/flannel-cni-plugin:{sources.FLANNEL_CNI_PLUGIN_TAG}"
 
 
@@ -79,6 +80,8 @@ def _flannel_images() -> Iterable[Recipe]:
         {"Entrypoint": ["/opt/bin/flanneld"]},
         base=rootfs.network_base,
     )
+    router = _in_usr_local_bin([build.programs(sources.kube_router()) / "kube-router"])
+    yield Recipe("cloudnativelabs/kube-router", f"v{sources.KUBE_ROUTER}", router, {}, base=rootfs.network_base)
     plugin = build.programs(sources.flannel_cni_plugin()) / "flannel"
     tag = sources.FLANNEL_CNI_PLUGIN_TAG
     yield Recipe("flannel-io/flannel-cni-plugin", tag, {"flannel": plugin}, {}, base=rootfs.shell_base)

@@ -29,6 +29,7 @@ CNI_PLUGINS = "1.9.1"
 FLANNEL = "0.29.0"
 FLANNEL_CNI_PLUGIN = "0.9.1"
 FLANNEL_CNI_PLUGIN_TAG = "v1.10.0-flannel1"  # the tag in flannel's manifest
+KUBE_ROUTER = "2.12.1"
 CILIUM = "1.20.6"
 HELM = "4.3.3"
 KWOK = "0.8.0"
@@ -134,7 +135,7 @@ def release_of(kubernetes: str) -> Release:
 def components(release: Release) -> list[Component]:
     """Return all components of a release's mirror, the longest build first."""
     own = [make(release) for make in (kubernetes, agnhost, etcd, coredns, pause)]
-    return [*own, crictl(), containerd(), cni_plugins(), flannel(), flannel_cni_plugin()]
+    return [*own, crictl(), containerd(), cni_plugins(), flannel(), flannel_cni_plugin(), kube_router()]
 
 
 _BUILT = {"1.36.3": "2026-07-15T00:00:00Z"}  # arbitrary, but changing it causes a rebuild
@@ -249,6 +250,13 @@ def flannel() -> Component:
     values = {"github.com/flannel-io/flannel/pkg/version.Version": f"v{FLANNEL}"}
     package = "github.com/flannel-io/flannel"
     return Component("flannel", FLANNEL, (package,), values, cgo=True, rename={"flannel": "flanneld"})
+
+
+def kube_router() -> Component:
+    """Return kube-router, which enforces NetworkPolicies beside flannel."""
+    package = "github.com/cloudnativelabs/kube-router/v2"
+    values = {f"{package}/pkg/version.Version": f"v{KUBE_ROUTER}"}
+    return Component("kube-router", KUBE_ROUTER, (f"{package}/cmd/kube-router",), values)
 
 
 def cilium() -> Component:
