@@ -1045,7 +1045,7 @@ The existing cluster:
     explanation: They apply to new nodes, and to this one once its [containerd is handed over](containerd.md#hand-containerd-over).
   W1060:
     title: NetworkPolicies are not enforced
-    explanation: The CNI plugin ignores them, so pods accept traffic that the policies deny.
+    explanation: flannel ignores them while `kube_network_policies` is off, so pods accept traffic that the policies deny.
   E1061:
     title: The run would change a CNI plugin that was installed with Helm or manually
     explanation: Add the current settings to the inventory to keep them.
@@ -1053,6 +1053,16 @@ The existing cluster:
     title: cluster.yml takes over a CNI plugin that was installed with Helm or manually
     explanation: >-
       Stop managing it with Helm afterwards, or set `kube_network_plugin: none`.
+  E1063:
+    title: A default would harm the running applications
+    explanation: >-
+      The cluster has NetworkPolicies that were never enforced, or a node whose pods need the memory that would be reserved.
+      Set the variable that the message names, to either value. See [new defaults](configuration.md#defaults-on-a-running-cluster).
+  W1064:
+    title: A default is not applied yet
+    explanation: >-
+      The cluster keeps its current setting, because the default would delay a repair or cannot work yet.
+      See [new defaults](configuration.md#defaults-on-a-running-cluster).
   E1070:
     title: The run would discard manual changes to a static pod manifest
     explanation: kubeadm regenerates the manifest. Add the changes to the inventory to keep them.
@@ -1119,9 +1129,6 @@ The existing cluster:
     title: Encryption cannot be changed without all control planes
     explanation: >-
       An API server that is left out could not read the Secrets that the others write.
-  W1097:
-    title: Secrets stay encrypted although the inventory does not ask for it
-    explanation: Only an explicit `false` decrypts them, so that a missing variable cannot expose them.
   E1098:
     title: The host is a clone of a joined node
     explanation: >-

@@ -1,6 +1,6 @@
 ---
 # This restarts nothing, so it needs no rollout. It comes first, so that clocks can be set before certificates are issued.
-- name: Set up time synchronization and inotify limits
+- name: Set up time synchronization, D-Bus and inotify limits
   hosts: "{{ groups['quorum_baseline'] | default([]) }}"
   gather_facts: false
   become: true

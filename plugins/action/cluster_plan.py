@@ -17,7 +17,7 @@ from ..plugin_utils._checks.context import BUILD, MAINTAIN, RESTORE, UPGRADE, Co
 from ..plugin_utils._checks.findings import in_order
 from ..plugin_utils._inventory import access
 from ..plugin_utils._output import output
-from ..plugin_utils._plan import cluster, deadline, identity, restore
+from ..plugin_utils._plan import cluster, deadline, identity, new_defaults, restore
 from ..plugin_utils._sources import manifest_files
 from ..plugin_utils._sources.ansible_types import HostVars, TaskVars
 lazy from ..plugin_utils._bundle import defaults, needs  # runs without a bundle need not load them
@@ -56,6 +56,7 @@ class ActionModule(ControllerAction):
         facts = cluster.correct_states(inventory, gathered | delegated)
         inventory = identity.as_joined(inventory, facts)
         inventory, outdated = defaults.apply(inventory) if inventory.text("kube_bundle") else (inventory, [])
+        inventory = new_defaults.settle(inventory, facts, purpose == BUILD and not task_vars.get("ansible_limit"))
         in_play = set(task_vars["ansible_play_hosts_all"])
         failure_reasons = {
             host: reachability.failure_reason(info)

@@ -170,6 +170,8 @@ plan:
         unneeded: {type: dict, description: "Services that only an old endpoint needed, by host."}
     firewall_sources: {type: dict, description: "The addresses that firewalls allow, by host group."}
     flannel_interface: {type: str, description: "flannel's C(--iface), empty for the interface of the default route."}
+    network_policies: {type: list, elements: bool, description: "Whether each rollout of flannel enforces them. Empty to
+      keep what the cluster has."}
     flannel_selector: {type: dict, description: "Selector of the existing flannel DaemonSet."}
     flannel_legacy_mtu: {type: int, description: "flannel's MTU, if it is not derived from the MTU of pods. Null if
       unknown."}
@@ -335,13 +337,12 @@ plan:
         mount_guards: {type: list, elements: dict, description: "Drop-ins that require the data disks, as files for
           host_config."}
         kubelet_patch: {type: dict, description: "Kubelet settings that override those of the cluster."}
-        kubelet_files:
+        files:
           type: dict
-          description: "The patch of a new node, and the drop-in for graceful shutdown."
+          description: "The patch of a new node, and the drop-ins for graceful shutdown and automatic updates."
           contains:
             files: {type: list, elements: dict, description: "Files to write, as for host_config."}
             absent: {type: list, elements: str, description: "Paths to remove."}
-            restart_on: {type: list, elements: str, description: "Paths whose change restarts the kubelet."}
         etcd_directory: {type: str, description: "Where the host's external etcd member has its data, empty if it has
           none."}
         service_route: {type: str, description: "The systemd unit that routes the Service CIDR, empty if the node has a

@@ -15,11 +15,12 @@ options:
   steps:
     description:
       - V(time_sync) installs and starts chrony, unless a time daemon is installed or running.
+      - V(dbus) installs and starts D-Bus, through which the kubelet delays a shutdown.
       - V(inotify) raises C(fs.inotify.max_user_instances) to 8192 and C(fs.inotify.max_user_watches) to 1048576. It
         leaves a limit alone that is higher, or that another sysctl file sets.
     type: list
     elements: str
-    choices: [inotify, time_sync]
+    choices: [dbus, inotify, time_sync]
     required: true
   proxy:
     description: HTTP proxy for packages, with the keys C(http_proxy), C(https_proxy) and C(no_proxy).
@@ -71,6 +72,7 @@ PROBLEMS = {
         f"this host has no time daemon, and {baseline.TIME_PACKAGE} could not be set up",
         "add the package to your mirror, install another time daemon, or set kube_time_sync: false",
     ),
+    baseline.DBUS: ("pods are killed at a shutdown, because D-Bus could not be set up", "install the package dbus"),
 }
 
 
@@ -83,7 +85,8 @@ def converge(steps: Collection[str], check_mode: bool, runner: Runner, kernel: K
                 inotify.raise_limits(host, kernel)
             else:
                 packages = package_backends.of_host(runner, kernel, check_mode, LOCK_SECONDS)
-                install_time_daemon(host, packages, os_family.of_host(kernel.disk).time_service)
+                time_daemon = (baseline.TIME_PACKAGE, os_family.of_host(kernel.disk).time_service)
+                install_daemon(host, packages, *(time_daemon if step == baseline.TIME_SYNC else ("dbus", "dbus")))
         except (QuorumError, OSError) as error:
             problem, fix = PROBLEMS[step]
             reason = error.problem if isinstance(error, QuorumError) else error
@@ -91,8 +94,8 @@ def converge(steps: Collection[str], check_mode: bool, runner: Runner, kernel: K
     return {"changed": bool(host.changes), "changes": host.changes, "diff": host.diff, "warnings": warnings}
 
 
-def install_time_daemon(host: HostConfig, packages: PackageManager, service: str) -> None:
-    packages.reconcile([], [Package(baseline.TIME_PACKAGE)], [])
+def install_daemon(host: HostConfig, packages: PackageManager, package: str, service: str) -> None:
+    packages.reconcile([], [Package(package)], [])
     host.changes += packages.changes
     host.diff += packages.diff
     host.apply_services([DesiredService(service, "started", enabled=True)])

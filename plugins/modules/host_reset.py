@@ -40,7 +40,7 @@ from ansible.module_utils.basic import AnsibleModule
 from ..module_utils._core.disk import Disk
 from ..module_utils._core.errors import QuorumError
 from ..module_utils._core.module import Result, changed, finish, warn
-from ..module_utils._core.paths import BUNDLE_STORE
+from ..module_utils._core.paths import BUNDLE_STORE, UPDATE_EXCLUSIONS
 from ..module_utils._core.runner import Runner, SubprocessRunner
 from ..module_utils._host.bundle_store import Store
 from ..module_utils._host.runtime import CONTAINERD
@@ -67,6 +67,10 @@ def run(runner: Runner, disk: Disk, check_mode: bool) -> Result:
     changes = remove_bundles(runner, disk, check_mode)  # first, because the other steps need free disk space
     changes += firewall.prune(firewall.firewalls(runner, disk), disk, None, check_mode)
     changes += service_route.remove(runner, disk, check_mode)
+    for path in filter(disk.exists, UPDATE_EXCLUSIONS):
+        changes.append(f"remove {path}")
+        if not check_mode:
+            disk.remove(path)
     try:
         changes += trust_store.converge(runner, disk, "", check_mode)
     except QuorumError as error:

@@ -272,6 +272,9 @@ host:
     manager_policies:
       description: The policies in the checkpoints of the kubelet's C(cpu) and C(memory) managers.
       type: dict
+    spare_memory_mib:
+      description: Memory that the node's pods have not requested and nothing uses. Null if the node reserves memory.
+      type: int
     missing_baseline:
       description: The steps of M(quorum.kubernetes.host_baseline) that would change this host.
       type: list

@@ -42,13 +42,12 @@ from .transaction import Transaction
 REGISTRIES = "/etc/containerd/certs.d"
 KUBELET_DEFAULTS = ("/etc/default/kubelet", "/etc/sysconfig/kubelet")
 HAPROXY_MANIFEST = f"{paths.MANIFESTS}/haproxy.yml"
-TIMER_ENABLED = f"{layout.UNITS}/multi-user.target.wants/{layout.RENEWAL_TIMER}"
 #: The key in `Survey.texts` of the output of `containerd config default`.
 CONTAINERD_DEFAULTS = "defaults.toml"
 _TEXTS = (
     *(layout.KUBELET_UNIT, layout.KUBELET_ENVIRONMENT, layout.KUBELET_CONFIG, *KUBELET_DEFAULTS, "/etc/resolv.conf"),
     *(*layout.CONTAINERD_UNITS, CONTAINERD.config, layout.ETCD_UNIT, layout.ETCD_ENVIRONMENT),
-    *(layout.PROXY_CONFIG, HAPROXY_MANIFEST, TIMER_ENABLED, paths.KUBELET_CONFIG, paths.KUBELET_FLAGS),
+    *(layout.PROXY_CONFIG, HAPROXY_MANIFEST, paths.KUBELET_CONFIG, paths.KUBELET_FLAGS),
 )
 _DROP_INS = tuple(f"{unit}.d" for unit in (layout.KUBELET_UNIT, layout.CONTAINERD_UNIT, layout.ETCD_UNIT))
 _STEP_FILES = {

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import contextlib
+import re
 import socket
 import time
 from collections.abc import Callable, Sequence
@@ -157,6 +158,7 @@ def host(runner: Runner, disk: Disk, options: Options) -> HostFacts:
                 "running", lambda: [long_command.UNIT] if long_command.is_unit_active(runner) else []
             ),
             configuration=probe("configuration", lambda: configuration(runner, disk)),
+            spare_memory_mib=probe("spare_memory_mib", lambda: _spare_memory(runner, disk)),
             etcd_data=probe("etcd_data", lambda: data_directory.facts(disk)),
             kubelet_extra_args=probe(
                 "kubelet_extra_args",
@@ -195,6 +197,16 @@ def host(runner: Runner, disk: Disk, options: Options) -> HostFacts:
 def _resolve(names: Sequence[str]) -> dict[str, list[str]]:
     addresses = parallel({name: partial(network.resolve, name) for name in names}, RESOLVE_SECONDS).results
     return {name: addresses.get(name) or [] for name in names}
+
+
+def _spare_memory(runner: Runner, disk: Disk) -> int | None:
+    """None on a host that is no node, or that already reserves memory."""
+    config = disk.read(paths.KUBELET_CONFIG)
+    if not config or re.search(r"^(kube|system)Reserved:\n(  .*\n)*  memory:", config, re.MULTILINE):
+        return None
+    from . import spare_memory  # other hosts need not compile it
+
+    return spare_memory.mib(runner, disk, disk_facts.read(disk).node_name)
 
 
 def _has_wrapper(disk: Disk) -> bool:

@@ -112,6 +112,7 @@ class Flannel:
     selector: Mapping[str, str] = field(default_factory=dict)
     backend: str = ""
     legacy_mtu: int = 0  # Backend.MTU, unless an annotation shows that it was derived from the MTU of pods
+    policies: bool | None = None  # whether its pods enforce NetworkPolicies; None if they do not know of them
 
 
 @dataclass(frozen=True)
@@ -133,6 +134,7 @@ class PodNetwork:
     calico: str = ""  # Calico's namespace
     vxlan: str = ""  # vxlanMode of Calico's first IP pool
     autodetection: str = ""  # Calico's IP_AUTODETECTION_METHOD
+    enforcer: str = ""  # namespace/name of a DaemonSet that enforces NetworkPolicies
     unenforced: str = ""  # namespace/name of a NetworkPolicy that nothing enforces
     unmanaged: UnmanagedCni | None = field(default=None, metadata=json_format(empty={}))
 
@@ -249,6 +251,7 @@ class HostFacts(KubeadmState):
     versions: Mapping[str, str] | Unknown = NOT_REPORTED
     running_commands: Sequence[str] | Unknown = field(default=NOT_REPORTED, metadata=json_format("running"))
     configuration: Running | Unknown | None = NOT_REPORTED  # None if the kubelet is not configured
+    spare_memory_mib: int | Unknown | None = NOT_REPORTED  # see `spare_memory.mib`
     etcd_data: DataFacts | Unknown = NOT_REPORTED
     kubelet_extra_args: Sequence[str] | Unknown = NOT_REPORTED
     manager_policies: Mapping[str, str] | Unknown = NOT_REPORTED

@@ -16,8 +16,10 @@ from .._api.schema import Container, Workload
 from .._core.module import Json
 from .model import Flannel, PodNetwork, UnmanagedCni
 
-# Matches the names of DaemonSets that enforce NetworkPolicies.
-_POLICY_ENFORCERS = re.compile(r"calico|canal|cilium|kube-router|weave|antrea|ovn|network-polic")
+#: The init containers of flannel's pods that start and end the enforcement of NetworkPolicies.
+ENFORCE_POLICIES, REMOVE_POLICIES = "kube-router", "remove-policy-rules"
+# Matches the name of a container that enforces NetworkPolicies. Unlike its image, that is the same with any mirror.
+_POLICY_ENFORCERS = re.compile(r"calico-node|cilium-agent|kube-router|weave-npc|antrea-agent|ovn.*|.*network-polic.*")
 _CNI_MOUNT = re.compile(r'"path": "/etc/cni(/net\.d)?/?"')
 _AUTODETECTION = "IP_AUTODETECTION_METHOD"
 _CILIUM_VERSION = re.compile(r"/cilium\S*:v(\d+\.\d+\.\d+)")
@@ -83,7 +85,8 @@ def read(kubectl: Kubectl) -> PodNetwork:
         calico=namespace,
         vxlan=str(pools[0]["spec"].get("vxlanMode") or "Never") if pools else "",
         autodetection=next((one.get("value", "") for one in environment if one["name"] == _AUTODETECTION), ""),
-        unenforced=unenforced_policy(kubectl, list(daemon_sets)),
+        enforcer=_policy_enforcer(list(daemon_sets.values())),
+        unenforced=unenforced_policy(kubectl, list(daemon_sets.values())),
         unmanaged=unmanaged_cni(kubectl, list(daemon_sets.values())),
     )
 
@@ -118,7 +121,9 @@ def flannel(kubectl: Kubectl) -> Flannel | None:
     if "quorum.kubernetes/pod-mtu" in (config_map.get("metadata", {}).get("annotations") or {}):
         mtu = 0
     selector = daemon_set["spec"]["selector"].get("matchLabels") or {}
-    return Flannel(namespace, _container(daemon_set).get("args") or [], selector, backend, mtu)
+    names = _container_names(daemon_set)
+    policies = None if names.isdisjoint((ENFORCE_POLICIES, REMOVE_POLICIES)) else ENFORCE_POLICIES in names
+    return Flannel(namespace, _container(daemon_set).get("args") or [], selector, backend, mtu, policies)
 
 
 def unmanaged_cni(kubectl: Kubectl, daemon_sets: Sequence[Workload] | None = None) -> UnmanagedCni | None:
@@ -172,14 +177,22 @@ def _flannel_settings(data: Mapping[str, str], container: Container) -> dict[str
     return settings
 
 
-def unenforced_policy(kubectl: Kubectl, names: Sequence[str] | None = None) -> str:
-    """The namespace/name of a NetworkPolicy if none of the DaemonSets (`names`) enforces policies, else ""."""
+def unenforced_policy(kubectl: Kubectl, daemon_sets: Sequence[Workload] | None = None) -> str:
+    """The namespace/name of a NetworkPolicy if none of the DaemonSets enforces policies, else ""."""
     policies = _items(kubectl, "/apis/networking.k8s.io/v1/networkpolicies?limit=1")
-    if not policies:
+    if not policies or _policy_enforcer(_daemon_sets(kubectl) if daemon_sets is None else daemon_sets):
         return ""
-    if names is None:
-        names = [item["metadata"]["name"] for item in _daemon_sets(kubectl)]
-    return "" if any(map(_POLICY_ENFORCERS.search, names)) else "{namespace}/{name}".format(**policies[0]["metadata"])
+    return "{namespace}/{name}".format(**policies[0]["metadata"])
+
+
+def _policy_enforcer(daemon_sets: Sequence[Workload]) -> str:
+    found = (one for one in daemon_sets if any(map(_POLICY_ENFORCERS.fullmatch, _container_names(one))))
+    return next(("{namespace}/{name}".format(**one["metadata"]) for one in found), "")
+
+
+def _container_names(daemon_set: Workload) -> set[str]:
+    spec = daemon_set.get("spec", {}).get("template", {}).get("spec", {})
+    return {one.get("name", "") for one in (*(spec.get("initContainers") or ()), *(spec.get("containers") or ()))}
 
 
 def _daemon_sets(kubectl: Kubectl) -> list[Workload]:

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Finds what a minimal operating system lacks: a time daemon, and inotify limits that suit a node."""
+"""Finds what a minimal operating system lacks: a time daemon, D-Bus, and inotify limits that suit a node."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from .._core.disk import Disk
 from . import inotify
 from .kernel import KernelView
 
-TIME_SYNC, INOTIFY = "time_sync", "inotify"
+TIME_SYNC, INOTIFY, DBUS = "time_sync", "inotify", "dbus"
 # Not systemd-timesyncd: it depends on one exact version of systemd, so installing it can upgrade systemd.
 TIME_PACKAGE = "chrony"
 _TIME_DAEMONS = (
@@ -30,7 +30,11 @@ def missing(kernel: KernelView) -> list[str]:
     """What this host lacks. A container lacks nothing, because its clock and its limits belong to its own host."""
     if kernel.disk.exists("/run/systemd/container"):
         return []
-    needed = {INOTIFY: bool(inotify.pending(kernel)), TIME_SYNC: not _has_time_daemon(kernel.disk)}
+    needed = {
+        INOTIFY: bool(inotify.pending(kernel)),
+        TIME_SYNC: not _has_time_daemon(kernel.disk),
+        DBUS: not kernel.disk.exists("/run/dbus/system_bus_socket"),  # through it, the kubelet delays a shutdown
+    }
     return [name for name, is_needed in needed.items() if is_needed]
 
 

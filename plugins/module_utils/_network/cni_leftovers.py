@@ -82,7 +82,9 @@ NETWORKS: dict[str, PodNetwork] = {
     "kube-router": PodNetwork(
         interfaces=("kube-bridge", "kube-dummy-if"),
         cni_files=("*kuberouter*",),
-        ip_sets=("kube-router-*", "inet6:kube-router-*"),
+        ip_sets=tuple(
+            f"{family}{name}-*" for family in ("", "inet6:") for name in ("kube-router", "KUBE-SRC", "KUBE-DST")
+        ),
     ),
     "Antrea": PodNetwork(
         interfaces=("antrea-gw0", "antrea-tun0", "antrea-egress0"),

@@ -13,16 +13,18 @@ import ctypes
 import json
 import os
 import threading
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from typing import TypedDict, TypeVar
 
 from .._core import log_lines
 from .._core.disk import Disk
+from .._core.module import Json
 from .._core.runner import Runner
 
 NAME = "quorum-check"
 CONFIG_DIRECTORY, PLUGIN_DIRECTORY = "/etc/cni/net.d", "/opt/cni/bin"
+NEW_PODS_CHAIN = "KUBE-NEW-PODS"  # see roles/network/files/policy-rules.sh
 TIMEOUT_SECONDS = 8
 #: CNI plugins that work without a Pod object. Other plugins query the API server, which does not know the probe.
 GENERIC_CNIS = ("flannel", "bridge", "ptp")
@@ -64,11 +66,31 @@ def network(runner: Runner, disk: Disk) -> Iterator[str]:
     path = f"/proc/{os.getpid()}/fd/{handle}"
     try:
         _disconnect(runner, config, path)
-        _call_plugins(runner, config, "ADD", path)
-        yield path
+        result = _call_plugins(runner, config, "ADD", path)
+        with _admitted(runner, [one["name"] for one in result.get("interfaces", ()) if one["name"].startswith("veth")]):
+            yield path
     finally:
         _disconnect(runner, config, path)
         os.close(handle)
+
+
+@contextmanager
+def _admitted(runner: Runner, interfaces: Sequence[str]) -> Iterator[None]:
+    """Let the probe pass the chain that holds back pods which kube-router does not know. Other nodes lack that chain.
+
+    A rule that a killed run leaves is harmless, because it names an interface that is gone.
+    """
+    rules = [
+        (tool, [NEW_PODS_CHAIN, "-m", "physdev", "--physdev-in", name, "-j", "ACCEPT"])
+        for tool in ("iptables", "ip6tables")
+        for name in interfaces
+    ]
+    added = [(tool, rule) for tool, rule in rules if runner.run([tool, "-w", "-I", *rule], timeout=TIMEOUT_SECONDS).ok]
+    try:
+        yield
+    finally:
+        for tool, rule in added:
+            runner.run([tool, "-w", "-D", *rule], timeout=TIMEOUT_SECONDS)
 
 
 def namespace() -> int:
@@ -89,11 +111,11 @@ def _disconnect(runner: Runner, config: Network, path: str) -> None:
         _call_plugins(runner, config, "DEL", path)
 
 
-def _call_plugins(runner: Runner, config: Network, command: str, path: str) -> None:
-    """Call the chain of plugins, each with the result of the previous one."""
+def _call_plugins(runner: Runner, config: Network, command: str, path: str) -> Json:
+    """Call the chain of plugins, each with the result of the previous one, and return the last result."""
     variables = {"CNI_COMMAND": command, "CNI_CONTAINERID": NAME, "CNI_IFNAME": "eth0", "CNI_PATH": PLUGIN_DIRECTORY}
     common = {"name": config["name"], "cniVersion": config.get("cniVersion", "0.3.1")}
-    previous: dict[str, object] = {}
+    previous: dict[str, Json] = {}
     for plugin in config["plugins"] if command == "ADD" else reversed(config["plugins"]):
         result = runner.run(
             [f"{PLUGIN_DIRECTORY}/{plugin['type']}"],
@@ -104,6 +126,7 @@ def _call_plugins(runner: Runner, config: Network, command: str, path: str) -> N
         if not result.ok:
             raise NoNetworkError(_error_message(plugin["type"], result.stdout) or result.reason())
         previous = {"prevResult": json.loads(result.stdout)} if result.stdout.strip() else {}
+    return previous.get("prevResult", {})
 
 
 def _error_message(plugin: str, text: str) -> str:

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import re
 import time
 from concurrent.futures import ThreadPoolExecutor
 
@@ -50,6 +51,8 @@ def pull_all(runner: Runner, references: list[str], options: ImageOptions) -> No
             "check kube_image_repository, kube_registry_mirrors, kube_registries and the network of this host; "
             "apply new credentials and CAs in a run before the one that changes kube_image_repository"
         )
+        if re.search("toomanyrequests|429 Too Many", causes):
+            fix = "the registry limits pulls: run again later, or set kube_registry_mirrors or kube_registries"
         raise QuorumError("E2422", f"failed to pull images: {causes}", fix)
 
 

@@ -38,6 +38,7 @@ _PRIVATE_CIDRS = {
 # Variables that point to servers which nodes must reach before the pod network is up.
 _DOWNLOAD_VARIABLES = (
     *("kube_image_repository", "kube_flannel_image", "kube_flannel_cni_plugin_image", "kube_sandbox_image"),
+    "kube_network_policies_image",
     *("kube_registry_mirrors", "kube_package_repository", "kube_package_key_url", "kube_containerd_repository"),
     *("kube_containerd_key_url", "kube_etcd_archive_url", "kube_http_proxy", "kube_https_proxy"),
 )

@@ -21,7 +21,12 @@ _REGISTRY = r"[a-z0-9]([a-z0-9.-]*[a-z0-9])?(:[0-9]{1,5})?"
 _REPOSITORY = re.compile(_REGISTRY + r"(/[a-z0-9]+([._-]+[a-z0-9]+)*)*")
 _IMAGE = re.compile(_REPOSITORY.pattern + r"(:[A-Za-z0-9_{][A-Za-z0-9_.{}-]{0,127})?(@sha256:[0-9a-f]{64})?")
 _PINNED_IMAGE = re.compile(_REPOSITORY.pattern + r"(?=[:@])(:\w[\w.-]{0,127})?(@sha256:[0-9a-f]{64})?", re.ASCII)
-_IMAGE_VARIABLES = ("kube_flannel_image", "kube_flannel_cni_plugin_image", "kube_sandbox_image")
+_IMAGE_VARIABLES = (
+    "kube_flannel_image",
+    "kube_flannel_cni_plugin_image",
+    "kube_network_policies_image",
+    "kube_sandbox_image",
+)
 _STRAY_CHARACTERS = " ,.'\""
 _MAX_MTU = 65535
 MIN_MTU = {4: 576, 6: 1280}  # RFC 791, RFC 8200

@@ -40,7 +40,7 @@ def check_replaced_configuration(context: Context) -> Iterator[Finding]:
         problem = f"is configured in {others[0]}; switching to a generated key would make existing Secrets unreadable"
         fix = (
             f"keep --{ENCRYPTION_FLAG} in the inventory; or decrypt all Secrets, "
-            "and run cluster.yml once with neither the flag nor kube_encrypt_secrets"
+            "and run cluster.yml once without the flag and with kube_encrypt_secrets: false"
         )
         yield Finding("E1094", _SUBJECT, "", problem, fix)
     user_file = hardening.user_flag(context.inventory, ENCRYPTION_FLAG)
@@ -134,19 +134,6 @@ def check_all_control_planes(context: Context) -> Iterator[Finding]:
         yield Finding("E1096", _SUBJECT, "", problem, fix)
 
 
-def check_unset_variable(context: Context) -> Iterator[Finding]:
-    """Warn that encryption stays on although the inventory no longer asks for it."""
-    if _plan(context)["encrypt"] and not encryption.is_requested(context.inventory):
-        fix = "set kube_encrypt_secrets: true, or false to decrypt them"
-        yield Finding(
-            "W1097",
-            "kube_encrypt_secrets",
-            "",
-            "is not set, but the cluster's Secrets are encrypted and stay encrypted",
-            fix,
-        )
-
-
 HOST_RULES = (
     HostRule("E1094", check_restored_configuration, runs_for={BUILD}),
     HostRule("E1094", check_stored_flag, runs_for={UPGRADE}),
@@ -154,5 +141,4 @@ HOST_RULES = (
     HostRule("E1095", check_key, runs_for={BUILD, UPGRADE}),
     HostRule("E1094", check_replaced_configuration, runs_for={BUILD}, in_repair=False),
     HostRule("E1096", check_all_control_planes, runs_for={BUILD}, in_repair=False),
-    HostRule("W1097", check_unset_variable, runs_for={BUILD}, in_repair=False),
 )

@@ -150,11 +150,11 @@ def check_existing_calico(context: Context) -> Iterator[Finding]:
 
 def check_network_policies(context: Context) -> Iterator[Finding]:
     """Warn if NetworkPolicies exist but nothing enforces them."""
-    policy = _pod_network(context).unenforced
-    if policy and context.inventory.text("kube_network_plugin") == "flannel":
-        problem = f"does not enforce NetworkPolicies, so {policy} has no effect"
-        fix = "install a policy controller such as kube-network-policies, or delete the policies"
-        yield about(context.inventory, "W1060", "kube_network_plugin", problem, fix)
+    inventory, policy = context.inventory, _pod_network(context).unenforced
+    if policy and inventory.text("kube_network_plugin") == "flannel" and not inventory.flag(flannel.POLICIES):
+        problem = f"is off in this cluster, so the NetworkPolicy {policy} has no effect"
+        fix = "review the policies, set it to true and run cluster.yml"
+        yield about(inventory, "W1060", flannel.POLICIES, problem, fix, observed="")
 
 
 def check_ipvs_leftovers(context: Context) -> Iterator[Finding]:

@@ -41,6 +41,7 @@ DESCRIBING = (
     *("kube_node_ip", "kube_node_name", "kube_kubelet_extra_args", "kube_node_kubelet_config", "kube_swap_off"),
     *("kube_containerd_config", container_runtime.VARIABLE, "kube_network_plugin", "kube_addons"),
     *("kube_cert_extra_sans", "kube_api_on_localhost", "kube_etcd_data_directory", "kube_etcd_compaction_retention"),
+    "kube_host_protections",
 )
 #: Kubelet flags that adopt.yml replaces with fields of the KubeletConfiguration.
 FIELD_FLAGS = ("--cgroup-driver=systemd", "--cluster-dns=")
@@ -189,7 +190,7 @@ def check_data_directory(context: Context) -> Iterator[Finding]:
 def check_graceful_shutdown(context: Context) -> Iterator[Finding]:
     """Check that logind allows the kubelet's shutdown grace period. The run masks unattended-upgrades' limit."""
     for host, facts in context.found(context.inventory.nodes):
-        period = kubelet_shutdown.grace_period(node_settings.kubelet_config(context.inventory, host))
+        period = node_settings.grace_period(context.inventory, host, facts)
         variable = kubelet_variable(context.inventory, host, "shutdownGracePeriod", "shutdownGracePeriodByPodPriority")
         for path, limit in facts.running_config.shutdown_limit.items():
             if period > limit and path != kubelet_shutdown.VENDOR_DROP_IN:

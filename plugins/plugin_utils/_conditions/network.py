@@ -9,7 +9,7 @@ from ...module_utils._api.service_path import Diagnosis
 from ...module_utils._facts.health_model import Overlay
 from ...module_utils._kubeadm.cluster_objects import COREDNS
 from .machines import NODE_CAUSES, NODE_SERVICES
-from .model import WARNING, Cluster, Condition, Fault, common_hosts
+from .model import ERROR, WARNING, Cluster, Condition, Fault, common_hosts
 
 
 def _overlays(cluster: Cluster) -> tuple[dict[str, Overlay], dict[str, str]]:
@@ -76,7 +76,8 @@ def failing_dns(cluster: Cluster) -> Iterator[Fault]:
 def unenforced_policies(cluster: Cluster) -> Iterator[Fault]:
     """NetworkPolicies that nothing in the cluster enforces."""
     if name := next((view.unenforced_policy for view in cluster.views.values() if view.unenforced_policy), ""):
-        yield Fault(f"the pod network ignores NetworkPolicies, such as {name}", state=WARNING)
+        is_wanted = cluster.inventory is not None and cluster.inventory.flag("kube_network_policies")
+        yield Fault(f"the pod network ignores NetworkPolicies, such as {name}", state=ERROR if is_wanted else WARNING)
 
 
 def failing_name_servers(cluster: Cluster) -> Iterator[Fault]:
@@ -147,7 +148,7 @@ CONDITIONS = (
     Condition(
         "PoliciesHold",  # NetworkPolicies are enforced
         "Pods accept connections that a NetworkPolicy forbids.",
-        "install a policy controller alongside flannel, such as kube-network-policies, or delete the policies",
+        "review the policies, set kube_network_plugin: flannel and kube_network_policies: true, and run cluster.yml",
         unenforced_policies,
     ),
     Condition(

@@ -26,6 +26,7 @@ class Item:
 
 # These items also need files. See _plan/api_server_files.py, _plan/encryption.py and the node role.
 ANONYMOUS, AUDIT, ENCRYPTION = "anonymous-auth", "audit", "encryption"
+KUBELET_CERTIFICATES = "kubelet-certificates"
 EVENT_RATE_LIMIT, FILE_PERMISSIONS, POD_SECURITY = "event-rate-limit", "file-permissions", "pod-security"
 # kubeadm's default. Skipping it accepts that kube_metrics overrides it.
 LOOPBACK_METRICS = "loopback-metrics"
@@ -37,7 +38,7 @@ ITEMS = {
     EVENT_RATE_LIMIT: Item(admission_plugin="EventRateLimit"),  # 1.2.9
     "external-ips": Item(admission_plugin="DenyServiceExternalIPs"),  # 1.2.3
     FILE_PERMISSIONS: Item(),  # 1.1.12, 4.1.1, 4.1.9
-    "kubelet-certificates": Item(  # 1.2.5
+    KUBELET_CERTIFICATES: Item(  # 1.2.5
         {API_SERVER: {"kubelet-certificate-authority": paths.CA_CERTIFICATE}}, {"serverTLSBootstrap": True}
     ),
     LOOPBACK_METRICS: Item(),  # 1.3.7, 1.4.2, 4.3.1

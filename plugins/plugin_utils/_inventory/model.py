@@ -212,6 +212,8 @@ class Inventory:
         self.joined = joined or Joined()
         self.bundled = bundled
         """The image names and file digests in kube_bundle, if this run has read it."""
+        self.kept: Mapping[str, str] = {}
+        """The unset variables that have the cluster's current value instead of their default, each with the reason."""
         self.invalid = frozenset(self.deferred.get("invalid", ()))
         """Variables with an error that did not stop this run. They read as unset on the hosts with the error."""
         self._first_host_by_variable = {name: host for host in reversed(self.hosts) for name in values.get(host, {})}
@@ -243,6 +245,13 @@ class Inventory:
         result.bundled = frozenset(content)
         return result
 
+    def with_kept(self, name: str, by_host: Mapping[str, object], reason: str) -> Self:
+        """A copy in which these hosts keep their current value of an unset variable."""
+        values = {**self.values, **{host: {**self.values.get(host, {}), name: by_host[host]} for host in by_host}}
+        result = self._copy(self.groups, values, self.joined)
+        result.kept = {**self.kept, name: reason}
+        return result
+
     def with_joined(self, joined: Joined) -> Self:
         """A copy with these node names, in which the regrouped hosts have the other role."""
         promoted = [host for host in self.control_planes if host in joined.regrouped]
@@ -257,7 +266,9 @@ class Inventory:
         self, groups: Mapping[str, Sequence[str]], values: Mapping[str, Mapping[str, object]], joined: Joined
     ) -> Self:
         rest = (self.origins, self.plain, self.today, self.secrets, self.addons, self.deferred, self.sources)
-        return type(self)(groups, values, *rest, joined, self.bundled)
+        result = type(self)(groups, values, *rest, joined, self.bundled)
+        result.kept = self.kept
+        return result
 
     def has(self, host: str, name: str) -> bool:
         """Whether the inventory sets a valid value of the variable for this host."""

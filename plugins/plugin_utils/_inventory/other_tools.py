@@ -137,7 +137,7 @@ FEATURES: dict[str, str] = {
     "cloud_provider external_cloud_provider": (
         "set kube_cloud_provider to external, and list the cloud-controller-manager in kube_manifests"
     ),
-    "kubelet_rotate_server_certificates": "set serverTLSBootstrap in kube_kubelet_config",
+    "kubelet_rotate_server_certificates": "set kube_verify_kubelets",
     "kubelet_node_config_extra_args": "set kube_node_kubelet_config for the group kube_node",
     "kubelet_shutdown_grace_period*": (
         "set shutdownGracePeriod and shutdownGracePeriodCriticalPods in kube_kubelet_config"

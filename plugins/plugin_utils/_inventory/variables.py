@@ -21,6 +21,7 @@ _KUSTOMIZE = (
     "/kustomize_v{version}_linux_{arch}.tar.gz"
 )
 _LEADER_ELECTED = ("kube-controller-manager", "kube-scheduler")
+HOST_PROTECTIONS = ("reserved-memory", "image-gc", "graceful-shutdown", "no-automatic-restarts")
 CLUSTER = "cluster"
 HOST = "host"
 
@@ -163,6 +164,15 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "str",
             "",
             "Interface for traffic between nodes. Defaults to the one with the node IP.",
+        ),
+        Variable(
+            "kube_network_policies", "bool", True, "With flannel, [enforce NetworkPolicies](cni.md#networkpolicies)."
+        ),
+        Variable(
+            "kube_network_policies_image",
+            "str",
+            "docker.io/cloudnativelabs/kube-router:v2.12.1",
+            "Image of kube-router, which enforces them.",
         ),
         Variable("kube_calico_version", "str", "3.32.4", "Version of Calico."),
         Variable("kube_calico_vxlan", "str", "Always", "When Calico uses VXLAN.", choices=("Always", "CrossSubnet")),
@@ -508,6 +518,14 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "Addresses and CIDRs outside the cluster for which `kube_firewall: open` opens the API.",
             needed_by="control_planes",
         ),
+        Variable(
+            "kube_host_protections",
+            "list",
+            list(HOST_PROTECTIONS),
+            "[Protections](nodes.md#default-protections) against memory pressure, full disks, shutdowns and updates.",
+            scope=HOST,
+            choices=HOST_PROTECTIONS,
+        ),
         Variable("kube_time_sync", "bool", True, "Install chrony on a host that has no time daemon.", scope=HOST),
         Variable(
             "kube_runtimes",
@@ -645,11 +663,17 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
         Variable(
             "kube_encrypt_secrets",
             "bool",
-            False,
+            True,
             "[Encrypt Secrets at rest](encryption.md), with a key that is generated on a control plane.",
             needed_by="control_planes",
         ),
-        Variable("kube_audit", "bool", False, "Write an [audit log](audit.md).", needed_by="control_planes"),
+        Variable(
+            "kube_verify_kubelets",
+            "bool",
+            True,
+            "Let the API server [verify the kubelets' certificates](security.md#kubelet-serving-certificates).",
+        ),
+        Variable("kube_audit", "bool", True, "Write an [audit log](audit.md).", needed_by="control_planes"),
         Variable(
             "kube_audit_policy",
             "dict",
@@ -668,7 +692,7 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "kube_hardening",
             "str",
             "none",
-            "[Hardening profile](hardening.md). `cis` includes encryption at rest and the audit log.",
+            "[Hardening profile](hardening.md). `cis` follows the CIS Kubernetes Benchmark.",
             choices=("none", "cis"),
         ),
         Variable("kube_hardening_skip", "list", [], "Items of the profile to leave out.", choices=tuple(cis.ITEMS)),

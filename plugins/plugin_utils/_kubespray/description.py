@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from urllib.parse import urlsplit
 
 from ...module_utils._adoption import layout
-from ...module_utils._adoption.survey import TIMER_ENABLED, Survey
+from ...module_utils._adoption.survey import Survey
 from ...module_utils._api.nodes import CONTROL_PLANE_TAINT
 from ...module_utils._core import paths
 from ...module_utils._core.addresses import join_host_port
@@ -81,6 +81,7 @@ def describe(cluster: Cluster) -> Description:
         "kube_kubelet_config": kubelet,
         **shared,
         **runtime,
+        **{name: value for name, (value, _benefit) in defaults_left_off(cluster).items()},
     }
     hosts = {
         name: {
@@ -99,6 +100,21 @@ def describe(cluster: Cluster) -> Description:
     }
     files = {entry["src"]: component_settings.file_content(first, old) for old, entry in sources.items()}
     return Description(_groups(cluster), _without_defaults(variables), hosts, files)
+
+
+def defaults_left_off(cluster: Cluster) -> dict[str, tuple[object, str]]:
+    """The defaults that would restart a component: each variable's value without it, and what the default gives."""
+    first = cluster.first_control_plane
+    controls = {
+        "kube_encrypt_secrets": ("encryption-provider-config", "Secrets are encrypted in etcd"),
+        "kube_audit": ("audit-policy-file", "the API servers write an audit log"),
+        "kube_verify_kubelets": ("kubelet-certificate-authority", "the API servers verify the kubelets"),
+    }
+    found: dict[str, tuple[object, str]] = {
+        name: (False, benefit) for name, (flag, benefit) in controls.items() if not first.flag(paths.API_SERVER, flag)
+    }
+    benefit = "nodes reserve memory, collect images early, shut down gracefully, and updates restart no service"
+    return {**found, "kube_host_protections": ([], benefit)}
 
 
 def _etcd_variables(cluster: Cluster) -> Variables:
@@ -168,7 +184,6 @@ def _cluster_variables(cluster: Cluster, first: Survey) -> Variables:
         "kube_sandbox_image": "" if sandbox.startswith(f"{repository}/pause:") else sandbox,
         **_endpoint_variables(cluster),
         "kube_cert_extra_sans": _extra_sans(cluster),
-        "kube_renew_schedule": "daily" if TIMER_ENABLED in first.texts else "",
     }
 
 

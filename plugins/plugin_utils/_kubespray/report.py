@@ -15,7 +15,7 @@ from ...module_utils._host.runtime import by_socket
 from ...module_utils._kubeadm import control_plane_files, defaults, drift
 from . import component_settings, node_settings, runtime_settings
 from .cluster import Cluster
-from .description import api_endpoint
+from .description import api_endpoint, defaults_left_off
 
 _URGENT_DAYS, _LISTED = 60, 6
 _CHANGES = "The adoption changes"
@@ -27,6 +27,10 @@ def overview(cluster: Cluster, today: date) -> list[str]:
         "Urgent": list(_urgent(cluster, today)),
         _CHANGES: changes(cluster),
         "Stays yours": notes(cluster),
+        "After the adoption, delete these lines from group_vars/all/cluster.yml, and run cluster.yml": [
+            f"{name}: {json.dumps(value)} (then {benefit})"
+            for name, (value, benefit) in defaults_left_off(cluster).items()
+        ],
     }
     return _with_headings(sections)
 

@@ -22,7 +22,7 @@ VARIABLE = "kube_control_plane_files"
 #: The feature variables that add flags or mounts to a component.
 VARIABLES = (
     *(VARIABLE, "kube_audit", "kube_encrypt_secrets", "kube_hardening", "kube_hardening_skip", "kube_oidc"),
-    *("kube_metrics", "kube_etcd_quota_mib", "kube_etcd_config", "kube_cloud_provider"),
+    *("kube_metrics", "kube_etcd_quota_mib", "kube_etcd_config", "kube_cloud_provider", "kube_verify_kubelets"),
 )
 AUDIT_LOG = "/var/log/kubernetes/audit/audit.log"
 # The minimum retention that the CIS benchmark requires: 30 days and 10 rotated files of 100 MB.

@@ -46,7 +46,7 @@ def plan(inventory: Inventory, facts: Mapping[str, HostFacts], first_host: str) 
     is_in_use = any(secret_encryption.PATH in files_in_use(server) for server in members.values())
     is_restored = not is_new and all(server.state != COMPLETE for server in members.values())
     is_encrypting = not is_new and any(state.encrypts for state in keys.values())
-    # Encryption stays on if kube_encrypt_secrets is unset. It is disabled only if the variable is set to false.
+    # Only kube_encrypt_secrets: false decrypts Secrets; kube_hardening_skip does not.
     encrypt = encrypt or (is_encrypting and not inventory.deciding_host("kube_encrypt_secrets"))
     is_needed = encrypt or is_in_use or is_encrypting or (bool(keys) and is_restored)
     if not (servers and is_needed) or hardening.user_flag(inventory, ENCRYPTION_FLAG):

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Selects the interface that flannel uses for traffic between nodes."""
+"""flannel's settings that depend on the running cluster."""
 
 from collections.abc import Mapping
 
@@ -8,6 +8,7 @@ from ...module_utils._facts.model import Flannel, HostFacts
 from ...module_utils._facts.records import NOT_REPORTED, Unknown
 from .._inventory.model import Inventory
 
+POLICIES, POLICIES_IMAGE = "kube_network_policies", "kube_network_policies_image"
 NODE_IP = "$(NODE_IP)"
 """Selects the interface with the node IP. The network role sets this variable in each flannel pod."""
 
@@ -21,6 +22,17 @@ def legacy_mtu(first_cp: HostFacts | None) -> int | None:
     """Backend.MTU of a flannel without the annotation pod-mtu. 0 for none, and None if it is unknown."""
     found = first_cp.cluster.flannel if first_cp and first_cp.cluster else NOT_REPORTED
     return None if isinstance(found, Unknown) else (found or Flannel()).legacy_mtu
+
+
+def policy_rollouts(inventory: Inventory, first_cp: HostFacts | None) -> list[bool]:
+    """Whether each rollout of flannel enforces NetworkPolicies. None is planned if a restore decides it.
+
+    A rollback must return to pods that remove the enforcer's rules, so a flannel without them gets those first.
+    """
+    if POLICIES in inventory.kept and legacy_mtu(first_cp) is None:
+        return []
+    running, desired = installed(first_cp), inventory.flag(POLICIES)
+    return [False, True] if desired and running and running.policies is None else [desired]
 
 
 def interface(inventory: Inventory, addresses: Mapping[str, str], first_cp: HostFacts | None) -> str:

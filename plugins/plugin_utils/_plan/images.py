@@ -6,7 +6,7 @@ from collections.abc import Sequence
 
 from ...module_utils._core import releases, versions
 from .._inventory.model import Inventory
-from . import dns, stacked_etcd
+from . import dns, flannel, stacked_etcd
 from .model import Images, Versions
 
 _CILIUM_VALUES, _CONFIGURATION = "kube_cilium_values", "kube_cluster_configuration"
@@ -26,7 +26,8 @@ def _cni_images(inventory: Inventory) -> list[str]:
     plugin = inventory.text("kube_network_plugin")
     if plugin == "flannel":
         image = inventory.text("kube_flannel_image").replace("{version}", inventory.text("kube_flannel_version"))
-        return [image, inventory.text("kube_flannel_cni_plugin_image")]
+        enforcer = [inventory.text(flannel.POLICIES_IMAGE)] if inventory.flag(flannel.POLICIES) else []
+        return [image, inventory.text("kube_flannel_cni_plugin_image"), *enforcer]
     if plugin == "calico":
         version = inventory.text("kube_calico_version")
         names = _CALICO_NODE_IMAGES.get(version.rpartition(".")[0], ("node",))

@@ -180,12 +180,11 @@ class Package(TypedDict):
     name: str  # Package name.
 
 
-class KubeletFiles(TypedDict):
-    """Files that the node role manages for the kubelet."""
+class HostFiles(TypedDict):
+    """Files that the host role manages."""
 
     files: list[dict[str, str]]  # Files to write, as for host_config.
     absent: list[str]  # Paths to remove.
-    restart_on: list[str]  # Paths whose change restarts the kubelet.
 
 
 class Probes(TypedDict, total=False):
@@ -281,7 +280,7 @@ class HostPlan(TypedDict):
     containerd_directories: dict[str, str]  # containerd's current C(root) and C(state), unless they are the defaults.
     mount_guards: list[dict[str, str]]  # Drop-ins that require the data disks, as files for host_config.
     kubelet_patch: dict[str, object]  # Kubelet settings that override those of the cluster.
-    kubelet_files: KubeletFiles  # The patch of a new node, and the drop-in for graceful shutdown.
+    files: HostFiles  # The patch of a new node, and the drop-ins for graceful shutdown and automatic updates.
     etcd_directory: str  # Where the host's external etcd member has its data, empty if it has none.
     service_route: str  # The systemd unit that routes the Service CIDR, empty if the node has a default route.
     images: list[str]  # Images that the host needs.
@@ -328,6 +327,7 @@ class Plan(TypedDict):
     load_balancer: LoadBalancer  # haproxy and keepalived settings.
     firewall_sources: dict[str, list[str]]  # The addresses that firewalls allow, by host group.
     flannel_interface: str  # flannel's C(--iface), empty for the interface of the default route.
+    network_policies: list[bool]  # Whether each rollout of flannel enforces them. Empty to keep what the cluster has.
     flannel_selector: dict[str, str]  # Selector of the existing flannel DaemonSet.
     flannel_legacy_mtu: int | None  # flannel's MTU, if it is not derived from the MTU of pods. Null if unknown.
     calico_autodetection: str  # Calico's C(IP_AUTODETECTION_METHOD).

@@ -4,6 +4,7 @@
 
 from collections.abc import Mapping
 
+from ...module_utils._core import paths
 from ...module_utils._facts.model import HostFacts
 from ...module_utils._facts.records import Unknown
 from ...module_utils._host import baseline
@@ -13,8 +14,8 @@ from ...module_utils._kubeadm.host_state import COMPLETE
 from ...module_utils._network import service_route
 from ...module_utils._pki import trust_store
 from .._inventory.model import Inventory
-from . import container_runtime
-from .model import KubeletFiles
+from . import container_runtime, protections
+from .model import HostFiles
 
 KUBELET_VARIABLE = "kube_node_kubelet_config"
 
@@ -26,7 +27,8 @@ def kubelet_config(inventory: Inventory, host: str) -> dict[str, object]:
 
 def patch(inventory: Inventory, host: str, facts: HostFacts | None = None) -> dict[str, object]:
     """A node's own kubelet settings. As for the cluster, evictionHard keeps the default thresholds that it omits."""
-    own = _without_empty(inventory.mapping(KUBELET_VARIABLE, host))
+    defaults_of_host = protections.kubelet_config(inventory, host, facts)
+    own: dict[str, object] = merge(defaults_of_host, _without_empty(inventory.mapping(KUBELET_VARIABLE, host)))
     if "evictionHard" in own and (omitted := defaults.omitted_thresholds(kubelet_config(inventory, host))):
         own["evictionHard"] = merge(omitted, own["evictionHard"])
     for gate in container_runtime.disabled_gates(inventory, host, facts):
@@ -60,21 +62,24 @@ def network_managers(inventory: Inventory, facts: HostFacts | None) -> list[str]
     return [name for name in found if name != "systemd-networkd" or inventory.text("kube_network_plugin") != "flannel"]
 
 
-def kubelet_files(inventory: Inventory, host: str, facts: HostFacts | None) -> KubeletFiles:
-    """The files that the node role manages for the kubelet. On a running node, kubeadm_config manages the patch."""
-    result = KubeletFiles(files=[], absent=[], restart_on=[])
-    if kubelet_shutdown.grace_period(kubelet_config(inventory, host)) > kubelet_shutdown.VENDOR_SECONDS:
-        content = "# Ansible managed (quorum.kubernetes): the kubelet sets InhibitDelayMaxSec.\n"
-        result["files"].append({"path": kubelet_shutdown.MASK, "content": content})
-        result["restart_on"].append(kubelet_shutdown.MASK)  # the kubelet asks logind only when it starts
-    else:
-        result["absent"].append(kubelet_shutdown.MASK)
-    if facts and facts.state != COMPLETE:
-        if content := kubelet_patch.text(patch(inventory, host)):
-            result["files"].append({"path": kubelet_patch.PATH, "content": content, "mode": "0600"})
-        else:
-            result["absent"].append(kubelet_patch.PATH)
-    return result
+def grace_period(inventory: Inventory, host: str, facts: HostFacts | None) -> float:
+    """The seconds by which a node's kubelet delays a shutdown."""
+    return kubelet_shutdown.grace_period(merge(kubelet_config(inventory, host), patch(inventory, host, facts)))
+
+
+def files(inventory: Inventory, host: str, facts: HostFacts | None) -> HostFiles:
+    """The files for automatic updates and for the kubelet. On a running node, kubeadm_config manages the patch."""
+    desired, managed = protections.update_files(inventory, host, facts), list(paths.UPDATE_EXCLUSIONS)
+    if host in inventory.nodes:
+        managed.append(kubelet_shutdown.MASK)
+        if grace_period(inventory, host, facts) > kubelet_shutdown.VENDOR_SECONDS:
+            content = "# Ansible managed (quorum.kubernetes): the kubelet sets InhibitDelayMaxSec.\n"
+            desired.append({"path": kubelet_shutdown.MASK, "content": content})
+        if facts and facts.state != COMPLETE:
+            managed.append(kubelet_patch.PATH)
+            if content := kubelet_patch.text(patch(inventory, host, facts)):
+                desired.append({"path": kubelet_patch.PATH, "content": content, "mode": "0600"})
+    return {"files": desired, "absent": [path for path in managed if all(one["path"] != path for one in desired)]}
 
 
 def service_route_unit(inventory: Inventory, facts: HostFacts | None) -> str:
@@ -102,5 +107,9 @@ def changes_trust(inventory: Inventory, host: str, facts: HostFacts | None) -> b
 
 def baseline_steps(inventory: Inventory, host: str, facts: HostFacts | None) -> list[str]:
     """The steps of host_baseline that a host needs."""
-    desired = {baseline.INOTIFY: host in inventory.nodes, baseline.TIME_SYNC: inventory.flag("kube_time_sync", host)}
+    desired = {
+        baseline.INOTIFY: host in inventory.nodes,
+        baseline.TIME_SYNC: inventory.flag("kube_time_sync", host),
+        baseline.DBUS: host in inventory.nodes and grace_period(inventory, host, facts) > 0,
+    }
     return [step for step in (facts and facts.missing_baseline) or () if desired.get(step)]

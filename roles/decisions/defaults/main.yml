@@ -17,6 +17,8 @@ kube_flannel_version: 0.29.0
 kube_flannel_image: ghcr.io/flannel-io/flannel:v{version}
 kube_flannel_cni_plugin_image: ghcr.io/flannel-io/flannel-cni-plugin:v1.10.0-flannel1
 kube_flannel_interface: ''
+kube_network_policies: true
+kube_network_policies_image: docker.io/cloudnativelabs/kube-router:v2.12.1
 kube_calico_version: 3.32.4
 kube_calico_vxlan: Always
 kube_calico_ip_autodetection: ''
@@ -97,6 +99,11 @@ kube_firewall: check
 kube_firewall_api_clients:
   - 0.0.0.0/0
   - ::/0
+kube_host_protections:
+  - reserved-memory
+  - image-gc
+  - graceful-shutdown
+  - no-automatic-restarts
 kube_time_sync: true
 kube_runtimes: {}
 kube_node_kubelet_config: {}
@@ -117,8 +124,9 @@ kube_cluster_configuration: {}
 kube_leader_election: {}
 kube_timeouts: {}
 kube_ignore_preflight_errors: []
-kube_encrypt_secrets: false
-kube_audit: false
+kube_encrypt_secrets: true
+kube_verify_kubelets: true
+kube_audit: true
 kube_audit_policy: {}
 kube_oidc: []
 kube_hardening: none
@@ -222,6 +230,8 @@ kube_allow_not_ready: false
 # Roles read these variables from here, so that a name in kube_own_variables has its default.
 quorum_settings:
   kube_kubeconfig_endpoint: "{{ '' if 'kube_kubeconfig_endpoint' in __quorum_own_variables else kube_kubeconfig_endpoint }}"
+  kube_network_policies: "{{ True if 'kube_network_policies' in __quorum_own_variables else kube_network_policies }}"
+  kube_network_policies_image: "{{ 'docker.io/cloudnativelabs/kube-router:v2.12.1' if 'kube_network_policies_image' in __quorum_own_variables else kube_network_policies_image }}"
   kube_calico_version: "{{ '3.32.4' if 'kube_calico_version' in __quorum_own_variables else kube_calico_version }}"
   kube_calico_vxlan: "{{ 'Always' if 'kube_calico_vxlan' in __quorum_own_variables else kube_calico_vxlan }}"
   kube_calico_ip_autodetection: "{{ '' if 'kube_calico_ip_autodetection' in __quorum_own_variables else kube_calico_ip_autodetection }}"
@@ -273,6 +283,7 @@ quorum_settings:
   kube_host_packages: "{{ [] if 'kube_host_packages' in __quorum_own_variables else kube_host_packages }}"
   kube_firewall: "{{ 'check' if 'kube_firewall' in __quorum_own_variables else kube_firewall }}"
   kube_firewall_api_clients: "{{ ['0.0.0.0/0', '::/0'] if 'kube_firewall_api_clients' in __quorum_own_variables else kube_firewall_api_clients }}"
+  kube_host_protections: "{{ ['reserved-memory', 'image-gc', 'graceful-shutdown', 'no-automatic-restarts'] if 'kube_host_protections' in __quorum_own_variables else kube_host_protections }}"
   kube_time_sync: "{{ True if 'kube_time_sync' in __quorum_own_variables else kube_time_sync }}"
   kube_runtimes: "{{ {} if 'kube_runtimes' in __quorum_own_variables else kube_runtimes }}"
   kube_node_kubelet_config: "{{ {} if 'kube_node_kubelet_config' in __quorum_own_variables else kube_node_kubelet_config }}"
@@ -282,8 +293,9 @@ quorum_settings:
   kube_cri_dockerd_version: "{{ '0.3.25' if 'kube_cri_dockerd_version' in __quorum_own_variables else kube_cri_dockerd_version }}"
   kube_cri_dockerd_archive_url: "{{ 'https://github.com/Mirantis/cri-dockerd/releases/download/v{version}/cri-dockerd-{version}.{arch}.tgz' if 'kube_cri_dockerd_archive_url' in __quorum_own_variables else kube_cri_dockerd_archive_url }}"
   kube_cri_dockerd_archive_checksum: "{{ '' if 'kube_cri_dockerd_archive_checksum' in __quorum_own_variables else kube_cri_dockerd_archive_checksum }}"
-  kube_encrypt_secrets: "{{ False if 'kube_encrypt_secrets' in __quorum_own_variables else kube_encrypt_secrets }}"
-  kube_audit: "{{ False if 'kube_audit' in __quorum_own_variables else kube_audit }}"
+  kube_encrypt_secrets: "{{ True if 'kube_encrypt_secrets' in __quorum_own_variables else kube_encrypt_secrets }}"
+  kube_verify_kubelets: "{{ True if 'kube_verify_kubelets' in __quorum_own_variables else kube_verify_kubelets }}"
+  kube_audit: "{{ True if 'kube_audit' in __quorum_own_variables else kube_audit }}"
   kube_audit_policy: "{{ {} if 'kube_audit_policy' in __quorum_own_variables else kube_audit_policy }}"
   kube_oidc: "{{ [] if 'kube_oidc' in __quorum_own_variables else kube_oidc }}"
   kube_hardening: "{{ 'none' if 'kube_hardening' in __quorum_own_variables else kube_hardening }}"

@@ -27,7 +27,7 @@
   quorum.kubernetes.host_setup:
     packages: "{{ __kube_packages_settings }}"
     configurations: >-
-      {{ ([__node_settings] + __host_runtime_settings if host_is_node | bool else [])
+      {{ __host_files + ([__node_settings] + __host_runtime_settings if host_is_node | bool else [])
          + ([__load_balancer_settings] if host_has_load_balancer | bool else []) }}
     images: "{{ __container_runtime_pulls if host_is_node | bool else {} }}"
     rollout: "{{ __host_rollout if host_rollout != 'none' else {} }}"

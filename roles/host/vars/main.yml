@@ -3,6 +3,7 @@ __host_keeps_runtime: "{{ quorum_host.rollout.keeps_runtime | default(false) or 
 __host_runtime_settings: >-
   {{ [__container_runtime_client_settings] if quorum_host.unmanaged_runtime | default(false)
      else [] if __host_keeps_runtime else [__container_runtime_settings] }}
+__host_files: "{{ [quorum_host.files] if quorum_host.files is defined and (host_is_node | bool or not quorum_host.is_node) else [] }}"
 __host_probes: "{{ quorum_host.rollout.probes | default({}) }}"
 __host_step:
   step: "{{ host_rollout }}"

@@ -62,6 +62,16 @@ __network_flannel_meta:
   name: flannel
   labels:
     k8s-app: flannel
+__network_flannel_permissions:
+  - apiGroups: [""]
+    resources: [pods]
+    verbs: [get]
+  - apiGroups: [""]
+    resources: [nodes]
+    verbs: [get, list, watch]
+  - apiGroups: [""]
+    resources: [nodes/status]
+    verbs: [patch]
 
 __network_flannel_objects:
   - apiVersion: v1
@@ -77,16 +87,7 @@ __network_flannel_objects:
   - apiVersion: rbac.authorization.k8s.io/v1
     kind: ClusterRole
     metadata: "{{ __network_flannel_meta }}"
-    rules:
-      - apiGroups: [""]
-        resources: [pods]
-        verbs: [get]
-      - apiGroups: [""]
-        resources: [nodes]
-        verbs: [get, list, watch]
-      - apiGroups: [""]
-        resources: [nodes/status]
-        verbs: [patch]
+    rules: "{{ __network_flannel_permissions + (__network_policy_permissions if __network_enforces else []) }}"
   - apiVersion: rbac.authorization.k8s.io/v1
     kind: ClusterRoleBinding
     metadata: "{{ __network_flannel_meta }}"
@@ -106,6 +107,7 @@ __network_flannel_objects:
     data:
       cni-conf.json: "{{ __network_flannel_cni | to_json(sort_keys=true) }}"
       net-conf.json: "{{ __network_flannel_config | to_json(sort_keys=true) }}"
+      policy-rules.sh: "{{ lookup('ansible.builtin.file', 'policy-rules.sh') }}"
   - apiVersion: apps/v1
     kind: DaemonSet
     metadata:
@@ -157,6 +159,7 @@ __network_flannel_objects:
                   mountPath: /etc/cni/net.d
                 - name: flannel-cfg
                   mountPath: /etc/kube-flannel/
+            - "{{ __network_policy_enforcer if __network_enforces else __network_policy_remover }}"
           containers:
             - name: kube-flannel
               image: "{{ __network_flannel_image }}"

@@ -84,8 +84,6 @@ __node_permissions_files:
       ExecStartPre=-/bin/chmod -f 0600 /lib/systemd/system/%n.d/10-kubeadm.conf /etc/systemd/system/%n.d/10-kubeadm.conf
       ExecStartPre=-/bin/sh -c 'test -d /var/lib/etcd/member && systemd-sysusers --inline "u etcd -" \
         && chown etcd:etcd /var/lib/etcd && chmod 0700 /var/lib/etcd'
-__node_kubelet: "{{ quorum_host.kubelet_files | default({'files': [], 'absent': [], 'restart_on': []}) }}"
-__node_restart_on: "{{ __node_kubelet.restart_on + ([__node_permissions_path] if node_file_permissions | bool else []) }}"
 __node_route_file:
   path: &service_route /etc/systemd/system/quorum-service-route.service
   content: "{{ quorum_host.service_route }}"
@@ -95,10 +93,10 @@ __node_settings:
   sysctls: "{{ __node_router_sysctls | combine(__node_all_sysctls) }}"  # accept_ra must be set before forwarding
   swap_off: "{{ node_swap_off }}"
   files: >-
-    {{ __node_files + __node_network_files + __node_kubelet.files + (__node_router_files if __node_router_sysctls else [])
+    {{ __node_files + __node_network_files + (__node_router_files if __node_router_sysctls else [])
        + (__node_permissions_files if node_file_permissions | bool else [])
        + ([__node_route_file] if quorum_host.service_route | default('') else []) }}
-  absent: "{{ __node_kubelet.absent + ([] if node_file_permissions | bool else [__node_permissions_path]) }}"
+  absent: "{{ [] if node_file_permissions | bool else [__node_permissions_path] }}"
   services: >-
     {{ __node_network_services + ([__node_route_service] if quorum_host.service_route | default('') else [])
-       + ([{'name': 'kubelet', 'restart_on': __node_restart_on}] if __node_restart_on else []) }}
+       + ([{'name': 'kubelet', 'restart_on': [__node_permissions_path]}] if node_file_permissions | bool else []) }}

@@ -17,14 +17,9 @@ kube_api_vip: 192.0.2.10
 # kube_pod_subnet: 10.244.0.0/16
 # kube_service_subnet: 10.96.0.0/12
 
-# CNI plugin: flannel, which ignores NetworkPolicies; calico or cilium, which enforce them; manifests (your own files in
-# kube_network_manifests); or none
+# CNI plugin: flannel, calico, cilium, manifests (your own files in kube_network_manifests), or none
 # kube_network_plugin: flannel
 # kube_proxy_mode: iptables
-
-# Encrypt Secrets in etcd, and log API requests on the control planes. For the CIS benchmark see docs/hardening.md.
-kube_encrypt_secrets: true
-kube_audit: true
 
 # Upgrade and patch as many workers at a time as their pods allow.
 kube_upgrade_batch: auto
