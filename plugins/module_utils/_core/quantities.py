@@ -8,20 +8,19 @@ from __future__ import annotations
 import re
 from decimal import Decimal
 
-_UNITS = {"": 1, "k": 10**3, "M": 10**6, "G": 10**9, "T": 10**12, "Ki": 2**10, "Mi": 2**20, "Gi": 2**30, "Ti": 2**40}
-_QUANTITY = re.compile(r"([0-9]+(?:\.[0-9]+)?)([kMGT]|[KMGT]i)?")
+_UNITS = {
+    **{unit: Decimal(1000) ** power for power, unit in enumerate(("n", "u", "m", "", *"kMGTPE"), -3)},
+    **{f"{unit}i": Decimal(1024) ** power for power, unit in enumerate("KMGTPE", 1)},
+}
+_QUANTITY = re.compile(rf"(\+?(?:[0-9]+\.?[0-9]*|\.[0-9]+))(?:([eE][+-]?[0-9]{{1,2}})|({'|'.join(_UNITS)}))")
 
 
 def value(quantity: object) -> Decimal | None:
-    """The exact value of a CPU or memory quantity, None if it is invalid."""
-    text = str(quantity)
-    if re.fullmatch(r"[0-9]+m", text):
-        return Decimal(text[:-1]) / 1000
-    match = _QUANTITY.fullmatch(text)
-    return (Decimal(match[1]) * _UNITS[match[2] or ""]) if match else None
+    """The exact value of a CPU or memory quantity, None if it is invalid or negative."""
+    match = _QUANTITY.fullmatch(str(quantity))
+    return Decimal(match[1] + (match[2] or "")) * _UNITS[match[3] or ""] if match else None
 
 
 def mib(quantity: object) -> float:
     """Convert a quantity of bytes to MiB. Returns 0 if it is not a valid quantity."""
-    match = _QUANTITY.fullmatch(str(quantity or "0"))
-    return float(match[1]) * _UNITS[match[2] or ""] / 2**20 if match else 0.0
+    return float(value(quantity) or 0) / 2**20
