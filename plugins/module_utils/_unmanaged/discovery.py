@@ -146,9 +146,12 @@ def _unmodified_package_files(runner: Runner, disk: Disk, candidates: Sequence[s
     family = os_family.of_host(disk)
     owners = {path: runner.run([*family.owner_command, path], timeout=30) for path in candidates}
     packages = {path: re.split(r"[,:]\s|\n", result.stdout)[0] for path, result in owners.items() if result.ok}
-    modified = {
-        line.partition(" /")[2]
-        for package in set(packages.values())
-        for line in runner.run([*family.verify_command, package], timeout=120).stdout.splitlines()
-    }
-    return {path for path in packages if path.lstrip("/") not in modified}
+    modified = {package: _modified_files(runner, [*family.verify_command, package]) for package in {*packages.values()}}
+    return {path for path, name in packages.items() if (found := modified[name]) is not None and path not in found}
+
+
+def _modified_files(runner: Runner, verify_command: Sequence[str]) -> set[str] | None:
+    """None unless the verification ran to its end. rpm exits with status 1 if it lists a file."""
+    result = runner.run(verify_command, timeout=120)
+    files = set(re.findall(r" (/.*)", result.stdout))
+    return files if result.ok or (result.rc == 1 and files and not result.stderr) else None

@@ -144,7 +144,7 @@ def release(runner: Runner, disk: Disk) -> None:
     for one in held(runner, disk):
         if one["address"] != network.ssh_address(disk):
             argv = ["ip", "address", "delete", f"{one['address']}/{one['prefix']}", "dev", one["interface"]]
-            run_checked(runner, argv, "E2119", "delete the address by hand, then run again")
+            run_checked(runner, argv, "E2127", "delete the address by hand, then run again")
 
 
 def obsolete_manifests(source: transfer.Export, endpoint: Endpoint) -> list[str]:

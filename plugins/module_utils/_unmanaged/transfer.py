@@ -13,7 +13,7 @@ import os
 import re
 import socket
 import stat
-from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import asdict, dataclass, field
 from functools import partial
 from pathlib import PurePosixPath
@@ -31,6 +31,8 @@ from .._pki import kubeconfigs
 from . import discovery
 
 _ENCODING = "latin-1"  # maps every byte to a character
+# An image, and what follows a single slash in a path or a label. A host may be named like them: debian, master.
+_NOT_A_HOST = r"""(?i:image)["']?\s*[:=]\s*["']?[^\s"',]+|(?<!/)/[\w.-]+"""
 
 
 class Identity(NamedTuple):
@@ -75,7 +77,7 @@ class Export:
 
 
 class Plan(NamedTuple):
-    """The content of the files to write, each manifest after the files that it needs, and what cannot be copied."""
+    """The content of the files to write, each manifest after the files that it needs, and what needs a review."""
 
     files: dict[str, str]
     problems: list[str]
@@ -127,6 +129,8 @@ def plan(
             omitted = {path: reason for source in sources for path, reason in source.omitted.items()}
             for path in (one for one in omitted if one not in needed and mentions([files.get(manifest, "")], one)):
                 result.problems.append(f"the static pod {manifest} was copied without {path}: {omitted[path]}")
+            if len(sources) == 1:
+                result.problems.extend(_replacements(sources[0], files))
         result.files.update(files)
     return result
 
@@ -177,9 +181,19 @@ def _agreed(sources: Sequence[Export], host: Identity, path: str, is_shared: boo
     if not all(path in source.files for source in sources):
         return None
     texts = [for_joined_host(source.files[path]) for source in sources]
-    if len(set(texts)) > 1 or (len(texts) == 1 and not is_shared):
+    if len(texts) == 1 and not is_shared:
+        return _swap(texts[0], sources[0], host, keep=_NOT_A_HOST)
+    if len(set(texts)) > 1:
         texts = [_swap(text, source, host) for text, source in zip(texts, sources)]
     return texts[0] if len(set(texts)) == 1 else None
+
+
+def _replacements(source: Export, files: Mapping[str, str]) -> Iterator[str]:
+    """Where the copies differ from their only source. No second one confirms that these words meant the host."""
+    for path, text in files.items():
+        lines = zip(for_joined_host(source.files[path]).split("\n"), text.split("\n"))
+        if numbers := ", ".join(str(number) for number, (old, new) in enumerate(lines, 1) if old != new):
+            yield f"{path} has the names or addresses of {source.identity.node} and this host swapped in line {numbers}"
 
 
 def _disagreement(sources: Sequence[Export], path: str) -> str:
@@ -189,11 +203,13 @@ def _disagreement(sources: Sequence[Export], path: str) -> str:
     return f"is missing, and {next((one.omitted[path] for one in sources if path in one.omitted), 'a package owns it')}"
 
 
-def _swap(text: str, source: Export, host: Identity) -> str:
+def _swap(text: str, source: Export, host: Identity, keep: str = "") -> str:
+    """Exchange the two identities, except in matches of the pattern `keep`."""
     pairs = [(left, right) for left, right in zip(source.identity, host) if left and right][::-1]  # the node name wins
     unchanged = {word: word for word in (paths.KUBERNETES, *source.endpoint)}  # they may contain a node's name
     replacements = {**{right: left for left, right in pairs}, **dict(pairs), **unchanged}
-    return _words(replacements).sub(lambda match: replacements[match[0]], text)
+    pattern = "|".join(filter(None, (keep, _words(replacements).pattern)))
+    return re.sub(pattern, lambda match: replacements.get(match[0], match[0]), text)
 
 
 def _words(words: Iterable[str]) -> re.Pattern[str]:

@@ -79,6 +79,26 @@ def test_a_file_of_a_package_is_the_users_once_it_is_edited(node):
     assert found(node) == ({"/etc/haproxy/haproxy.cfg"}, {})
 
 
+@pytest.mark.parametrize(
+    ("verification", "is_kept"),
+    [
+        (Result(124, "", "timed out"), True),
+        (Result(2, "", "the database is locked"), True),
+        (Result(1), True),
+        (Result(1, "package haproxy is not installed\n"), True),
+        (Result(1, "S.5....T.  c /etc/other\n", "error: cannot read the header"), True),
+        (Result(-9, "S.5....T.  c /etc/other\n"), True),
+        (Result(1, "S.5....T.  c /etc/other\n"), False),
+        (Result(0), False),
+    ],
+)
+def test_a_file_of_a_package_is_kept_unless_its_verification_finished(node, verification, is_kept):
+    path = "/etc/haproxy/haproxy.cfg"
+    node.write(OWN, pod("own", "/etc/haproxy")).write(path)
+    node.runner.on(f"dpkg-query --search {path}", Result(0, f"haproxy: {path}\n")).on("dpkg --verify", verification)
+    assert (path in found(node)[0]) == is_kept
+
+
 def test_what_is_left_out_is_named(node):
     node.write(OWN, pod("own", "/srv/data", ("/var/lib/own", "/state", True), "/etc/many", "/etc/large"))
     node.write("/srv/data/db").write("/var/lib/own/db").write("/etc/large/0", "x" * (discovery.MAX_BYTES + 1))

@@ -141,6 +141,14 @@ def test_other_pods_and_addresses_are_left_alone(node, manifest, server, address
     assert (node.stops, [line for line in node.runner.lines() if "delete" in line]) == (0, [])
 
 
+def test_an_address_that_cannot_be_deleted_has_its_own_code(node):
+    node.addresses.append(VIP)
+    node.runner.on("ip address delete", Result(2, "", "Operation not permitted"))
+    node.on_stop = lambda: None
+    with pytest.raises(QuorumError, match="E2127"):
+        endpoint.release(node.runner, node.disk)
+
+
 def test_keepalived_names_the_address_in_its_own_file(node):
     node.write(KUBE_VIP, pod("kube-vip", "/etc/keepalived", securityContext={"privileged": True}))
     node.write("/etc/keepalived/keepalived.conf", f"virtual_ipaddress {{\n {VIP}/24\n}}")

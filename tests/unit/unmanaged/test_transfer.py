@@ -43,7 +43,8 @@ def plan(*peers, present=(), interfaces=("eth0",)):
 )
 def test_peers_agree_apart_from_their_names_and_addresses(configs, expected):
     result = plan(*(peer(number, config=text) for number, text in enumerate(configs, 1)))
-    assert (list(result.files.items()), result.problems) == ([(CONFIG, expected), (KUBE_VIP, "pod")], [])
+    assert list(result.files.items()) == [(CONFIG, expected), (KUBE_VIP, "pod")]
+    assert bool(result.problems) == (len(configs) == 1 and configs != [expected])
 
 
 @pytest.mark.parametrize(
@@ -53,11 +54,24 @@ def test_peers_agree_apart_from_their_names_and_addresses(configs, expected):
         (("kubernetes", "10.0.0.1", "kubernetes"), "path: /etc/kubernetes/admin.conf"),
         (("cp1", "fd00::1", "cp1"), "address: fd00::1:100"),
         (("cp1", VIP, "cp1"), f"address: {VIP}"),
+        (("master", "10.0.0.1", "master"), "image: example.com/agent:master"),
+        (("master", "10.0.0.1", "master"), "key: node-role.kubernetes.io/master"),
+        (("debian", "10.0.0.1", "debian"), "- image: 'debian:13'"),
+        (("cp1", "10.0.0.1", "cp1"), '{"image": "10.0.0.1:5000/cp3"}'),
+        (("cp1", "10.0.0.1", "cp1"), "path: /etc/lb/cp1.pem"),
     ],
 )
-def test_a_single_peer_changes_neither_the_endpoint_nor_a_path(source, text):
+def test_a_single_peer_changes_no_endpoint_path_or_image(source, text):
     only = replace(peer(1, text), identity=transfer.Identity(*source), endpoint=["k8s.example.com", VIP])
-    assert plan(only).files[KUBE_VIP] == text
+    files, problems = plan(only)
+    assert (files[KUBE_VIP], problems) == (text, [])
+
+
+def test_what_is_replaced_in_the_file_of_a_single_peer_is_reported():
+    text = '{{"image":"cp1","name":"{}"}}\nport: 1\nurl: https://{}:6443/cp1\n'
+    files, [problem] = plan(peer(1, text.format("cp1", "10.0.0.1")))
+    assert files[KUBE_VIP] == text.format("cp3", "10.0.0.3")
+    assert (KUBE_VIP in problem, problem.endswith(" 1, 3")) == (True, True)
 
 
 def test_a_pod_is_copied_without_its_data_directory_and_says_so():
