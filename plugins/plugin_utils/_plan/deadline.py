@@ -11,13 +11,23 @@ from ...module_utils._kubeadm.documents import seconds
 VARIABLE = "kube_stop_after"
 MAX_SECONDS = 30 * 24 * 3600
 _TIME_OF_DAY = re.compile(r"([01]?[0-9]|2[0-3]):([0-5][0-9])")
+_DATE_AND_TIME = re.compile(r"[0-9]{4}-[0-9]{2}-[0-9]{2}[ T][0-9]{2}:.+")
 
 
 def epoch(text: str, now: float) -> float | None:
-    """A duration counts from `now`, and a time of day is its next local occurrence. None if invalid."""
+    """A duration counts from `now`. None if invalid.
+
+    A time of day is its nearest local occurrence, so that a retry after the deadline gets no further day.
+    """
     if found := _TIME_OF_DAY.fullmatch(text):
         today = datetime.fromtimestamp(now).replace(hour=int(found[1]), minute=int(found[2]), second=0, microsecond=0)
-        return next(one.timestamp() for one in (today, today + timedelta(days=1)) if one.timestamp() > now)
+        occurrences = ((today + timedelta(days=days)).timestamp() for days in (-1, 0, 1))
+        return min(occurrences, key=lambda one: abs(one - now))
+    if _DATE_AND_TIME.fullmatch(text):
+        try:
+            return datetime.fromisoformat(text).timestamp()
+        except ValueError:
+            return None
     duration = seconds(text) if text[-1:].isalpha() else None
     return now + duration if duration is not None and duration <= MAX_SECONDS else None
 
@@ -27,4 +37,4 @@ def plan(text: str, now: float, earlier: Json) -> Json:
     if earlier.get("setting") == text:
         return earlier
     found = epoch(text, now)
-    return {"setting": text, "epoch": found, "time": f"{datetime.fromtimestamp(found):%a %H:%M}"} if found else {}
+    return {"setting": text, "epoch": found, "time": f"{datetime.fromtimestamp(found):%F %R}"} if found else {}
