@@ -14,7 +14,7 @@ description:
     detect. All other hosts are drained.
   - Fails if no healthy control plane would remain, or if a step would endanger etcd's quorum. When a healthy control
     plane is removed, another one that is in maintenance counts as down.
-  - Fails if a Ready node has a bound local volume that may be the last copy of a workload's data.
+  - Fails if a Ready node has a bound local volume, unless its host is in O(confirm_stranded_data).
 extends_documentation_fragment:
   - quorum.kubernetes.kube_api
 options:
@@ -160,16 +160,15 @@ def next_steps(removed: list[str], planned: dict[str, PlannedHost]) -> list[str]
 def stranded_data(
     found: Sequence[stranded_volumes.Stranded], host_of: dict[str, str], removed: list[str], confirmed: Sequence[str]
 ) -> list[str]:
-    """The plan's lines. Raises QuorumError if a host that is not `confirmed` has the last copy of a workload's data."""
+    """The plan's lines. Raises QuorumError if a host that is not `confirmed` has a local volume."""
     confirmed = [host.strip() for host in confirmed if host.strip() in removed]
-    if last := [one for one in found if one.is_last_copy and host_of[one.node] not in confirmed]:
-        listed = "; ".join(progress.summarize(list(map(str, last)), "stranded-volumes"))
-        hosts = ",".join(sorted({*confirmed, *(host_of[one.node] for one in last)}))
+    if unconfirmed := [one for one in found if host_of[one.node] not in confirmed]:
+        listed = "; ".join(progress.summarize(list(map(str, unconfirmed)), "stranded-volumes"))
+        hosts = ",".join(sorted({*confirmed, *(host_of[one.node] for one in unconfirmed)}))
         run = Run("remove_node", {"kube_remove_hosts": ",".join(removed), "kube_confirm_stranded_data": hosts})
         fix = f"move the data and delete these claims; or {advise(Route(run, when='to leave it on the disk'))}"
-        raise QuorumError("E2522", f"no other node has a copy of the data in these local volumes: {listed}", fix)
-    lines = [f"stranded: {one}{', the last copy' * one.is_last_copy}" for one in found]
-    return progress.summarize(lines, "stranded-volumes", 20)
+        raise QuorumError("E2522", f"no remaining node can mount these local volumes: {listed}", fix)
+    return progress.summarize([f"stranded: {one}" for one in found], "stranded-volumes", 20)
 
 
 def plan(

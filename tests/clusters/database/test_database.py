@@ -66,10 +66,10 @@ def test_a_single_instance_stops_the_drain_before_any_eviction(site, survived):
     assert (site.cordoned(), seen.restarts, seen.switchovers) == (set(), [], 0)
 
 
-def test_the_last_copy_stops_a_removal(site):
+def test_every_local_volume_stops_a_removal(site):
     site.refused("E2522", "remove_node.yml", "-ekube_remove_hosts=cp3")
     assert site.printed("E2522", f"databases/{SINGLE}-1", "kube_confirm_stranded_data=cp3")
-    assert not site.printed("E2522", f"databases/{REPLICATED}")
+    assert site.printed("E2522", f"databases/{REPLICATED}")
 
 
 def test_upgrade(site, survived):

@@ -31,9 +31,8 @@ def database(cluster, name, *nodes, **parts):
     return cluster
 
 
-def last_copies(cluster, *leaving):
-    found = stranded_volumes.find(cluster.kubectl, list(cluster.nodes.values()), leaving)
-    return {one.volume.claim: one.is_last_copy for one in found}
+def stranded(cluster, *leaving):
+    return stranded_volumes.find(cluster.kubectl, list(cluster.nodes.values()), leaving)
 
 
 def test_pinned_pods_with_one_owner_or_budget_separate_their_nodes():
@@ -78,23 +77,22 @@ def test_every_host_is_in_one_batch_without_another_of_its_groups(groups, size, 
     assert all(len(group.intersection(batch)) <= 1 for batch in found for group in groups)
 
 
-def test_a_volume_is_the_last_copy_unless_a_ready_member_stays():
-    cluster = database(database(three_nodes(), "single", "w1"), "db", "w1", "w2", "w3")
-    assert last_copies(cluster, "w1", "w2") == {"data-db-0": False, "data-db-1": False, "data-single-0": True}
-    cluster.pod("db-2")["status"]["conditions"][0]["status"] = "False"
-    assert last_copies(cluster, "w1", "w2") == {"data-db-0": True, "data-db-1": True, "data-single-0": True}
+def test_a_ready_member_on_another_node_may_be_another_shard():
+    found = stranded(database(three_nodes(), "shard", "w1", "w2"), "w1")
+    with pytest.raises(QuorumError, match=r"E2522 [^;]*data-shard-0[^;]*Fix"):
+        kube_removal.stranded_data(found, {"w1": "w1"}, ["w1"], [])
 
 
 def test_unused_claims_count_and_ephemeral_ones_do_not():
     cluster = database(three_nodes(), "db", "w2").deploy("job", "w1", volumes=[{"name": "tmp", "ephemeral": {}}])
     for claim in ("data-db-1", "archive", "job-0-tmp"):
         cluster.bind(claim, "w1")
-    assert last_copies(cluster, "w1") == {"archive": True, "data-db-1": False}
+    assert [one.volume.claim for one in stranded(cluster, "w1")] == ["archive", "data-db-1"]
 
 
 def test_only_the_named_hosts_are_confirmed():
     cluster = database(database(three_nodes(), "a", "w1"), "b", "w2")
-    found = stranded_volumes.find(cluster.kubectl, list(cluster.nodes.values()), ["w1", "w2"])
+    found = stranded(cluster, "w1", "w2")
     hosts = {"w1": "host1", "w2": "host2"}
     with pytest.raises(QuorumError, match=r"E2522 [^;]*data-b-0[^;]*Fix.*kube_confirm_stranded_data=host1,host2"):
         kube_removal.stranded_data(found, hosts, ["host1", "host2"], ["host1"])
