@@ -18,8 +18,8 @@ description:
   - Saves the kubelet's files for M(quorum.kubernetes.kubelet_checkpoint).
   - kubeadm backs up etcd's data directory before the upgrade, which needs free disk space. The module removes these
     backups, including those of earlier upgrades, but only while the etcd member is healthy.
-  - kubeadm applies the patches in C(/etc/kubernetes/patches). The resources of CoreDNS are preserved. The module fails
-    if the new manifest would start etcd on a different data directory.
+  - kubeadm applies the patches in C(/etc/kubernetes/patches). CoreDNS keeps its resources and its upstream. The
+    module fails if the new manifest would start etcd on a different data directory.
   - Skips CoreDNS and kube-proxy if another tool manages them, and kube-proxy if it was removed.
 extends_documentation_fragment:
   - quorum.kubernetes.kubeadm
@@ -292,6 +292,8 @@ def run(
         workloads = cluster_objects.addon_workloads(DirectKubectl(runner))
         skipped = kubeadm_upgrade.skipped_addons(workloads, params["disabled_addons"])
         skipped |= trial_commit.postponed_addons(DirectKubectl(runner), disk)
+        if cluster_objects.COREDNS not in skipped:
+            dns_patch.protect_corefile(DirectKubectl(runner))
     if upgrade_plan.ETCD in versions.manifests:
         data_guard.protect(disk)
     node_name.pin(disk)  # the kubelet restarts after the upgrade

@@ -54,7 +54,6 @@ class State:
     interrupted: bool = False
     has_budget: bool = False
     has_other_budget: bool = False
-    reset_by_upgrade: bool = False
     forwards: bool = True  # the Corefile has an upstream server for the root zone
     corefile_owner: str = ""  # the tool that manages only the ConfigMap
 
@@ -155,7 +154,6 @@ def read(kubectl: Kubectl) -> Snapshot:
         interrupted=bool(previous),
         has_budget=has_budget,
         has_other_budget=bool(eviction.budgets_of(pod, dns_budget.others(budgets))),
-        reset_by_upgrade=corefile.is_reset_by_upgrade(config[COREFILE]),
         forwards=corefile.ROOT_ZONE in dict(corefile.forwarders({**settings, **previous}[COREFILE])),
         corefile_owner=owner(maps[0]),
     )

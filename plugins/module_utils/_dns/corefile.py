@@ -12,6 +12,7 @@ from collections.abc import Iterator, Mapping, Sequence
 NODE_RESOLVERS = "/etc/resolv.conf"
 ROOT_ZONE = "."
 _REVERSE_ZONES = "in-addr.arpa ip6.arpa"
+_CACHE, _PROTECTED_CACHE = "cache 30", "cache 30 ."  # the same in a server block for the root zone
 
 
 def _block(head: str, *lines: str) -> list[str]:
@@ -60,8 +61,9 @@ def render(
 
 
 def normalized(text: str) -> str:
-    """The text without indentation and empty lines."""
-    return "\n".join(" ".join(line.split()) for line in text.splitlines() if line.strip())
+    """The text without indentation, empty lines, and the change that `protected` makes."""
+    lines = (" ".join(line.split()) for line in text.splitlines() if line.strip())
+    return "\n".join(re.sub(rf"^{re.escape(_PROTECTED_CACHE)}(?= ?#|$)", _CACHE, line) for line in lines)
 
 
 def _kubeadm_defaults(text: str) -> tuple[str, str]:
@@ -75,10 +77,19 @@ def is_default(text: str) -> bool:
     return normalized(text) in _kubeadm_defaults(text)
 
 
-def is_reset_by_upgrade(text: str) -> bool:
-    """Whether kubeadm mistakes an edited Corefile for its older default, in which it accepts any single upstream."""
-    without_upstream = re.sub(r"forward \. \S+", f"forward . {NODE_RESOLVERS}", normalized(text))
-    return without_upstream == _kubeadm_defaults(text)[1] and not is_default(text)
+def protected(text: str) -> str:
+    """An equivalent Corefile that kubeadm does not mistake for one of its older defaults, which it would replace.
+
+    kubeadm's comparison ignores comments, the order, the zones of the kubernetes plugin and a single upstream.
+    """
+
+    def directives(one: str) -> set[str]:
+        return set(re.findall(r"^[^#\s]+", normalized(one), re.MULTILINE))
+
+    has_one_upstream = [len(words) for words in arguments(text, "forward")] == [2]
+    if is_default(text) or not has_one_upstream or not directives(text) <= directives(_kubeadm_defaults(text)[1]):
+        return text
+    return re.sub(r"(?m)^([ \t]*)cache[ \t]+30(?=[ \t\r]*(#|$))", rf"\1{_PROTECTED_CACHE}", text)
 
 
 def forwarders(text: str) -> Iterator[tuple[str, str]]:

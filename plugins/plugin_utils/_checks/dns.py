@@ -149,7 +149,7 @@ def check_conflicts(inventory: Inventory) -> Iterator[Finding]:
 
 
 def check_manual_changes(context: Context) -> Iterator[Finding]:
-    """Report settings that are not applied, and an edit that kubeadm would discard."""
+    """Report settings that are not applied."""
     inventory, first = context.inventory, context.first_control_plane()
     state = dns.state(first)
     if state is None or dns.is_disabled(inventory):
@@ -167,10 +167,6 @@ def check_manual_changes(context: Context) -> Iterator[Finding]:
     if state.corefile_owner and coredns.COREFILE in desired:
         problem = f"is managed by {state.corefile_owner}, so the inventory's settings for it are not applied"
         yield Finding("W1145", "CoreDNS Corefile", "", problem, "configure it with that tool, and remove the variables")
-    if context.purpose == UPGRADE and state.reset_by_upgrade and coredns.COREFILE not in desired:
-        problem = "has a manually set upstream server, which kubeadm upgrade resets to /etc/resolv.conf"
-        fix = f"set {UPSTREAMS}, and run cluster.yml with -e {OVERWRITE}=true"
-        yield Finding("W1146", "CoreDNS Corefile", "", problem, fix)
 
 
 INVENTORY_RULES = (

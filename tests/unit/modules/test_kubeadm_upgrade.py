@@ -96,6 +96,7 @@ class FakeHost:
             .on("kubectl get configmap kubeadm-config", self._configmap)
             .on("kubectl get nodes", self._nodes)
             .on("get daemonset", Result(1, "", "(NotFound)"))
+            .on("get configmap coredns", Result(1, "", "(NotFound)"))
             .on("get deployment", Result(1, "", "(NotFound)"))
             .on("kubectl get configmap kubeadm-config kubelet-config", self._configmaps)
             .on("kubectl get configmap cluster-info", Result(0, "{}"))
@@ -336,6 +337,18 @@ def test_coredns_keeps_its_resources_unless_a_patch_sets_them(tmp_path: Path, ow
     host.run(command)
     assert sum("1Gi" in text for text in seen) == count
     assert os.listdir(patches) == ["corednsdeployment.yaml"]
+
+
+@pytest.mark.parametrize(("disabled", "count"), [([], 1), (["dns"], 0)])
+def test_a_manual_upstream_is_protected_before_kubeadm_runs(tmp_path: Path, disabled: list[str], count: int) -> None:
+    host, text = FakeHost(tmp_path), ".:53 {\n  forward . 10.0.0.1\n  cache 30\n}\n"
+    host.disabled = disabled
+    host.runner.on("kubectl get configmap coredns", Result(0, json.dumps({"data": {"Corefile": text}})))
+    host.runner.on("patch configmap coredns", Result(0))
+    command, seen = FakeCommand(host), []
+    command.before = lambda: seen.append(sum("patch configmap coredns" in line for line in host.runner.lines()))
+    host.run(command)
+    assert seen[0] == count
 
 
 @pytest.mark.parametrize("control_plane", [True, False])

@@ -13,7 +13,6 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import (
     unset,
     value,
 )
-from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import upgrading
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import clusters, deployed, world
 
 UPSTREAMS, ZONES, HOSTS = "kube_dns_upstreams", "kube_dns_zones", "kube_dns_hosts"
@@ -49,7 +48,6 @@ WRONG = [
     Case("E1143", both(UPSTREAM, value(CONF, {"dns": {"disabled": True}})), UPSTREAMS, CONF, fix=unset(UPSTREAMS)),
     Case("W1144", both(SCALED, value(REPLICAS, 3)), "CoreDNS replicas", REPLICAS, deployed, repaired),
     Case("W1145", both(coredns(running={}), UPSTREAM), "CoreDNS", "kube_dns_", deployed, unset(UPSTREAMS)),
-    Case("W1146", coredns(reset_by_upgrade=True), "CoreDNS Corefile", UPSTREAMS, upgrading, repaired),
     wrong("E1140", UPSTREAMS, ["tls://192.0.2.53"], COREFILE),
     wrong("E1141", HOSTS, {"*.apps.example.com": "10.0.0.7"}, "template plugin"),
     wrong("E1141", ZONES, {".": "10.0.0.53"}, UPSTREAMS),
