@@ -57,6 +57,10 @@ options:
     description: Only report removed APIs. A trial neither drains nodes nor runs C(kubeadm upgrade).
     type: bool
     default: false
+  refuse_removed_apis:
+    description: Fail instead of warning if clients have requested an API that the new version removes.
+    type: bool
+    default: false
   emulated:
     description: The minor version that a trial emulates, if this upgrade commits it.
     type: str
@@ -157,6 +161,7 @@ class Params(TypedDict):
     disabled_addons: list[str]
     ignore_preflight_errors: list[str]
     trial: bool
+    refuse_removed_apis: bool
     emulated: str
     downgrade: bool
     route: RouteStep
@@ -241,7 +246,8 @@ def plan(params: Params, kubectl: Kubectl, disk: Disk, more_lines: Sequence[str]
 def run(params: Params, connect: Callable[[str], Kubectl], disk: Disk) -> Result:
     """The plan and the removed APIs. `connect` takes an API server's URL, or "" for the kubeconfig's."""
     kubectl, desired = connect(""), versions.parse(params.get("route", {}).get("last", params["version"]))
-    removed = removed_apis.report(kubectl.pods(NAMESPACE, "component"), desired, connect) if desired else []
+    pods = kubectl.pods(NAMESPACE, "component")
+    removed = removed_apis.report(pods, desired, connect, params["refuse_removed_apis"]) if desired else []
     if params["trial"]:
         return {"changed": False, "hosts": {}, "lines": removed}
     return plan(params, kubectl, disk, removed)
@@ -258,6 +264,7 @@ def main() -> None:
             "disabled_addons": {"type": "list", "elements": "str", "choices": ["dns", "proxy"], "default": []},
             "ignore_preflight_errors": {"type": "list", "elements": "str", "default": []},
             "trial": {"type": "bool", "default": False},
+            "refuse_removed_apis": {"type": "bool", "default": False},
             "emulated": {"type": "str", "default": ""},
             "downgrade": {"type": "bool", "default": False},
             "route": {"type": "dict", "default": {}},

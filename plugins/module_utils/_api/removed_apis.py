@@ -8,6 +8,7 @@ import re
 from collections.abc import Callable, Iterable
 
 from .._core import versions
+from .._core.errors import QuorumError
 from .._core.module import warn
 from .kubectl import Kubectl
 from .pods import node_name
@@ -30,8 +31,10 @@ def in_metrics(metrics: str, desired: versions.Version) -> list[str]:
     return sorted(apis)
 
 
-def report(pods: Iterable[Pod], desired: versions.Version, connect: Callable[[str], Kubectl]) -> list[str]:
-    """Warn of removed APIs, and return lines for a plan. Each API server among the `pods` counts its own requests."""
+def report(
+    pods: Iterable[Pod], desired: versions.Version, connect: Callable[[str], Kubectl], refuse: bool
+) -> list[str]:
+    """Warn of removed APIs or `refuse` them, and return lines for a plan. Each API server counts its own requests."""
     apis, unknown = set(), []
     for pod in pods:
         if endpoint := (pod["metadata"].get("annotations") or {}).get(ENDPOINT):
@@ -40,8 +43,10 @@ def report(pods: Iterable[Pod], desired: versions.Version, connect: Callable[[st
             if not metrics.ok:
                 unknown.append(f"the use of removed APIs on {node_name(pod)} is unknown: {metrics.reason()}")
     if apis:
-        warn(
-            f"W2568 clients have requested APIs that Kubernetes {desired.line} removes: {', '.join(sorted(apis))}. "
-            "Fix: migrate their manifests and code to the replacement API before you upgrade."
-        )
+        problem = f"clients have requested APIs that Kubernetes {desired.line} removes: {', '.join(sorted(apis))}"
+        fix = "migrate their manifests and code to the replacement API"
+        if refuse:
+            stale = "an API server remembers a request until it restarts, so then add -e kube_allow_removed_apis=true"
+            raise QuorumError("E2569", problem, f"{fix}; {stale}")
+        warn(f"W2568 {problem}. Fix: {fix}.")
     return [f"still in use, but removed in {desired.line}: {api}" for api in sorted(apis)] + unknown

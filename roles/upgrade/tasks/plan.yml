@@ -9,6 +9,7 @@
     disabled_addons: "{{ __upgrade_disabled_addons }}"
     ignore_preflight_errors: "{{ __upgrade_ignored }}"
     trial: "{{ __upgrade_action == 'trial' }}"
+    refuse_removed_apis: "{{ quorum_plan.upgrade.refuses_removed_apis | default(false) }}"
     emulated: "{{ quorum_plan.upgrade.trial.emulated | default('') }}"
     downgrade: "{{ __upgrade_action == 'downgrade' }}"
     route: "{{ __upgrade_route.step | default({}) }}"

@@ -60,6 +60,7 @@ def params() -> Json:
         "control_planes": [],
         "batch": "1",
         "trial": False,
+        "refuse_removed_apis": False,
         "emulated": "",
         "downgrade": False,
         "disabled_addons": [],
@@ -147,6 +148,25 @@ def test_removed_apis_of_all_api_servers_are_reported(trial: bool, monkeypatch: 
     assert "cp2 is unknown" in unknown
     assert bool(others) != trial
     assert [warning[:5] for warning in warnings] == ["W2568"]
+
+
+@pytest.mark.parametrize(
+    ("removed_in", "last", "is_refused"), [("1.37", "", True), ("1.38", "", False), ("1.38", "1.38.0", True)]
+)
+def test_an_api_that_any_step_removes_stops_the_upgrade(
+    removed_in: str, last: str, is_refused: bool, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    metric = f'apiserver_requested_deprecated_apis{{removed_release="{removed_in}",resource="b",version="v1"}} 1'
+    clients = {"": kubectl(pod("web")), "https://cp1": Kubectl(FakeRunner().on("/metrics", Result(0, metric)))}
+    pods = [{"metadata": {"annotations": {removed_apis.ENDPOINT: "cp1"}}, "spec": {"nodeName": "cp1"}}]
+    monkeypatch.setattr(clients[""], "pods", lambda *_arguments: pods)
+    route = {"last": last, "keep_kubelets": [], "unfinished": []} if last else {}
+    given = {**params(), "refuse_removed_apis": True, "route": route}
+    if is_refused:
+        with pytest.raises(QuorumError, match=r"E2569 .*v1/b.*kube_allow_removed_apis"):
+            run(given, clients.__getitem__, EMPTY_HOST)
+    else:
+        assert run(given, clients.__getitem__, EMPTY_HOST)["control_planes"] == ["cp1"]
 
 
 @pytest.mark.parametrize(("emulated", "kind"), [("1.35", "control_plane"), ("", "done")])
