@@ -10,15 +10,17 @@ feature gate are omitted.
 
 import re
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from fnmatch import fnmatchcase
 from math import inf
 from typing import NamedTuple
 
+from ...module_utils._core.quantities import mib
 from ...module_utils._kubeadm import kubelet_environment
 from ...module_utils._kubeadm.documents import seconds
 from ...module_utils._kubeadm.host_state import COMPLETE
 from .._inventory.accepted import LIMITS, flag_number
-from .._inventory.model import Inventory, parse_address
+from .._inventory.model import UNLESS_CLUSTER_EXISTS, Inventory, parse_address
 from .._inventory.values import show
 from . import flags, settings
 from .common import Rule
@@ -136,6 +138,11 @@ _ORDERINGS = (
 )
 
 _LISTEN_SETTINGS = ("bind-address", "address", "listen-*-urls")
+_LOG_SIZE = "containerLogMaxSize"
+_BYTES = re.compile(
+    rf"{_LOG_SIZE}|(kube|system)Reserved\.(memory|ephemeral-storage)"
+    r"|eviction(Hard|Soft|MinimumReclaim)\.(?!pid)\w+\.available"
+)
 
 
 class _Problem(NamedTuple):
@@ -290,6 +297,26 @@ def check_component_settings(inventory: Inventory) -> Iterator[Finding]:
                 yield _finding(inventory, problem)
 
 
+def check_kubelet_sizes(inventory: Inventory) -> Iterator[Finding]:
+    """Check for sizes below 1 MiB, whose unit is wrong or missing."""
+    for host in inventory.nodes:
+        for field, setting in settings.kubelet_settings(inventory, host).items():
+            entries = setting.value if isinstance(setting.value, dict) else {"": setting.value}
+            for key, size in entries.items():
+                suffix = f".{key}" if key else ""
+                if _BYTES.fullmatch(field + suffix) and 0 < mib(size) < 1:
+                    yield _size_finding(inventory, setting, field, f"{setting.name}{suffix}", str(size))
+
+
+def _size_finding(inventory: Inventory, setting: Setting, field: str, name: str, size: str) -> Finding:
+    number, observed = re.sub("[A-Za-z]+$", "", size), f"{name} {show(size)}"
+    if not size.endswith("m"):
+        fix = f"use a unit, as in {number}Mi{' or 10%' if field.startswith('eviction') else ''}"
+        return setting.finding(inventory, "W1177", "is less than 1 MiB", fix, observed)
+    found = setting.finding(inventory, "E0840", "is in thousandths of a byte", f"write {number}Mi", observed)
+    return found if field == _LOG_SIZE else replace(found, blocks=UNLESS_CLUSTER_EXISTS)  # the kubelet runs with those
+
+
 def check_host_kubelet_flags(context: Context) -> Iterator[Finding]:
     """Check the settings of a kubelet that is about to be installed or upgraded, including KUBELET_EXTRA_ARGS."""
     inventory = context.inventory
@@ -328,5 +355,9 @@ def check_listen_addresses(inventory: Inventory) -> Iterator[Finding]:
                     yield setting.finding(inventory, "E0856", problem, fix, f"{setting.name} {show(item)}")
 
 
-INVENTORY_RULES = (Rule(_INVALID, check_component_settings), Rule("E0856", check_listen_addresses))
+INVENTORY_RULES = (
+    Rule(_INVALID, check_component_settings),
+    Rule("E0856", check_listen_addresses),
+    Rule("W1177", check_kubelet_sizes),
+)
 HOST_RULES = (HostRule(_CONFLICT, check_host_kubelet_flags, runs_for={BUILD, UPGRADE}, looks_ahead=True),)

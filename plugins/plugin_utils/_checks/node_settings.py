@@ -1,10 +1,11 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Checks the packages, runtimes and kubelet settings of single hosts and groups."""
+"""Checks the packages, runtimes, kernel and kubelet settings of single hosts and groups."""
 
 import re
 from collections.abc import Iterator
 
+from ...module_utils._host.kernel import sysctl_path
 from ...module_utils._host.runtime import CONTAINERD
 from .._inventory.model import Inventory
 from .._inventory.values import show
@@ -28,6 +29,7 @@ _CLUSTER_FIELDS = (
     *("apiVersion", "kind", "cgroupDriver", "clusterDNS", "clusterDomain", "containerRuntimeEndpoint"),
     *("protectKernelDefaults", "resolvConf", "rotateCertificates", "serverTLSBootstrap"),
 )
+_MODULES, _SYSCTLS = "node_kernel_modules", "node_sysctls"
 
 
 def check_packages(inventory: Inventory) -> Iterator[Finding]:
@@ -75,4 +77,42 @@ def check_kubelet_fields(inventory: Inventory) -> Iterator[Finding]:
             yield about(inventory, "E1172", KUBELET_VARIABLE, problem, "move it to kube_kubelet_config", host, field)
 
 
-INVENTORY_RULES = (Rule("E1170", check_packages), Rule("E1171", check_runtimes), Rule("E1172", check_kubelet_fields))
+def check_kernel_settings(inventory: Inventory) -> Iterator[Finding]:
+    """Check the types of the node role's kernel modules and sysctls, and sysctls that conflict with the cluster."""
+    for host in inventory.nodes:
+        given = inventory.plain.get(host, {})
+        modules, sysctls = given.get(_MODULES, []), given.get(_SYSCTLS) or {}
+        if not isinstance(modules, list) or not all(isinstance(name, str) for name in modules):
+            fix = "write it as [iscsi_tcp, nbd], in a YAML file"
+            yield about(inventory, "E1175", _MODULES, "is not a list of names", fix, host, show(modules))
+        fix = "write it as {vm.max_map_count: 262144}, in a YAML file"
+        if not isinstance(sysctls, dict):
+            yield about(inventory, "E1175", _SYSCTLS, "is not a dict", fix, host, show(sysctls))
+            continue
+        for name, value in sysctls.items():
+            if not isinstance(value, (str, int, float)):
+                yield about(inventory, "E1175", _SYSCTLS, "needs a number or a string", fix, host, show(name))
+            elif conflict := _sysctl_conflict(inventory, str(name), value):
+                yield about(inventory, "W1176", _SYSCTLS, *conflict, host, f"{name} = {value}")
+
+
+def _sysctl_conflict(inventory: Inventory, name: str, value: object) -> tuple[str, str] | None:
+    path, is_off = sysctl_path(name).removeprefix("/proc/sys/"), value in (0, "0")
+    families = {f"ipv{network.version}" for network in inventory.pod_networks()}
+    if is_off and path in ("net/ipv4/ip_forward", *(f"net/{family}/conf/all/forwarding" for family in families)):
+        return "stops the node from forwarding pod traffic", "delete this entry"
+    if not is_off and "ipv6" in families and re.fullmatch(r"net/ipv6/conf/(all|default)/disable_ipv6", path):
+        return "disables IPv6, which the pods use", "delete this entry"
+    has_proxy = not inventory.nested("kube_cluster_configuration", "proxy.disabled")
+    proxy_sets_limit = has_proxy and inventory.nested("kube_proxy_config", "conntrack.maxPerCore") != 0
+    if proxy_sets_limit and path.endswith("/nf_conntrack_max"):
+        return "competes with the limit that kube-proxy sets", "set conntrack.min in kube_proxy_config instead"
+    return None
+
+
+INVENTORY_RULES = (
+    Rule("E1170", check_packages),
+    Rule("E1171", check_runtimes),
+    Rule("E1172", check_kubelet_fields),
+    Rule("E1175", check_kernel_settings),
+)

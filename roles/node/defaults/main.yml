@@ -1,6 +1,6 @@
 ---
 # quorum_host comes from the preflight role, which plans the run (see the cluster_plan module).
-node_kernel_modules: [overlay, br_netfilter]
+node_kernel_modules: []
 node_os_family: "{{ quorum_host.os.family | default('debian') }}"
 node_sysctls: {}
 node_pod_subnet: "{{ kube_pod_subnet }}"

@@ -6,8 +6,8 @@ argument_specs:
       node_kernel_modules:
         type: list
         elements: str
-        default: [overlay, br_netfilter]
-        description: Kernel modules that are loaded now and at boot. The IPVS modules are added if kube-proxy runs in ipvs mode.
+        default: []
+        description: Additional kernel modules that are loaded now and at boot. Those that Kubernetes needs are always loaded.
       node_os_family:
         type: str
         choices: [debian, redhat]

@@ -242,3 +242,23 @@ def test_the_cni_bypass_of_a_killed_reset_is_removed() -> None:
 def test_the_kubectl_command_at_the_end_of_a_run_can_be_pasted() -> None:
     steps = render("handover", "__handover_summary.next", kube_version="1.37.1", handover_kubeconfig_path="/my site/k")
     assert steps[-1] == "kubectl --kubeconfig '/my site/k' get nodes"
+
+
+@pytest.mark.parametrize("listed", [["iscsi_tcp", "nbd"], ["overlay", "br_netfilter", "iscsi_tcp", "nbd"]])
+def test_the_users_kernel_modules_are_added(listed: list[str]) -> None:
+    lines = _content("/etc/modules-load.d/90-kubernetes.conf", node_kernel_modules=listed).splitlines()
+    assert [line for line in lines if line and line[0] != "#"] == ["overlay", "br_netfilter", "iscsi_tcp", "nbd"]
+
+
+@pytest.mark.parametrize("name", ["net.netfilter.nf_conntrack_tcp_be_liberal", "net/nf_conntrack_max"])
+def test_a_conntrack_sysctl_loads_its_module(name: str) -> None:
+    assert render("node", "__node_modules", node_sysctls={name: 1}) == ["overlay", "br_netfilter", "nf_conntrack"]
+
+
+def test_a_boolean_sysctl_is_written_as_a_number() -> None:
+    given = {"net.ipv4.ip_nonlocal_bind": True, "vm.a": False, "vm.b": "1 2"}
+    assert "ip_nonlocal_bind = 1\nvm.a = 0\nvm.b = 1 2\n" in _content(
+        "/etc/sysctl.d/90-kubernetes.conf", node_sysctls=given
+    )
+    sysctls = render("node", "__node_settings.sysctls", node_sysctls=given)
+    assert [str(sysctls[name]) for name in given] == ["1", "0", "1 2"]

@@ -67,6 +67,11 @@ WRONG = [
     of("E0853", FLAGS, "container-log-max-files=1", "container-log-max-files", "container-log-max-files=2"),
     of("E0853", KUBELET, {"tlsMinVersion": "TLS1.2"}, "tlsMinVersion", {"tlsMinVersion": "VersionTLS12"}),
     of("E0853", KUBELET, {"kubeReserved": {"disk": "1Gi"}}, "ephemeral-storage", {"kubeReserved": {"pid": "100"}}),
+    of("E0840", KUBELET, {"systemReserved": {"cpu": "500m", "memory": "512m"}}, "512Mi", {}),
+    of("E0840", KUBELET, {"containerLogMaxSize": "100m"}, "100Mi", {"containerLogMaxSize": "100Mi"}),
+    of("E0840", FLAGS, "kube-reserved=ephemeral-storage=900m", "900Mi", "kube-reserved=ephemeral-storage=900Mi"),
+    of("W1177", KUBELET, {"kubeReserved": {"memory": "512"}}, "kubeReserved.memory", {}),
+    of("W1177", KUBELET, {"evictionHard": {"nodefs.available": "10"}, "mergeDefaultEvictionSettings": True}, "10%", {}),
     of("E0853", KUBELET, {"evictionMinimumReclaim": {"memory.free": "1Gi"}}, "memory.free", {}),
     of("E0853", KUBELET, {"podLogsDir": "/data/logs/"}, "podLogsDir", {"podLogsDir": "/data/logs"}),
     of("E0853", KUBELET, {"crashLoopBackOff": {"maxContainerRestartPeriod": "10m"}}, "1 to 300", {}),
@@ -134,6 +139,13 @@ WRONG = [
 ]
 
 RIGHT: dict[str, Callable[[], World]] = {
+    "counts, zeros and a size in millibytes as the API prints it": lambda: world().set(
+        KUBELET,
+        {
+            "kubeReserved": {"cpu": "100m", "pid": "100", "memory": "1181116006400m", "ephemeral-storage": "0"},
+            "evictionMinimumReclaim": {"pid.available": "10", "nodefs.inodesFree": "1000", "nodefs.available": "1%"},
+        },
+    ),
     "OIDC, a webhook and hardened TLS": lambda: world().set(
         API,
         line(
