@@ -427,7 +427,7 @@ Versions:
       runtime is too old for a step, it stops before that one, with all nodes at the same version. Upgrade them, and run again.
   E0536:
     title: The time in kube_stop_after has passed
-    explanation: The run has finished the hosts that it had started, and returned them to service. The same command resumes it.
+    explanation: The run has finished the hosts that it had started, and returned them to service. Repeat it in the next window.
 
 etcd settings:
   E0601:
@@ -698,7 +698,7 @@ Networking, components and operating system:
     explanation: This Kubernetes version does not have the field, so it would have no effect.
   E0840:
     title: A configuration field has the wrong type
-    explanation: kubeadm or the component could not parse its configuration.
+    explanation: kubeadm or the component could not parse its configuration, or would misread it.
   E0841:
     title: A configuration field has an unsupported value
     explanation: The field takes one of a fixed set of values.
@@ -1188,10 +1188,6 @@ DNS settings, manifests and cloud provider:
     title: Another tool manages CoreDNS
     explanation: >-
       Helm, Argo CD or Flux manages it, or its Deployment has the label `app.kubernetes.io/managed-by` or lacks kubeadm's layout.
-  W1146:
-    title: The upgrade resets the upstream server of CoreDNS
-    explanation: >-
-      kubeadm replaces a Corefile that differs from an older default only in its upstream server.
   W1147:
     title: The Corefile lacks a plugin that the cluster needs
     explanation: >-
@@ -1232,6 +1228,15 @@ Packages, runtimes and kubelet settings of nodes:
     title: The rollout would fail in a hook
     explanation: >-
       patch.yml and upgrade.yml stop before the first drain if one of their hooks uses a module that is not installed.
+  E1175:
+    title: Invalid kernel modules or sysctls
+    explanation: "`node_kernel_modules` is a list of names. `node_sysctls` is a dict with one value for each full name."
+  W1176:
+    title: A sysctl conflicts with the cluster
+    explanation: Pods need forwarding, and IPv6 if they have such addresses. kube-proxy sets the conntrack limit when it starts.
+  W1177:
+    title: A kubelet size is below 1 MiB
+    explanation: A size without a unit is in bytes, so it reserves almost nothing, or in effect turns an eviction threshold off.
 
 Certificate authorities:
   E1200:
@@ -1542,6 +1547,9 @@ kubeadm on a host:
     explanation: >-
       The old data is kept under another name before a rejoin. Free space on that file system or move the data yourself, then run
       again.
+  E2127:
+    title: The virtual IP of a static pod cannot be removed
+    explanation: The host would keep answering for the API endpoint. Delete the address with `ip address delete`, and run again.
 
 Certificates and join tokens:
   E2150:
@@ -1832,10 +1840,11 @@ Snapshots, backups and restores:
       kubeadm needs the endpoint to initialize the first control plane. No machine has its address, and neither that host nor the
       backup has a static pod that would assign it. See [your own static pods](static-pods.md).
   W2373:
-    title: A static pod or one of its files was not copied
+    title: A static pod or one of its files was not copied, or was adapted
     explanation: >-
       A new control plane node gets them only if all of its peers agree, and if it has the interface and the other files that the
-      pod needs. A restore also skips a pod that serves a former API endpoint. See [your own static pods](static-pods.md).
+      pod needs. A restore also skips a pod that serves a former API endpoint. With a single peer, review the lines in which
+      a name or an address was replaced. See [your own static pods](static-pods.md).
 
 Files, kernel and services:
   E2401:
@@ -2095,9 +2104,9 @@ Removing nodes:
     title: No hosts were given for removal
     explanation: Name them with `-e kube_remove_hosts=HOST`.
   E2522:
-    title: A removal would strand the last copy of a workload's data
+    title: A removal would strand a workload's data
     explanation: >-
-      The node has a bound local volume, and no ready pod of that application has a volume on another node. Nothing was changed.
+      The node has a bound local volume, which may be the only copy of its data. Nothing was changed.
       [Move the data](databases.md#remove-a-node-with-local-volumes), or pass `-e kube_confirm_stranded_data=HOST`.
 
 haproxy:
@@ -2187,6 +2196,11 @@ Upgrades:
     explanation: >-
       These clients will fail after the upgrade. In the audit log, their requests have the annotation `k8s.io/removed-release`.
       An API server remembers a request until it restarts, so the warning can outlast the client.
+  E2569:
+    title: The upgrade would remove an API that clients use
+    explanation: >-
+      A minor upgrade cannot be undone, so it was not started. Find the clients as described for W2568, and migrate them. Then pass
+      `-e kube_allow_removed_apis=true`, because an API server remembers a request until it restarts.
   E2570:
     title: The upgrade stopped because a worker failed
     explanation: The rolling upgrade stops at the first failure. Correct the error of that host and run again.

@@ -133,7 +133,7 @@ def run(params: Params, check_mode: bool, runner: Runner, disk: Disk) -> Result:
         return {"changed": False}
     if not check_mode:
         transfer.write(disk, sources, plan.files)
-    warnings = [f"W2373 {problem}. Fix: if this node needs it, write it yourself" for problem in plan.problems]
+    warnings = [f"W2373 {problem}. Fix: review it, and write what this node needs" for problem in plan.problems]
     return {**changed([f"write {path}" for path in plan.files]), "warnings": warnings}
 
 

@@ -139,6 +139,8 @@ class Repair:
         dns_patch.write(self._kubectl, self._disk)
         for phase, live in cluster_objects.addon_workloads(self._kubectl).items():
             if phase not in disabled and not kubeadm_addon_owner(live):
+                if phase == cluster_objects.COREDNS:
+                    dns_patch.protect_corefile(self._kubectl)
                 self._run_phase(phase, configuration)
         self._disk.remove(dns_patch.PATH)
 

@@ -313,7 +313,7 @@ def check_minimums(inventory: Inventory) -> Iterator[Finding]:
 def check_deadline(inventory: Inventory) -> Iterator[Finding]:
     text = inventory.text(deadline.VARIABLE)
     if text and deadline.epoch(text, time.time()) is None:
-        problem = "has no unit" if text.isdecimal() else "is neither a duration of up to 720h nor a time of day"
+        problem = "has no unit" if text.isdecimal() else "is neither a duration of up to 720h nor a time"
         fix = "use a duration such as 90m, or a time in quotes such as '22:30', which YAML otherwise reads as 1350"
         yield about(inventory, "E0912", deadline.VARIABLE, problem, fix)
 

@@ -31,6 +31,8 @@ COPIES = {
     "handover_network_plugin": "kube_network_plugin",
 }
 """Variables of other roles that must agree with a kube_* variable, because kubeadm and the plan use that one."""
+KERNEL = ("node_kernel_modules", "node_sysctls")
+"""Variables of the node role that are validated."""
 SNAPSHOT_TIMER = frozenset(
     f"backup_{name}" for name in ("cluster", "directory", "schedule", "snapshot_keep", "external_etcd", "etcd_version")
 )

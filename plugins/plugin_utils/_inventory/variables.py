@@ -794,7 +794,7 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "kube_confirm_stranded_data",
             "str",
             "",
-            "Comma-separated hosts that may be removed with the last copy of a workload's data. Pass it with `-e`.",
+            "Comma-separated hosts that may be removed although they have bound local volumes. Pass it with `-e`.",
             needed_by=None,
         ),
         Variable(
@@ -820,7 +820,13 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "kube_stop_after",
             "str",
             "",
-            "Duration (`90m`) or time of day (`'22:30'`) after which an upgrade or patch run starts no further host.",
+            "Duration (`90m`) or time (`'22:30'`, `2030-01-31 22:30`) after which an upgrade or patch starts no host.",
+        ),
+        Variable(
+            "kube_allow_removed_apis",
+            "bool",
+            False,
+            "Start a minor upgrade although clients have requested an API that it removes.",
         ),
         Variable("kube_upgrade_snapshot", "bool", True, "Take and verify an etcd snapshot before an upgrade."),
         Variable(

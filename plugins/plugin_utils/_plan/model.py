@@ -154,6 +154,7 @@ class Upgrade(TypedDict):
     action: str  # V(upgrade), or only in upgrade.yml V(trial), V(rollback), V(commit) or V(downgrade).
     current: str  # The cluster's version, or its version before the trial. Empty if it is unknown.
     trial: dict[str, object]  # The record of the trial, empty if there is none.
+    refuses_removed_apis: bool  # Whether the run starts a minor upgrade without C(kube_allow_removed_apis).
     hosts: list[str]  # The control planes that a trial or a rollback has yet to change, broken ones first.
     interrupted: list[str]  # The control planes on which the upgrade to this version has begun, and is not verified.
 

@@ -71,12 +71,21 @@ def pending_hosts(inventory: Inventory, facts: Facts, step: Action) -> list[str]
     return sorted(hosts, key=lambda host: (facts[host].api_ready, host not in interrupted, host in last))
 
 
+def starts_minor(inventory: Inventory, facts: Facts) -> bool:
+    """Whether kube_version is a later minor version, to which no upgrade has begun."""
+    desired = versions.parse(inventory.text("kube_version"))
+    begun = state.upgrade_target(inventory, facts) or state.version(inventory, facts)
+    return bool(desired and begun and desired.minor > begun.minor)
+
+
 def plan(inventory: Inventory, facts: Facts, step: Action = Action.UPGRADE) -> Upgrade:
     trial, version = state.trial(inventory, facts), str(versions.parse(inventory.text("kube_version")))
+    only_warns = step == Action.TRIAL or inventory.flag("kube_allow_removed_apis")
     return {
         "action": step.value,
         "current": trial.previous if trial else str(state.version(inventory, facts) or ""),
         "trial": asdict(trial) if trial else {},
+        "refuses_removed_apis": not only_warns and starts_minor(inventory, facts),
         "hosts": pending_hosts(inventory, facts, step),
         "interrupted": [one for one in inventory.control_planes if one in facts and facts[one].upgrading_to == version],
     }

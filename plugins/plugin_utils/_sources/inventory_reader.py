@@ -172,7 +172,7 @@ def _read_host(
         name = str(key)
         is_other_tools_variable = name in _ALIASES or (not name.startswith("kube_") and other_tools.is_relevant(name))
         is_other_tools_variable |= name in role_variables.SNAPSHOT_TIMER  # other roles may use these names too
-        is_other_tools_variable |= name in role_variables.COPIES
+        is_other_tools_variable |= name in role_variables.COPIES or name in role_variables.KERNEL
         is_relevant = is_other_tools_variable or name in ANSIBLE_VARIABLES or name in role_variables.NAMES
         target = values if name.startswith("kube_") else other_values if is_relevant else None
         if target is None:

@@ -5,7 +5,7 @@
     msg: >-
       E0536 kube_stop_after ({{ quorum_plan.stop.time }}) has passed, so no further host or step was started.
       Remaining: {{ __remaining[:5] | join(', ') }}{{ ' and %d more' % __remaining[5:] | length if __remaining[5:] else '' }}{{ __goal }}.
-      Fix: run the same command again, which resumes here
+      Fix: run the same command in the next window, which resumes here; a time more than 12 hours ahead needs its date
   when: quorum_plan.stop | default({}) | length > 0 and now().timestamp() >= quorum_plan.stop.epoch and not ansible_check_mode
   run_once: true
   vars:

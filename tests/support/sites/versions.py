@@ -45,13 +45,13 @@ class VersionsSite(Life):
         assert proxy["spec"]["containers"][0]["image"].endswith(tag)
         assert not any(self.node(host)["spec"].get("unschedulable") for host in hosts)
 
-    def upgrade_with_bad_kubelet(self, host: Host, version: str) -> str:
+    def upgrade_with_bad_kubelet(self, host: Host, version: str, *arguments: str) -> str:
         """The upgrade must stop at this host, and restore its kubelet. Return the only error."""
         self.set_version(version)
         before = remote.output(host, _KUBELET)
         remote.output(host, _BAD_KUBELET.format(path=_DROP_IN, version=version))
         try:
-            _outcome, tail = self.run("upgrade.yml", "--extra-vars=upgrade_gate_timeout=90", minutes=20)
+            _outcome, tail = self.run("upgrade.yml", "--extra-vars=upgrade_gate_timeout=90", *arguments, minutes=20)
         finally:
             remote.output(host, f"rm {_DROP_IN} && systemctl daemon-reload")
         assert re.findall(r"^fatal: \[(\w+)", self.last_log(), re.MULTILINE) == [host.name], tail

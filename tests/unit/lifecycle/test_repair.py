@@ -66,6 +66,8 @@ class Cluster:
         )
         self.runner.on("get -f -", lambda *_unused: items(*self._present()))
         self.runner.on("get configmap --ignore-not-found", lambda *_unused: items(*self._present("ConfigMap")))
+        corefile = {"data": {"Corefile": ".:53 {\n  forward . 10.0.0.1\n  cache 30\n}\n"}}
+        self.runner.on("get configmap coredns -o", Result(0, json.dumps(corefile))).on("patch configmap coredns")
         self.runner.on("get configmap cluster-info", Result(0, json.dumps({"data": DATA})))
         self.runner.on("create -f -", self._create).on("create clusterrolebinding", self._bind)
         self.runner.on("rollout restart").on("patch configmap")
@@ -199,6 +201,7 @@ def test_addons_are_upgraded_before_the_version_is_stored(tmp_path, monkeypatch,
     cluster.runner.on("get deployment coredns", Result(0, json.dumps(live if dns_phases else owned(live))))
     cluster.repair(refresh="1.37.1")
     assert list(cluster.configs) == ["addon kube-proxy", *dns_phases, "upload-config kubeadm"]
+    assert sum("cache 30 ." in (call.stdin or "") for call in cluster.runner.calls) == len(dns_phases)
     assert {documents.find(one, "ClusterConfiguration")["kubernetesVersion"] for one in cluster.configs.values()} == {
         "v1.37.1"
     }
