@@ -34,6 +34,7 @@ class Flow(NamedTuple):
 _DIRECT_API = Flow(
     "kube_api_port", "tcp", "API server, without load balancer hosts", CONTROL_PLANES, (CLIENTS,), optional=True
 )
+_TUNNEL = Flow(8472, "udp", "flannel or Cilium", NODES, (NODES,))
 FLOWS = (
     Flow("kube_api_port", "tcp", "API server", CONTROL_PLANES, (NODES, BALANCERS)),
     _DIRECT_API,
@@ -46,7 +47,7 @@ FLOWS = (
     Flow(10250, "tcp", "kubelet", NODES, (CONTROL_PLANES,)),
     Flow(10250, "tcp", "kubelet, with the metrics-server add-on", NODES, (NODES,), "metrics-server"),
     *(Flow(7946, one, "MetalLB, the load-balancer add-on", NODES, (NODES,), "load-balancer") for one in ("tcp", "udp")),
-    Flow(8472, "udp", "flannel or Cilium", NODES, (NODES,)),
+    _TUNNEL,
     Flow(4789, "udp", "Calico", NODES, (NODES,)),
     Flow(4240, "tcp", "Cilium", NODES, (NODES,)),
     Flow(4244, "tcp", "Cilium, with `kube_cilium_hubble`", NODES, (NODES,)),
@@ -72,6 +73,15 @@ def host_groups(inventory: Inventory) -> dict[str, tuple[str, ...]]:
     }
 
 
+def tunnel_port(inventory: Inventory, plugin: str) -> int:
+    """The UDP port on which a CNI plugin receives encapsulated pod traffic, 0 if it is unknown."""
+    if plugin != "cilium":
+        return {"flannel": 8472, "calico": 4789}.get(plugin, 0)
+    values = inventory.mapping("kube_cilium_values")
+    port = str(values.get("tunnelPort"))
+    return (int(port) if port.isdecimal() else 0) or (6081 if values.get("tunnelProtocol") == "geneve" else 8472)
+
+
 def flows(inventory: Inventory, cni_file: str = "") -> Iterator[Flow]:
     """The flows that this cluster uses, with port variables resolved to numbers.
 
@@ -91,4 +101,5 @@ def flows(inventory: Inventory, cni_file: str = "") -> Iterator[Flow]:
         if flow is _DIRECT_API and inventory.load_balancers:
             continue
         if flow.port not in unused_ports and (not flow.addon or flow.addon in inventory.strings("kube_addons")):
-            yield flow._replace(port=flow.port if isinstance(flow.port, int) else inventory.number(flow.port))
+            port = tunnel_port(inventory, plugin) if flow is _TUNNEL else flow.port
+            yield flow._replace(port=port if isinstance(port, int) else inventory.number(port))

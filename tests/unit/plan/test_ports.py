@@ -39,3 +39,14 @@ def test_pods_of_metrics_server_reach_all_kubelets() -> None:
 def test_etcd_listens_where_it_runs() -> None:
     assert ports.host_groups(world().inventory)[ports.ETCD] == ("cp1", "cp2", "cp3")
     assert ports.host_groups(external_etcd().inventory)[ports.ETCD] == ("etcd1", "etcd2", "etcd3")
+
+
+def test_the_tunnel_port_follows_the_values_of_cilium() -> None:
+    for values, port in (
+        ({"tunnelProtocol": "geneve"}, 6081),
+        ({"tunnelProtocol": "geneve", "tunnelPort": 0}, 6081),
+        ({"tunnelProtocol": "geneve", "tunnelPort": "7000"}, 7000),
+        ({"tunnelPort": 4789}, 4789),
+    ):
+        made = world().set("kube_network_plugin", "cilium").set("kube_cilium_values", values)
+        assert {number for number, protocol in used(made) if protocol == "udp"} == {port}
