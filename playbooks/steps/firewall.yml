@@ -1,5 +1,5 @@
 ---
-# This only allows traffic, so it needs no rollout.
+# This denies no traffic between nodes, so it needs no rollout.
 
 - name: Open the firewalls
   hosts: "{{ groups['quorum_firewall'] | default([]) }}"

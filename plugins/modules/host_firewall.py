@@ -6,12 +6,12 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: host_firewall
-short_description: Open the ports of a cluster in firewalld or ufw
+short_description: Open the ports of a cluster in firewalld or ufw, and filter the tunnel port
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Adds rules to an active firewalld or ufw. They take effect at once, and survive a reload and a reboot.
   - Records the rules that it adds in C(/var/lib/quorum-firewall.json), and never changes or removes any other.
-  - Never installs, starts or stops a firewall, and never adds a rule that denies traffic.
+  - Never installs, starts or stops a firewall. Only O(tunnel) denies traffic.
 options:
   state:
     description:
@@ -55,6 +55,24 @@ options:
     type: list
     elements: str
     default: []
+  tunnel:
+    description: Drops packets to a UDP port with iptables, also after a reboot. If omitted, the filter stays as it is.
+    type: dict
+    suboptions:
+      port:
+        description: The port, 0 to remove the filter.
+        type: int
+        required: true
+      clients:
+        description: Who may send to the port, as keys of O(sources).
+        type: list
+        elements: str
+        default: []
+      destinations:
+        description: Local addresses and CIDRs on which anyone may reach the port.
+        type: list
+        elements: str
+        default: []
 attributes:
   check_mode:
     support: full
@@ -88,8 +106,19 @@ from ansible.module_utils.basic import AnsibleModule
 from ..module_utils._core.disk import Disk
 from ..module_utils._core.module import Result, changed, finish
 from ..module_utils._core.runner import Runner, SubprocessRunner
-from ..module_utils._network import firewall
-from ..module_utils._network.firewall_rules import Request
+from ..module_utils._network import firewall, tunnel_filter
+from ..module_utils._network.firewall_rules import Port, Request, rules
+
+
+def filter_tunnel(module: AnsibleModule, runner: Runner, disk: Disk, request: Request) -> list[str]:
+    tunnel, state = module.params["tunnel"], module.params["state"]
+    if state == "absent" or (tunnel and not tunnel["port"]):
+        return tunnel_filter.remove(runner, disk, module.check_mode)
+    if not tunnel:
+        return []
+    allowed = rules({**request, "ports": [Port(protocol="udp", port=tunnel["port"], clients=tunnel["clients"])]})
+    desired = tunnel_filter.rules(tunnel["port"], (rule.source for rule in allowed), tunnel["destinations"])
+    return tunnel_filter.apply(runner, disk, desired, state == "pruned", module.check_mode)
 
 
 def converge(module: AnsibleModule, runner: Runner, disk: Disk) -> Result:
@@ -97,17 +126,19 @@ def converge(module: AnsibleModule, runner: Runner, disk: Disk) -> Result:
     request = Request(
         ports=params["ports"], sources=params["sources"], pod_cidrs=params["pod_cidrs"], interfaces=params["interfaces"]
     )
-    warnings = []
-    if params["state"] == "present":
+    steps, warnings = filter_tunnel(module, runner, disk, request), []
+    if params["tunnel"] and not params["ports"] and params["state"] != "absent":
+        pass  # rules from an earlier `kube_firewall: open` must stay
+    elif params["state"] == "present":
         previous = firewall.last_request(disk)
-        steps = firewall.allow(known, disk, request, module.check_mode)
-        if steps and not module.check_mode and (blocked := firewall.still_blocked(runner, request, previous)):
+        steps += (added := firewall.allow(known, disk, request, module.check_mode))
+        if added and not module.check_mode and (blocked := firewall.still_blocked(runner, request, previous)):
             warnings.append(
                 f"W2953 other firewall rules still block cluster traffic, such as {', '.join(blocked[:3])}."
                 " Fix: remove or narrow the rules that deny it."
             )
     else:
-        steps = firewall.prune(known, disk, request if params["state"] == "pruned" else None, module.check_mode)
+        steps += firewall.prune(known, disk, request if params["state"] == "pruned" else None, module.check_mode)
     return {**changed(steps), "changes": steps, "warnings": warnings}
 
 
@@ -117,6 +148,11 @@ def main() -> None:
         "port": {"type": "int", "default": 0},
         "clients": {"type": "list", "elements": "str", "required": True},
     }
+    tunnel = {
+        "port": {"type": "int", "required": True},
+        "clients": {"type": "list", "elements": "str", "default": []},
+        "destinations": {"type": "list", "elements": "str", "default": []},
+    }
     module = AnsibleModule(
         argument_spec={
             "state": {"type": "str", "choices": ["present", "pruned", "absent"], "default": "present"},
@@ -124,6 +160,7 @@ def main() -> None:
             "sources": {"type": "dict", "default": {}},
             "pod_cidrs": {"type": "list", "elements": "str", "default": []},
             "interfaces": {"type": "list", "elements": "str", "default": []},
+            "tunnel": {"type": "dict", "options": tunnel},
         },
         supports_check_mode=True,
     )

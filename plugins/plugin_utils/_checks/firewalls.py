@@ -3,9 +3,8 @@
 """Checks of host firewalls. External firewalls cannot be tested until a service listens."""
 
 import ipaddress
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping
 
-from ...module_utils._facts.model import Address
 from ...module_utils._kubeadm.host_state import NONE
 from ...module_utils._network.packet_filter import Chain, Packet, refused_by
 from .._inventory.model import Inventory, IPNetwork
@@ -31,10 +30,6 @@ _COMMANDS = {
     ),
 }
 _NFT_ALLOW_REPLIES = "nft insert rule {chain} ip{ipv6_suffix} daddr {source} accept"
-_VXLAN_PORTS = (4789, 8472)
-# Documentation addresses, which stand for any outside source when rules are evaluated.
-_OUTSIDERS = {4: "198.51.100.1", 6: "2001:db8::1"}
-_LOCAL_BRIDGES = ("docker0", "br-", "virbr", "podman", "cni", "flannel", "cilium", "vxlan", "kube-")
 
 
 def check_blocked_traffic(context: Context) -> Iterator[Finding]:
@@ -113,32 +108,6 @@ def _allow_command(rules: Mapping[str, Chain], chain: str, packet: Packet, sourc
     )
 
 
-def check_exposed_overlay(context: Context) -> Iterator[Finding]:
-    """Warn if a new node accepts VXLAN on a public address. The kernel listens on all of them, not only the node IP."""
-    inventory = context.inventory
-    port = next((int(flow.port) for flow in ports.flows(inventory) if flow.port in _VXLAN_PORTS), 0)
-    for host, facts in context.joining() if port else ():
-        if facts.state != NONE or "packet_filter" in facts.failed:  # its rules are not among the facts
-            continue
-        node_ips = context.addresses(host)
-        families = {6 if ":" in address else 4 for address in node_ips}
-        for link in facts.addresses or ():
-            if not (link.ip and link.ip.is_global and link.ip.version in families):
-                continue
-            packet = Packet("udp", port, _OUTSIDERS[link.ip.version], link.address, link.interface)
-            if not refused_by(facts.packet_filter or {}, packet):
-                problem = f"has a public address, on which unauthenticated VXLAN ({port}/udp) appears to be open"
-                fix = "allow that port only between nodes, in the provider's firewall or the host's"
-                if link.address in node_ips and (private := _private_address(facts.addresses or (), link.ip.version)):
-                    fix += f"; consider the private address {private} for kube_node_ip"
-                yield Finding("W0218", link.interface, "", problem, fix, host)
-
-
-def _private_address(links: Sequence[Address], version: int) -> str:
-    private = (one for one in links if one.ip and one.ip.version == version and not one.ip.is_global)
-    return next((one.address for one in private if not one.interface.startswith(_LOCAL_BRIDGES)), "")
-
-
 def check_api_clients(inventory: Inventory) -> Iterator[Finding]:
     """Check that the API clients are addresses or CIDRs."""
     for client in inventory.strings(firewall.API_CLIENTS):
@@ -155,7 +124,9 @@ def check_skipped_firewalls(context: Context) -> Iterator[Finding]:
     new = [host for host, facts in context.joining() if facts.state == NONE and host not in context.delegates]
     if not new or not context.existing():
         return
-    for host in (host for host in inventory.hosts if firewall.is_enabled(inventory, host)):
+    listing = {host for host, one in context.facts.items() if one.tunnel_filter and one.tunnel_filter["has_sources"]}
+    listing |= set(inventory.nodes) - context.facts.keys() if listing else set()  # skipped nodes are likely the same
+    for host in (host for host in inventory.hosts if host in listing or firewall.is_enabled(inventory, host)):
         if host not in context.facts:
             problem = f"is skipped in this run, and may block the new node {new[0]}"
             yield Finding("W1272", "firewall", "", problem, "run cluster.yml again with this host", host)
@@ -168,5 +139,4 @@ INVENTORY_RULES = (Rule("E1270", check_api_clients),)
 HOST_RULES = (
     HostRule("E0850", check_blocked_traffic, runs_for={BUILD, UPGRADE, RESTORE}),
     HostRule("E1271", check_skipped_firewalls, runs_for={BUILD}),
-    HostRule("W0218", check_exposed_overlay, runs_for={BUILD, UPGRADE, RESTORE}),
 )

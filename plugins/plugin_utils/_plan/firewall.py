@@ -1,15 +1,17 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Turns the port table into the firewall rules of each host with `kube_firewall: open`."""
+"""Turns the port table into the firewall rules of each host with `kube_firewall: open`, and adds its tunnel filter."""
 
 from collections.abc import Callable, Iterator, Mapping
 from urllib.parse import urlsplit
 
 from ...module_utils._facts.model import HostFacts
+from ...module_utils._kubeadm.host_state import COMPLETE
 from ...module_utils._network.firewall_rules import Port, Request, fingerprint
 from .._inventory.model import Inventory, parse_address
 from . import load_balancer, ports
+from .tunnel_filter import SENDERS, TunnelFilters
 
 VARIABLE, API_CLIENTS = "kube_firewall", "kube_firewall_api_clients"
 
@@ -41,8 +43,11 @@ class Firewalls:
         self._flows = list(ports.flows(inventory, next(iter(cni_files), "")))
         is_used = any(managed_firewalls(inventory, host, one) for host, one in facts.items())
         # A rule that looks obsolete may be for an address that this run could not determine.
-        self._knows_all = facts.keys() >= set(inventory.hosts) and (first is None or bool(first.cluster_nodes))
-        self.sources: dict[str, list[str]] = {}
+        is_new = not inventory.is_for_restore and all(one.state != COMPLETE for one in facts.values())
+        self._knows_nodes = bool(first.cluster_nodes) if first else is_new
+        self._knows_all = self._knows_nodes and all(host in facts and facts[host].addresses for host in inventory.hosts)
+        self._tunnels = TunnelFilters(inventory, facts, first, node_ips, self._knows_all)
+        self.sources = {SENDERS: self._tunnels.senders}
         if is_used:
             members = list(self._members())
             for name in self._hosts:
@@ -54,10 +59,14 @@ class Firewalls:
         """Whether the host needs the play that adds rules, and the one that removes obsolete rules."""
         request = self._request(host)
         state = self._facts[host].firewall if request else None
-        if not request or not state:
-            return {}
-        differs = state["fingerprint"] != fingerprint(request)
-        may_have_obsolete = state["obsolete"] or (differs and state["managed"])
+        differs = may_have_obsolete = False
+        if request and state:
+            differs = state["fingerprint"] != fingerprint(request)
+            may_have_obsolete = state["obsolete"] or (differs and state["managed"])
+        if self._may_filter(host) and self._tunnels.differs(host):
+            # A repair or an upgrade does not add a filter to a running node.
+            differs = differs or self._has_filter(host) or may_prune or self._facts[host].state != COMPLETE
+            may_have_obsolete = may_have_obsolete or self._has_filter(host)
         return {
             "quorum_firewall": differs,
             "quorum_firewall_prune": may_have_obsolete and may_prune and self._knows_all,
@@ -66,7 +75,19 @@ class Firewalls:
     def options(self, host: str) -> dict[str, object]:
         """The options of host_firewall without `sources`, which all hosts share."""
         request = self._request(host)
-        return {key: value for key, value in request.items() if key != "sources"} if request else {}
+        options = {key: value for key, value in request.items() if key != "sources"} if request else {}
+        if self._may_filter(host):
+            options["tunnel"] = self._tunnels.options(host)
+        return options
+
+    def _has_filter(self, host: str) -> bool:
+        state = self._facts[host].tunnel_filter
+        return bool(state and state["fingerprint"])
+
+    def _may_filter(self, host: str) -> bool:
+        """Without the cluster's facts, the tunnel's addresses are unknown. An existing filter only allows more then."""
+        facts = self._facts.get(host)
+        return bool(facts and facts.addresses and facts.tunnel_filter) and (self._knows_nodes or self._has_filter(host))
 
     def _request(self, host: str) -> Request | None:
         inventory, facts = self._inventory, self._facts.get(host)

@@ -42,6 +42,7 @@ LIST = {
     "ufw": "ufw status && iptables -S ufw-user-input && iptables -S ufw-user-forward",
 }
 RELOAD = {"firewalld": "firewall-cmd --reload", "ufw": "ufw reload"}
+PUBLIC = "11.0.0.21"  # only w1 has it, on a bridge without ports
 
 
 @pytest.fixture(scope="module")
@@ -111,7 +112,19 @@ def test_closed_firewalls_are_reported_by_default(site: Site) -> None:
     assert (outcome.rc != 0, outcome.changed, "E0850" in site.last_log()) == (True, {}, True), errors
 
 
+def assert_the_tunnel_port_is_filtered(site: Site) -> None:
+    """w1 sends a packet to its own public address, which the tunnel does not use."""
+    send = f"iptables -t mangle -Z QUORUM-TUNNEL && echo >/dev/udp/{PUBLIC}/8472"
+    assert "-j DROP" in on(site, "w1", "ip6tables -t mangle -S QUORUM-TUNNEL")
+    assert re.search(r"-c 1 \d+ -j DROP", on(site, "w1", f"bash -c '{send}' && iptables -t mangle -vS QUORUM-TUNNEL"))
+
+
+def add_public_address(site: Site) -> None:
+    on(site, "w1", f"ip link add public0 up type bridge; ip address replace {PUBLIC}/32 dev public0")
+
+
 def test_a_cluster_is_built_behind_both_firewalls(site: Site, figure: Figure) -> None:
+    add_public_address(site)
     configure(site, kube_firewall_api_clients=["0.0.0.0/0", "192.0.2.0/24"])
     smaller = Site("firewalls-first", part(site.inventory, ["cp1", "w1"]), site.folder)
     figure(f"two nodes behind firewalld and ufw: {smaller.succeed('cluster.yml').seconds:.0f} s")
@@ -128,6 +141,8 @@ def test_a_node_is_added_and_an_obsolete_rule_is_removed(site: Site) -> None:
 
 def test_pods_reach_each_other_and_a_service(site: Site) -> None:
     assert_pod_traffic(site)
+    assert_the_tunnel_port_is_filtered(site)
+    assert on(site, "w2", "find /etc -name 'quorum-tunnel*'") == ""
 
 
 def test_a_second_run_changes_nothing(site: Site, figure: Figure) -> None:
@@ -157,10 +172,14 @@ def test_the_rules_survive_a_reload_and_a_reboot(site: Site, lab: Lab) -> None:
     assert rules(site) == before
     assert_pod_traffic(site)
     assert_only_the_table_is_open(site)
+    add_public_address(site)
+    assert_the_tunnel_port_is_filtered(site)
 
 
 def test_reset_leaves_the_rules_of_the_administrator(site: Site) -> None:
     assert site.run("reset.yml", "--extra-vars=kube_confirm_reset=kubernetes")[1] == ""
     assert rules(site) == json.loads((site.folder / "rules.json").read_text(encoding="utf-8"))
+    assert "QUORUM" not in on(site, "w1", "iptables-save; ip6tables-save")
+    assert on(site, "w1", "find /etc -name 'quorum-tunnel*'") == ""
     for host in FIREWALLS:
         assert on(site, host, "find /usr/local /var/lib -maxdepth 2 -name etcdctl -o -name 'quorum-firewall*'") == ""

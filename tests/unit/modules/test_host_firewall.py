@@ -21,7 +21,9 @@ from ansible_collections.quorum.kubernetes.tests.unit.network.test_ufw import RU
 @pytest.mark.parametrize("state", ["present", "pruned", "absent"])
 def test_a_host_without_a_firewall_is_not_touched(tmp_path: Path, state: str) -> None:
     host, runner = Host(tmp_path), FakeRunner()
-    assert not converge(FakeModule({**request("10.0.0.1"), "state": state}), runner, host.disk)["changed"]
+    assert not converge(FakeModule({**request("10.0.0.1"), "state": state, "tunnel": None}), runner, host.disk)[
+        "changed"
+    ]
     assert (runner.lines(), host.files()) == ([], set())
 
 
@@ -32,7 +34,7 @@ def test_blocked_traffic_is_reported(
     monkeypatch.setattr(network, "addresses", lambda _runner: [{"interface": "eth0", "address": "10.0.0.9"}])
     host = Host(tmp_path).write(ufw.PROGRAM).write("/etc/ufw/user.rules", RULES)
     runner = FakeRunner().on("ufw status", Result(0, "Status: active\n")).on("nft", Result(0, chains))
-    result = converge(FakeModule({**request("10.0.0.2"), "state": "present"}), runner, host.disk)
+    result = converge(FakeModule({**request("10.0.0.2"), "state": "present", "tunnel": None}), runner, host.disk)
     assert [line.split()[0] for line in result["warnings"]] == codes
 
 

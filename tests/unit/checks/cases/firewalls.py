@@ -13,9 +13,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import (
     both,
     changed,
     fact,
-    interface,
     joins,
-    moved,
     repaired,
     value,
 )
@@ -23,6 +21,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import extern
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import Change, World, behind_a_vip, deployed, world
 from ansible_collections.quorum.kubernetes.tests.unit.network.test_packet_filter import FIREWALLD, OWN, UFW
 from ansible_collections.quorum.kubernetes.tests.unit.plan.test_firewall import opened, with_ufw
+from ansible_collections.quorum.kubernetes.tests.unit.plan.test_tunnel_filter import filtered
 
 CLOSED = OWN.replace("@open", "443")
 PLAIN = "\n".join(line for line in UFW.splitlines() if "ufw" not in line)
@@ -48,8 +47,6 @@ def delegates(*hosts: str) -> Change:
     return lambda made: setattr(made, "delegates", frozenset(hosts))
 
 
-PUBLIC = "11.0.0.21"
-SECOND_INTERFACE, ONLY_NODES = interface("w1", "eth1", PUBLIC, 24), behind(ufw("ip saddr 10.0.0.0/24"), "w1")
 WRONG = [
     Case(
         "E0850",
@@ -98,23 +95,15 @@ WRONG = [
     ),
     Case("E1271", both(joins("w3"), delegates("cp1", "cp2", "cp3")), "cp1", "w3", opened, fix=delegates()),
     Case("W1272", both(joins("w3"), lambda made: made.facts.pop("w2")), "w2 firewall", "w3", opened, fix=repaired),
-    Case("W0218", moved("w1", PUBLIC), "w1", "8472/udp", fix=ONLY_NODES),
     Case(
-        "W0218", both(moved("w1", PUBLIC), interface("w1", "eth1", "10.0.0.21", 24)), "w1", "10.0.0.21", fix=ONLY_NODES
+        "E1271", both(joins("w3", "11.0.0.31"), delegates("cp1", "cp2", "cp3")), "cp1", "w3", filtered, fix=delegates()
     ),
     Case(
-        "W0218",
-        both(SECOND_INTERFACE, behind(ufw("tcp dport 10250", "udp dport 8472"), "w1")),
-        "w1",
-        "eth1",
-        fix=ONLY_NODES,
+        "W1272", both(joins("w3", "11.0.0.31"), lambda made: made.facts.pop("w2")), "w2", "w3", filtered, fix=repaired
     ),
-    Case("W0218", both(SECOND_INTERFACE, value("kube_network_plugin", "calico")), "w1", "4789/udp", fix=ONLY_NODES),
 ]
 
 RIGHT: dict[str, Callable[[], World]] = {
-    "a public address on an existing node": lambda: changed(deployed, SECOND_INTERFACE),
-    "a public address of an unused IP family": lambda: changed(world, interface("w1", "eth0", "2a00::1", 64)),
     "ufw that knows the hosts": lambda: changed(world, behind(ufw("ip saddr 10.0.0.0/24"), "w1", "w2")),
     "ufw that knows hosts and pods": lambda: changed(
         world, behind(ufw("ip saddr 10.0.0.0/24", "ip saddr 10.244.0.0/16"), "cp1")
