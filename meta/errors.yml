@@ -112,11 +112,6 @@ Names and addresses:
   W0217:
     title: Two machines have the same machine ID
     explanation: This is typical of cloned virtual machines. DHCP and some CNI plugins confuse them.
-  W0218:
-    title: VXLAN may be reachable from the internet
-    explanation: >-
-      Whoever reaches the port can send packets into the pod network. A provider's firewall is not visible on the host. See
-      [public addresses](requirements.md#public-addresses).
 
 Pod and service CIDRs:
   E0301:
@@ -1331,7 +1326,7 @@ Firewall settings:
     explanation: Each entry of `kube_firewall_api_clients` is an IP address, or a CIDR such as `192.0.2.0/24`.
   E1271:
     title: A firewall outside the limit would block a new node
-    explanation: Ports are opened for each host's address, so a new node needs rules on the existing hosts.
+    explanation: Firewalls and the tunnel filter allow each host's address, so a new node needs rules on the existing hosts.
   W1272:
     title: The firewall of a skipped host is not updated
     explanation: Pods on the new node may be unable to reach pods on this host until cluster.yml has run on it.
@@ -2614,7 +2609,7 @@ Firewall rules:
     title: Invalid firewall rule
     explanation: An option of host_firewall has an invalid address or port, or names a source that is not defined.
   E2951:
-    title: firewalld or ufw failed
+    title: firewalld, ufw or iptables failed
     explanation: Correct the error that it reports. The next run continues where this one stopped.
   E2952:
     title: The list of added firewall rules is corrupt

@@ -44,7 +44,7 @@ from ..module_utils._core.paths import BUNDLE_STORE, UPDATE_EXCLUSIONS
 from ..module_utils._core.runner import Runner, SubprocessRunner
 from ..module_utils._host.bundle_store import Store
 from ..module_utils._host.runtime import CONTAINERD
-from ..module_utils._network import firewall, service_route
+from ..module_utils._network import firewall, service_route, tunnel_filter
 from ..module_utils._pki import trust_store
 from ..module_utils._runtime.image_import import Importer
 
@@ -66,6 +66,7 @@ def remove_bundles(runner: Runner, disk: Disk, check_mode: bool) -> list[str]:
 def run(runner: Runner, disk: Disk, check_mode: bool) -> Result:
     changes = remove_bundles(runner, disk, check_mode)  # first, because the other steps need free disk space
     changes += firewall.prune(firewall.firewalls(runner, disk), disk, None, check_mode)
+    changes += tunnel_filter.remove(runner, disk, check_mode)
     changes += service_route.remove(runner, disk, check_mode)
     for path in filter(disk.exists, UPDATE_EXCLUSIONS):
         changes.append(f"remove {path}")

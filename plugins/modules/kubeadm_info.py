@@ -300,6 +300,9 @@ host:
         The names of the C(active) firewalls; whether M(quorum.kubernetes.host_firewall) has C(managed) them; the
         C(fingerprint) of its last options, empty if a rule is missing; and whether any of its rules is C(obsolete).
       type: dict
+    tunnel_filter:
+      description: The C(fingerprint) of the tunnel filter, empty if there is none, and whether it C(has_sources).
+      type: dict
     kubelet_certificates:
       description: Whether this host approves kubelet serving certificates.
       type: bool

@@ -51,7 +51,7 @@ from .._kubeadm import (
 from .._kubeadm.disk_facts import OnDisk
 from .._kubeadm.drift import Running
 from .._lifecycle import tokens
-from .._network import balancer_files, firewall, haproxy, packet_filter
+from .._network import balancer_files, firewall, haproxy, packet_filter, tunnel_filter
 from .._pki import authorities, kubeconfigs, kubelet_certificates, trust_store
 from .._rotation import stages
 from .._runtime import images
@@ -147,6 +147,7 @@ def host(runner: Runner, disk: Disk, options: Options) -> HostFacts:
                 "packet_filter", lambda: {} if disk.has_content(paths.KUBELET_CONFIG) else packet_filter.chains(runner)
             ),
             firewall=probe("firewall", lambda: firewall.state(firewall.firewalls(runner, disk), disk)),
+            tunnel_filter=probe("tunnel_filter", lambda: tunnel_filter.state(runner, disk)),
             disk=probe("disk", lambda: data_directories.space([*options["paths"], *runtime.extra_directories], disk)),
             unmounted=probe("unmounted", lambda: system.unmounted(disk)),
             missing_baseline=probe("missing_baseline", lambda: baseline.missing(KernelView(disk.path("/")))),

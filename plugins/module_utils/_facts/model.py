@@ -28,6 +28,7 @@ from .._kubeadm.trial import Trial
 from .._network.balancer_files import Listeners
 from .._network.firewall import State as Firewall
 from .._network.packet_filter import Chain
+from .._network.tunnel_filter import State as TunnelFilter
 from .._pki.authorities import State as Authorities
 from .._pki.kubeconfigs import CLUSTER_INFO, ENDPOINT
 from .._rotation.stages import Journal
@@ -242,6 +243,7 @@ class HostFacts(KubeadmState):
     ports: Mapping[str, Listener] | Unknown = NOT_REPORTED
     packet_filter: Mapping[str, Chain] | Unknown = NOT_REPORTED
     firewall: Firewall | Unknown = NOT_REPORTED
+    tunnel_filter: TunnelFilter | Unknown = NOT_REPORTED
     disk: Mapping[str, DiskSpace] | Unknown = NOT_REPORTED
     unmounted: Sequence[str] | Unknown = NOT_REPORTED
     missing_baseline: Sequence[str] | Unknown = NOT_REPORTED

@@ -507,9 +507,10 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "kube_firewall",
             "str",
             "check",
-            "With `open`, the cluster's ports are [opened](hosts.md#firewall) in an active firewalld or ufw.",
+            "With `open`, the cluster's ports are [opened](hosts.md#firewall) in an active firewalld or ufw."
+            " `none` turns off the [tunnel filter](hosts.md#tunnel-filter) of nodes with a public address.",
             scope=HOST,
-            choices=("check", "open"),
+            choices=("check", "open", "none"),
         ),
         Variable(
             "kube_firewall_api_clients",

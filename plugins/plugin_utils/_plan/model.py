@@ -271,7 +271,7 @@ class HostPlan(TypedDict):
     allow_downgrade: bool  # Whether packages may be downgraded.
     sysctls: dict[str, int]  # Additional kernel parameters.
     baseline: list[str]  # The steps of host_baseline that the host needs.
-    firewall: dict[str, object]  # Options of host_firewall, empty unless the host has a firewall to open.
+    firewall: dict[str, object]  # Options of host_firewall: the tunnel filter and any ports to open.
     runtimes: dict[str, dict[str, object]]  # containerd's tables of additional runtimes, by name.
     unmanaged_runtime: bool  # Whether the package and configuration of the container runtime are left as they are.
     adopts_runtime: bool  # Whether that runtime is replaced when the node is drained.

@@ -291,7 +291,10 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
         "module_utils/_unmanaged/endpoint.py release: delete",
         "module_utils/_unmanaged/transfer.py write: os.chmod, os.chown",
     ),
-    "The collection's own unit for the route to the Service CIDR.": (
+    "The collection's own units for the route to the Service CIDR and for the tunnel filter.": (
+        "module_utils/_network/tunnel_filter.py apply: os.chmod",
+        "module_utils/_network/tunnel_filter.py remove: remove",
+        "modules/host_firewall.py filter_tunnel: remove",
         "module_utils/_network/service_route.py remove: remove",
         "modules/host_reset.py run: remove",
     ),
