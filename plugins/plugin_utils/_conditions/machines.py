@@ -8,19 +8,22 @@ from functools import partial
 from itertools import chain
 
 from ...module_utils._core.paths import RENEWAL_UNIT
-from ...module_utils._facts.health_model import HealthFacts
+from ...module_utils._facts.health_model import Certificate, HealthFacts
 from ...module_utils._facts.records import Unknown
 from ...module_utils._host import runtime
 from ...module_utils._kubeadm import disk_limits
 from .._inventory import access
 from .._plan import predicates
-from .model import WARNING, Cluster, Condition, Fault
+from .model import ERROR, WARNING, Cluster, Condition, Fault
 
 DAY = 86400.0
-CERTIFICATE_DAYS = 30
+#: The days left below which a certificate of a year or more is a warning, and an error. Less for shorter lifetimes.
+CERTIFICATE_DAYS, CERTIFICATE_ERROR_DAYS = 30, 14
 #: The minimum free space on file systems for which the kubelet has no eviction threshold.
 MIN_DISK_PERCENT = 3
 MIN_INODES_PERCENT = 5
+#: A warning begins at this multiple of the minimum: at 80% full if evictions begin at 85%.
+DISK_WARNING_FACTOR = 4 / 3
 MIN_MEMORY_PERCENT = 5
 MAX_CONNTRACK_USAGE = 0.95
 
@@ -31,8 +34,7 @@ _RENEWAL_FIXES = {
     **dict.fromkeys(("ca", "etcd-ca", "front-proxy-ca", "etcd's ca"), _ROTATE_CA),
     "etcd's ": "run cluster.yml, which renews the certificates of external etcd; after they expire, renew_certs.yml",
     "kubelet-server": "approve the kubelet's CSR (kubectl get csr, kubectl certificate approve)",
-    "kubelet-client": "find out why the kubelet has not rotated its certificate (journalctl -u kubelet); if it has"
-    " expired, run renew_certs.yml",
+    "kubelet-client": "find out why the kubelet has not rotated its certificate (journalctl -u kubelet)",
 }
 
 
@@ -62,18 +64,26 @@ def full_disks(cluster: Cluster) -> Iterator[Fault]:
         if read_only := [disk["real_path"] or path for path, disk in disks.items() if disk["read_only"]]:
             fix = "check dmesg: the kernel remounts a file system read-only after a disk error"
             yield Fault(f"the file system of {', '.join(read_only)} is read-only", (host,), fix=fix)
-        full_paths: dict[tuple[int, int], list[str]] = {}
+        short: dict[tuple[int, int], dict[str, tuple[float, str]]] = {}
         for path, disk in disks.items():
             total = disk["total_mib"]
             threshold = disk_limits.threshold_mib(facts.disk_limits, path, total) or total * MIN_DISK_PERCENT / 100
-            if _is_below(MIN_INODES_PERCENT, disk["free_inodes"], disk["inodes"]) or disk["available_mib"] < threshold:
-                full_paths.setdefault((total, disk["inodes"]), []).append(path)
-        for keys in full_paths.values():
-            disk, paths = disks[keys[0]], [disks[key]["real_path"] or key for key in keys]
-            free = f"{disk['available_mib']} of {disk['total_mib']} MiB"
-            if _is_below(MIN_INODES_PERCENT, disk["free_inodes"], disk["inodes"]):
-                free = f"{disk['free_inodes']} of {disk['inodes']} inodes"
-            yield Fault(f"the file system of {', '.join(paths)} is full: {free} are left", (host,))
+            for free, minimum, amount in (
+                (disk["available_mib"], threshold, f"{total} MiB"),
+                (disk["free_inodes"], disk["inodes"] * MIN_INODES_PERCENT / 100, f"{disk['inodes']} inodes"),
+            ):
+                if free < minimum * DISK_WARNING_FACTOR:
+                    paths = short.setdefault((total, disk["inodes"]), {})
+                    name, found = disk["real_path"] or path, (free / minimum, f"{free} of {amount}")
+                    paths[name] = min(found, paths.get(name, found))
+        for paths in short.values():
+            share, left = min(paths.values())
+            if share < 1:
+                full = [name for name, (one, _left) in paths.items() if one < 1]
+                yield Fault(f"the file system of {', '.join(full)} is full: {left} are left", (host,))
+            else:
+                message = f"the file system of {', '.join(paths)} is almost full: {left} are left"
+                yield Fault(message, (host,), WARNING, harmless=True)
 
 
 def _is_below(percent: int, free: int, total: int) -> bool:
@@ -109,6 +119,9 @@ def disabled_forwarding(cluster: Cluster) -> Iterator[Fault]:
     """Nodes whose kernel does not forward pod traffic."""
     for host, facts in cluster.facts_of(cluster.nodes):
         disabled = [f"net.{name.replace('/', '.')}" for name, value in (facts.forwarding or {}).items() if value == "0"]
+        if (facts.forwarding or {}).get("bridge/bridge-nf-call-iptables") == "":
+            fix = "run cluster.yml, which loads it now and at boot"
+            yield Fault("the kernel module br_netfilter is not loaded", (host,), fix=fix)
         if disabled:
             yield Fault(f"forwarding of pod traffic is disabled ({', '.join(disabled)})", (host,))
 
@@ -129,23 +142,34 @@ def full_conntrack(cluster: Cluster) -> Iterator[Fault]:
 def expiring_certificates(cluster: Cluster) -> Iterator[Fault]:
     """Certificates that are unreadable, have expired or will expire soon, by the host's own clock."""
     for host, facts in cluster.facts_of(cluster.hosts):
-        by_fix: dict[str, dict[str, float]] = {}
+        groups: dict[tuple[str, str], dict[str, float]] = {}
+        expired = [one.get("name") for one in facts.certificates or () if one["not_after"] <= facts.epoch]
         for one in facts.certificates or ():
             if one.get("error"):
                 fix = "restore the file from a backup, or regenerate it with kubeadm"
                 yield Fault("a certificate cannot be read", (host,), detail=one["error"], fix=fix)
-            else:
+            elif state := _certificate_state(one, facts.epoch):
                 fix = next((fix for prefix, fix in _RENEWAL_FIXES.items() if one["name"].startswith(prefix)), "")
-                by_fix.setdefault(fix, {})[one["name"]] = one["not_after"] - facts.epoch
-        for fix, remaining in by_fix.items():
-            expired = [name for name, seconds in remaining.items() if seconds <= 0]
-            expiring = {name: seconds for name, seconds in remaining.items() if 0 < seconds < CERTIFICATE_DAYS * DAY}
-            if expired:
-                age = duration(-min(remaining.values()))
-                yield Fault(f"{_describe_certificates(expired)} expired {age} ago", (host,), fix=fix)
-            if expiring:
-                message = f"{_describe_certificates(list(expiring))} will expire in {duration(min(expiring.values()))}"
-                yield Fault(message, (host,), WARNING, fix=fix, harmless=True)
+                if one["name"].startswith("kubelet-") and "kubelet-client" in expired:
+                    fix = ""  # once it runs again, the kubelet renews its serving certificate
+                groups.setdefault((state, fix), {})[one["name"]] = one["not_after"] - facts.epoch
+        for (state, fix), remaining in groups.items():
+            names, seconds = _describe_certificates(list(remaining)), min(remaining.values())
+            if state == "expired":
+                yield Fault(f"{names} expired {duration(-seconds)} ago", (host,), fix=fix)
+            else:
+                yield Fault(f"{names} will expire in {duration(seconds)}", (host,), state, fix=fix, harmless=True)
+
+
+def _certificate_state(certificate: Certificate, now: float) -> str:
+    """One of "expired", ERROR, WARNING and ""."""
+    scale = min(1, (certificate["not_after"] - certificate.get("not_before", 0)) / (365 * DAY))
+    days = (certificate["not_after"] - now) / DAY
+    if days <= 0:
+        return "expired"
+    if days < CERTIFICATE_ERROR_DAYS * scale:
+        return ERROR
+    return WARNING if days < CERTIFICATE_DAYS * scale else ""
 
 
 def _describe_certificates(names: list[str]) -> str:

@@ -84,7 +84,7 @@ def test_an_accepted_condition_is_not_reported_and_explains_nothing() -> None:
 
 def test_a_warning_explains_no_error() -> None:
     world = World()
-    world.facts["cp2"]["certificates"] = [{"name": "apiserver", "not_after": NOW + DAY}]
+    world.facts["cp2"]["certificates"] = [{"name": "apiserver", "not_after": NOW + 20 * DAY}]
     world.facts["cp2"]["cluster"]["api"] = "connection refused"
     assert [one.condition.name for one in world.look()] == ["ApiServersAreReady", "CertificatesAreValid"]
 
@@ -110,7 +110,7 @@ def test_a_condition_without_impact_explains_nothing(name: str) -> None:
     [
         ("apiserver", "run renew_certs.yml"),
         ("front-proxy-ca", "rotate.yml"),
-        ("kubelet-client", "journalctl -u kubelet"),
+        ("kubelet-client", "run renew_certs.yml"),
         ("etcd's peer.crt", "run cluster.yml"),
     ],
 )

@@ -32,7 +32,7 @@ def test_the_first_line_names_the_cause_and_its_worst_effect() -> None:
 
 def test_warnings_alone_end_with_a_verdict():
     world = World()
-    world.facts["cp2"]["certificates"] = [{"name": "apiserver", "not_after": NOW + 10 * DAY}]
+    world.facts["cp2"]["certificates"] = [{"name": "apiserver", "not_after": NOW + 20 * DAY}]
     assert report.lines(world.cluster, world.look())[-1] == ("", "No errors, 1 warning.")
     stop("w1", "kubelet")(world)
     assert "No errors" not in str(report.lines(world.cluster, world.look()))
