@@ -22,13 +22,19 @@ options:
     choices: [reported, renewed]
     default: reported
   days:
-    description: Certificates with fewer days left are renewed.
+    description:
+      - Certificates with fewer days left are renewed.
+      - A value of up to 90 is limited to half the lifetime of new certificates. A higher one can force a renewal.
     type: int
     default: 90
+  only_signable:
+    description: Skip the certificates whose CA has no key on this host, instead of failing.
+    type: bool
+    default: false
   documents:
     description:
-      - The cluster's kubeadm configuration. If no API server is reachable, its ClusterConfiguration sets the lifetime
-        and the key algorithm of new certificates.
+      - The cluster's kubeadm configuration. Its ClusterConfiguration sets the lifetime and the key algorithm of new
+        certificates. Without one, kubeadm reads them from the cluster.
     type: list
     elements: dict
     default: []
@@ -93,27 +99,34 @@ from ..module_utils._core.long_command import LongCommand
 from ..module_utils._core.module import Result, changed, finish
 from ..module_utils._core.runner import SubprocessRunner
 from ..module_utils._kubeadm import documents
-from ..module_utils._lifecycle.renewal import Certs, verify_renewed
+from ..module_utils._lifecycle.renewal import VALIDITY, Certs, lifetime, verify_renewed
 from ..module_utils._pki import certificates
+
+DEFAULT_DAYS = 90
 
 
 class Params(TypedDict):
     state: str
     days: int
+    only_signable: bool
     documents: list[documents.Document]
     timeout: int
 
 
 def run(params: Params, check_mode: bool, certs: Certs) -> Result:
     """Report, or renew and restart; return the module's result."""
-    before = after = certs.status(params["days"])
+    configuration = documents.find(params["documents"], "ClusterConfiguration")
+    days: float = params["days"]
+    if days <= DEFAULT_DAYS:
+        days = certificates.renewal_days(days, lifetime((configuration or {}).get(VALIDITY)))
+    before = after = certs.status(days, params["only_signable"])
     steps = [*(f"renew {name}" for name in before.renew), *(f"restart {name}" for name in before.restart)]
     needs_changes = bool(steps) and params["state"] == "renewed"
     if needs_changes:
         certs.require_ca_key(before)
     if needs_changes and not check_mode:
         if before.renew:
-            certs.renew(documents.find(params["documents"], "ClusterConfiguration"))
+            certs.renew(configuration or None)
         certs.restart(params["timeout"], keep=() if before.renew else set(certificates.RELOADING) - set(before.restart))
         after = certs.status(0)
         verify_renewed(before, after)
@@ -132,7 +145,8 @@ def main() -> None:
     module = AnsibleModule(
         argument_spec={
             "state": {"type": "str", "choices": ["reported", "renewed"], "default": "reported"},
-            "days": {"type": "int", "default": 90},
+            "days": {"type": "int", "default": DEFAULT_DAYS},
+            "only_signable": {"type": "bool", "default": False},
             "documents": {"type": "list", "elements": "dict", "default": []},
             "timeout": {"type": "int", "default": 300},
         },

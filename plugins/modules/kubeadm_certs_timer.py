@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: kubeadm_certs_timer
-short_description: Schedule the renewal of a control plane's certificates
+short_description: Schedule the renewal of the certificates of a control plane or an etcd member
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Installs or removes C(quorum-renew-certs.timer), which renews certificates without a controller.
@@ -18,15 +18,15 @@ options:
     type: str
     required: true
   days:
-    description: Certificates that expire within this many days are renewed.
+    description: Certificates that expire within this many days, or half their lifetime if that is less, are renewed.
     type: int
     default: 90
   validity:
-    description: kubeadm's C(certificateValidityPeriod), for renewals while the API is down.
+    description: kubeadm's C(certificateValidityPeriod). If empty, a year. Below 16 days, the timer runs more often.
     type: str
     default: ''
   algorithm:
-    description: kubeadm's C(encryptionAlgorithm), for renewals while the API is down.
+    description: kubeadm's C(encryptionAlgorithm). If empty, kubeadm's default.
     type: str
     default: ''
 attributes:

@@ -98,3 +98,20 @@ def test_crashed_components_recover_from_expiry(plane: ControlPlane) -> None:
     time.sleep(2)
     assert run_job(plane) == {"kube-apiserver", "kube-scheduler", "kube-controller-manager"}
     assert due(plane) == []
+
+
+def test_the_configured_lifetime_applies_and_external_etcd_is_left_alone(plane: ControlPlane) -> None:
+    certs, manifest = renewal.Certs(plane, plane.disk), plane.directory / "manifests/kube-apiserver.yaml"
+    stacked, before = manifest.read_text(), {one.name: one.not_after for one in certs.status(0).certificates}
+    manifest.write_text(stacked.replace(plane.etcd_url, "https://192.0.2.41:2379"))
+    etcd = manifest.with_name("etcd.yaml").rename(plane.root / "etcd.yaml")
+    try:
+        certs.renew({"certificateValidityPeriod": "4800h", "encryptionAlgorithm": "ECDSA-P256"})
+    finally:
+        manifest.write_text(stacked)
+        etcd.rename(manifest.with_name(etcd.name))
+    after = certs.status(0)
+    renewed = {one.name: one.days_left(after.now) for one in after.certificates if one.not_after != before[one.name]}
+    assert set(renewed.values()) == {199}
+    assert "apiserver" in renewed
+    assert not any("etcd" in name for name in renewed)

@@ -71,11 +71,15 @@ def paths_of(name: str) -> Paths:
     )
 
 
-def timer_unit(description: str, schedule: str, spread: str = "5min") -> str:
-    """A timer unit. Each host adds its own fixed delay of up to `spread`, and catches up on a run that it missed."""
+def timer_unit(description: str, schedule: str, spread: str = "5min", interval: int = 0) -> str:
+    """A timer unit. Each host adds its own fixed delay of up to `spread`, and catches up on a run that it missed.
+
+    With `interval`, it also runs that many seconds after the boot and after each run.
+    """
+    repeat = f"OnActiveSec={interval}\nOnUnitInactiveSec={interval}\nAccuracySec=1\n" if interval else ""
     return (
         f"# Ansible managed\n\n[Unit]\nDescription={description}\n\n"
-        f"[Timer]\nOnCalendar={schedule}\nRandomizedDelaySec={spread}\nFixedRandomDelay=yes\nPersistent=yes\n\n"
+        f"[Timer]\nOnCalendar={schedule}\nRandomizedDelaySec={spread}\nFixedRandomDelay=yes\nPersistent=yes\n{repeat}\n"
         "[Install]\nWantedBy=timers.target\n"
     )
 

@@ -6,20 +6,19 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Callable, Container
+from collections.abc import Callable, Container, Mapping
 from typing import NamedTuple
 from urllib.parse import urlsplit
 
-from .._api.kubectl import Kubectl
 from .._components import static_pods
 from .._components.restart import Restart, reported_as
 from .._core import paths
 from .._core.change import Failure
 from .._core.disk import Disk
 from .._core.errors import QuorumError
-from .._core.runner import Runner
+from .._core.runner import Runner, run_checked
 from .._host import tls
-from .._kubeadm import cluster_facts, disk_facts, documents, pod_manifest
+from .._kubeadm import disk_facts, documents, pod_manifest
 from .._pki import authorities, certificates, x509
 from .._unmanaged import pods as unmanaged_pods
 
@@ -27,6 +26,9 @@ NOT_RESTARTED = Failure(
     "E2543", "check the kubelet and its containers (journalctl -u kubelet, crictl ps -a), and run again"
 )
 RENEW_TIMEOUT_SECONDS = 300
+#: The kubelet delays the restart of a container that has run for less than this, and doubles the delay each time.
+BACKOFF_SECONDS = 600
+VALIDITY, ALGORITHM = "certificateValidityPeriod", "encryptionAlgorithm"
 
 
 class Status(NamedTuple):
@@ -36,6 +38,11 @@ class Status(NamedTuple):
     now: float
     renew: list[str]
     restart: list[str]
+
+
+def lifetime(validity: object) -> float:
+    """The seconds for which kubeadm issues certificates with this certificateValidityPeriod."""
+    return documents.seconds(validity) or certificates.YEAR
 
 
 class Certs:
@@ -54,12 +61,13 @@ class Certs:
         self._sleep = sleep
         self._containers = static_pods.Containers(runner)
 
-    def status(self, days: int) -> Status:
+    def status(self, days: float, only_signable: bool = False) -> Status:
         """Read the certificates, and determine what to renew and to restart."""
         now = self._clock()
         host_certs = certificates.read(self._disk)
         control_plane = self._disk.exists(paths.API_SERVER_MANIFEST)
-        renew = certificates.to_renew(host_certs, days, now) if control_plane else []
+        candidates = certificates.signable(self._disk, host_certs) if only_signable else host_certs
+        renew = certificates.to_renew(candidates, days, now) if control_plane else []
         components = {cert.holder for cert in host_certs if cert.name in renew}
         restart = [name for name in certificates.COMPONENTS if name in components] if control_plane else []
         if control_plane and not renew:
@@ -81,18 +89,15 @@ class Certs:
             problem = f"{authorities.no_key(sorted(issuers))}, so {', '.join(status.renew)} cannot be renewed"
             raise QuorumError("E2542", problem, "renew them with your PKI, then run renew_certs.yml to load them")
 
-    def renew(self, configuration: documents.Document | None) -> None:
+    def renew(self, configuration: Mapping[str, object] | None) -> None:
         """Renew all certificates with kubeadm. They keep their SANs.
 
-        kubeadm reads the lifetime from the cluster, or from `configuration` if the API is unreachable.
+        Lifetime and key algorithm come from this ClusterConfiguration. Without one, kubeadm reads the cluster's.
         """
         argv, text = ["kubeadm", "certs", "renew", "all"], None
-        if configuration and not self._api_is_reachable():
-            on_disk = disk_facts.read(self._disk)
+        if configuration is not None:
             argv.append("--config=/dev/stdin")
-            text = documents.to_text(
-                [documents.node_init_configuration(on_disk.node_name, on_disk.api, on_disk.runtime), configuration]
-            )
+            text = self._configuration_text(configuration)
         result = self._runner.run(argv, stdin=text, timeout=RENEW_TIMEOUT_SECONDS)
         if not result.ok:
             raise QuorumError(
@@ -114,7 +119,10 @@ class Certs:
         restart = Restart(self._runner, self._disk, timeout, self._sleep, self._clock)
         with reported_as(NOT_RESTARTED):
             if stale or not_running:
+                young = [name for name in stale if self._clock() - started[name] < BACKOFF_SECONDS]
+                pods = self._pod_uids([name for name in young if name not in certificates.RELOADING])
                 restart.stop([*stale, *not_running])
+                self._containers.reset_backoff(pods)
                 restart.wait([name for name in certificates.COMPONENTS if name in started or name in not_running])
             unmanaged_pods.restart_stale(self._runner, self._disk, timeout, self._sleep, self._clock)
 
@@ -131,11 +139,27 @@ class Certs:
         served = served_certificate(host, int(port), self._disk.path(pair))
         return served == x509.certificate_der(self._disk.read(f"{pair}.crt"))
 
-    def _api_is_reachable(self) -> bool:
-        try:
-            return bool(cluster_facts.configured_version(Kubectl(self._runner, retry_seconds=0)))
-        except QuorumError:
-            return False
+    def _configuration_text(self, configuration: Mapping[str, object]) -> str:
+        """Only what a renewal needs, so that no other setting can prevent it."""
+        on_disk = disk_facts.read(self._disk)
+        # Without a version, kubeadm would query the internet for one.
+        version = run_checked(self._runner, ["kubeadm", "version", "-o", "short"], "E2542", timeout=60).stdout.strip()
+        cluster: documents.Document = {
+            "apiVersion": documents.API_VERSION,
+            "kind": "ClusterConfiguration",
+            "kubernetesVersion": version,
+            **{name: configuration[name] for name in (VALIDITY, ALGORITHM) if configuration.get(name)},
+        }
+        if not (on_disk.observed.local_etcd or self._disk.exists(paths.manifest("etcd"))):
+            # kubeadm then leaves etcd's certificates alone. It does not connect to the endpoint.
+            cluster["etcd"] = {"external": {"endpoints": ["https://127.0.0.1:2379"]}}
+        node = documents.node_init_configuration(on_disk.node_name, on_disk.api, on_disk.runtime)
+        return documents.to_text([node, cluster])
+
+    def _pod_uids(self, components: list[str]) -> list[str]:
+        running = self._containers.running() if components else []
+        found = (one for name in components for one in static_pods.component_containers(running, name))
+        return [one["labels"]["io.kubernetes.pod.uid"] for one in found]
 
     def start_times(self) -> dict[str, float]:
         return static_pods.start_times(self._containers.running(), certificates.COMPONENTS)

@@ -17,14 +17,16 @@ import time
 from collections.abc import Callable, Iterator
 
 from .._api import cluster_lock, pods
+from .._components import kubelet
 from .._core import long_command, paths, run_lock
 from .._core.disk import Disk
 from .._core.errors import QuorumError
-from .._core.runner import Runner, SubprocessRunner, run_checked
+from .._core.runner import Runner, SubprocessRunner
 from .._core.waiter import wait_until
-from .._kubeadm import disk_facts, documents
-from .._pki import certificates
-from . import renewal
+from .._kubeadm import disk_facts
+from .._pki import authorities, certificates, reissue
+from .._pki.authority import Authority
+from . import renewal, renewal_etcd
 
 #: Certificates that expire within this many days are renewed even if the cluster is unhealthy.
 URGENT_DAYS = 7
@@ -35,6 +37,8 @@ RECOVERY_SECONDS = 420
 #: How long a restarted container must keep running.
 SETTLE_SECONDS = 5
 POLL_SECONDS = 2
+RETRY_SECONDS = 10
+CA_KEY = f"{authorities.BASES['ca']}.key"
 FIX = "repair the cluster (check.yml has details), then run renew_certs.yml"
 
 
@@ -63,42 +67,59 @@ class Job:
         self._kubeadm = long_command.LongCommand(runner, disk.path(long_command.RUN_DIRECTORY))
         self._node = disk_facts.read(disk).node_name
 
-    def run(self, days: int, fallback: dict[str, str]) -> str:
-        """Renew if due, and return a log line. `fallback` has ClusterConfiguration fields for when the API is down."""
-        if self._disk.exists(paths.ROTATION_JOURNAL):
-            return "Postponed until the key rotation has finished."
-        status = self._certs.status(days)
-        if not (status.renew or status.restart):
-            return "No certificate is due for renewal."
-        self._certs.require_ca_key(status)
-        is_urgent = bool(certificates.to_renew(status.certificates, URGENT_DAYS, status.now))
-        try:
-            # After an interruption, the API may be down until the renewal is finished.
-            with self._turn(needs_lease=bool(status.renew) and not is_urgent) as has_lease:
-                self._check_kubelet()
-                if has_lease and not is_urgent:
-                    self._wait(self._without_standby, STEP_SECONDS, "E2546")
-                return self._renew(days, fallback, STEP_SECONDS if has_lease else RECOVERY_SECONDS)
-        except PostponedError as holder:
-            return f"Postponed until the next scheduled run: {holder} holds the cluster lock."
+    def run(self, days: int, configuration: dict[str, str]) -> str:
+        """Renew if due, and return a log line. `configuration` has the lifetime and the key algorithm."""
+        lifetime = renewal.lifetime(configuration.get(renewal.VALIDITY))
+        due_days = certificates.renewal_days(days, lifetime)
+        urgent_days = min(URGENT_DAYS, lifetime / 8 / certificates.DAY)
+        deadline = self._clock() + QUEUE_SECONDS
+        while not self._disk.exists(paths.ROTATION_JOURNAL):
+            status = self._certs.status(due_days, only_signable=True)
+            if not (status.renew or status.restart or self._expired_kubelet_certificate()):
+                return "No control plane certificate is due for renewal."
+            expiring = certificates.to_renew(status.certificates, urgent_days, status.now)
+            is_urgent = bool(set(expiring) & set(status.renew) or self._expired_kubelet_certificate())
+            try:
+                # After an interruption, the API may be down until the renewal is finished.
+                with self._turn(needs_lease=bool(status.renew) and not is_urgent) as has_lease:
+                    self._check_kubelet()
+                    if has_lease and not is_urgent:
+                        self._wait(self._without_standby, STEP_SECONDS, "E2546")
+                    return self._renew(due_days, configuration, STEP_SECONDS if has_lease else RECOVERY_SECONDS)
+            except PostponedError as holder:
+                # An urgent renewal waits, because a nightly playbook may hold the lock at every scheduled run.
+                if not is_urgent or self._clock() > deadline:
+                    return f"Postponed until the next scheduled run: {holder} holds the cluster lock."
+            self._sleep(RETRY_SECONDS)
+        return "Postponed until the key rotation has finished."
 
-    def _renew(self, days: int, fallback: dict[str, str], timeout: int) -> str:
-        before = self._certs.status(days)
+    def _renew(self, days: float, configuration: dict[str, str], timeout: int) -> str:
+        before = self._certs.status(days, only_signable=True)
+        renewed = list(before.renew)
         if before.renew:
-            self._certs.renew(self._configuration(fallback))
+            self._certs.renew(configuration)
+        if expired := self._expired_kubelet_certificate():  # the kubelet exits, so no static pod starts
+            ca = Authority(self._disk.read(paths.CA_CERTIFICATE), self._disk.read(CA_KEY))
+            signed = reissue.sign(self._runner, ca, expired, self._node)
+            reissue.replace_certificate(self._disk, paths.KUBELET_CERTIFICATE, signed)
+            kubelet.restart(self._runner)
+            renewed.append("kubelet-client")
         self._certs.restart(timeout, keep=certificates.RELOADING)
         renewal.verify_renewed(before, self._certs.status(0))
         self._wait(self._unverified, timeout, "E2545")
-        return f"Renewed {', '.join(before.renew)}." if before.renew else "Finished an interrupted renewal."
+        expiry = certificates.format_date(certificates.next_expiry(self._disk))
+        return (
+            f"Renewed {', '.join(renewed)}. Next expiry: {expiry}." if renewed else "Finished an interrupted renewal."
+        )
 
-    def _configuration(self, fields: dict[str, str]) -> documents.Document:
-        # Without a version, kubeadm would query the internet for one.
-        version = run_checked(self._runner, ["kubeadm", "version", "-o", "short"], "E2542", timeout=60).stdout.strip()
-        kind = {"apiVersion": documents.API_VERSION, "kind": "ClusterConfiguration"}
-        return {**kind, "kubernetesVersion": version, **fields}
+    def _expired_kubelet_certificate(self) -> str:
+        can_sign = self._disk.exists(CA_KEY) and self._disk.exists(paths.API_SERVER_MANIFEST)
+        return self._certs.expired_kubelet_certificate() if can_sign else ""
 
     def _check_kubelet(self) -> None:
-        if not self._runner.run(["systemctl", "is-active", "kubelet.service"], timeout=30).ok:
+        state = self._runner.run(["systemctl", "is-active", "kubelet.service"], timeout=30)
+        # With an expired certificate, systemd restarts it in a loop.
+        if not (state.ok or (state.stdout.strip() == "activating" and self._expired_kubelet_certificate())):
             raise QuorumError("E2546", "the kubelet is not running, so a stopped component would not restart", FIX)
 
     def _without_standby(self) -> list[str]:
@@ -163,17 +184,26 @@ class Job:
 
 def main() -> None:
     """Entry point of the zip application."""
-    parser = argparse.ArgumentParser(description="Renew this control plane's certificates if they are due.")
+    parser = argparse.ArgumentParser(description="Renew this host's certificates if they are due.")
     parser.add_argument("--days", type=int, required=True)
     parser.add_argument("--validity", default="")
     parser.add_argument("--algorithm", default="")
     options = parser.parse_args()
-    fields = {"certificateValidityPeriod": options.validity, "encryptionAlgorithm": options.algorithm}
+    configuration = {renewal.VALIDITY: options.validity, renewal.ALGORITHM: options.algorithm}
+    runner, disk = SubprocessRunner(), Disk()
     signal.signal(signal.SIGTERM, signal.default_int_handler)  # so that the locks are released
-    try:
-        line = Job(SubprocessRunner(), Disk()).run(options.days, {key: one for key, one in fields.items() if one})
-    except QuorumError as error:
-        raise SystemExit(str(error)) from error
-    except KeyboardInterrupt as error:
-        raise SystemExit("Interrupted. The next run finishes the renewal.") from error
-    sys.stdout.write(line + "\n")
+    node, errors = disk_facts.read(disk).node_name, []
+    steps: list[Callable[[], list[str]]] = [
+        lambda: renewal_etcd.Job(runner, disk, options.days).run(node),
+        lambda: [Job(runner, disk).run(options.days, configuration)],
+    ]
+    for step in steps:
+        try:
+            sys.stdout.writelines(f"{line}\n" for line in step())
+        except QuorumError as error:  # the other certificates are still renewed
+            errors.append(str(error))
+        except KeyboardInterrupt as error:
+            raise SystemExit("Interrupted. The next run finishes the renewal.") from error
+    if errors:
+        sys.stdout.flush()  # check.yml shows the last line
+        raise SystemExit(" ".join(errors))

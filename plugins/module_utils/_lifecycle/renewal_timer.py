@@ -5,13 +5,17 @@
 
 from __future__ import annotations
 
+import math
 from functools import lru_cache
 
 from .._core import paths
 from .._host import timers, zipapp
-from . import renewal_job
+from .._pki.certificates import DAY
+from . import renewal, renewal_job
 
 DESCRIPTION = "Renew the Kubernetes control plane certificates"
+#: A lifetime of fewer days than this gets that many runs, whatever the schedule says.
+RUNS_PER_LIFETIME = 16
 
 
 @lru_cache(maxsize=1)  # called with the same arguments for every control plane
@@ -34,4 +38,7 @@ TimeoutStartSec=1h
 RuntimeDirectory={name}
 Environment=HOME=/run/{name}
 """
-    return timers.Timer(name, schedule, zipapp.build(renewal_job), service, timers.timer_unit(DESCRIPTION, schedule))
+    unit = timers.timer_unit(DESCRIPTION, schedule)
+    if (interval := math.ceil(renewal.lifetime(validity) / RUNS_PER_LIFETIME)) < DAY:
+        unit = timers.timer_unit(DESCRIPTION, schedule, "0", interval)
+    return timers.Timer(name, schedule, zipapp.build(renewal_job), service, unit)

@@ -11,6 +11,7 @@ from __future__ import annotations
 import base64
 import binascii
 import contextlib
+import time
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import asdict, dataclass
 
@@ -18,9 +19,10 @@ from .._core import paths
 from .._core.disk import Disk
 from .._core.errors import QuorumError
 from .._core.module import Result
-from . import kubeconfigs, x509
+from . import authorities, kubeconfigs, x509
 
 DAY = 86400.0
+YEAR = 365 * DAY  # the default lifetime
 
 AUTHORITY = "authority"
 KUBELET = "kubelet"
@@ -63,6 +65,7 @@ class Certificate:
     holder: str
     not_after: float
     written: float
+    not_before: float = 0.0
 
     def days_left(self, now: float) -> int:
         """Whole days until it expires; negative if it has expired."""
@@ -105,11 +108,11 @@ def _read_etcd(disk: Disk, name: str) -> Certificate:
 def _read_one(disk: Disk, name: str, path: str, holder: str) -> Certificate:
     text = disk.read(path)
     try:
-        not_after = x509.not_after(_client_certificate(text) if path.endswith(".conf") else text)
+        pem = _client_certificate(text) if path.endswith(".conf") else text
+        return Certificate(name, path, holder, x509.not_after(pem), disk.modified(path), x509.not_before(pem))
     except QuorumError as error:
         fix = "restore the file from a backup, or regenerate it with kubeadm"
         raise QuorumError("E2540", f"{path}: {error.problem}", fix) from error
-    return Certificate(name, path, holder, not_after, disk.modified(path))
 
 
 def _client_certificate(kubeconfig: str) -> str:
@@ -120,7 +123,27 @@ def _client_certificate(kubeconfig: str) -> str:
         return ""
 
 
-def to_renew(certificates: Iterable[Certificate], days: int, now: float) -> list[str]:
+def renewal_days(days: float, lifetime: float) -> float:
+    """`days`, but at most half of the lifetime in seconds, so that a new certificate is never due."""
+    return min(days, lifetime / 2 / DAY)
+
+
+def signable(disk: Disk, certificates: Iterable[Certificate]) -> list[Certificate]:
+    """The certificates that kubeadm can renew with the CA keys on this host."""
+    issuers = {name for name, base in authorities.BASES.items() if disk.exists(f"{base}.key")}
+    if not disk.exists(paths.manifest("etcd")):
+        issuers.discard("etcd-ca")
+    return [one for one in certificates if one.renewable and issuer(one.name) in issuers]
+
+
+def next_expiry(disk: Disk) -> float:
+    """When the first `signable` certificate expires. 0 without any, or if one is corrupt, which check.yml reports."""
+    with contextlib.suppress(QuorumError):
+        return min((one.not_after for one in signable(disk, _read_kubernetes(disk))), default=0.0)
+    return 0.0
+
+
+def to_renew(certificates: Iterable[Certificate], days: float, now: float) -> list[str]:
     """Names of the certificates that kubeadm has to renew, because they expire within `days`."""
     return [one.name for one in certificates if one.renewable and one.not_after - now < days * DAY]
 
@@ -156,7 +179,14 @@ def lines(certificates: Sequence[Certificate], now: float) -> list[str]:
     """Format the report as aligned lines, sorted by expiry."""
     width = max((len(one.name) for one in certificates), default=0)
     ordered = sorted(certificates, key=lambda one: one.not_after)
-    return [f"{one.name:<{width}}  {_format_days_left(one.days_left(now))}  {one.path}" for one in ordered]
+    return [
+        f"{one.name:<{width}}  {_format_days_left(one.days_left(now))}  {format_date(one.not_after)}  {one.path}"
+        for one in ordered
+    ]
+
+
+def format_date(timestamp: float) -> str:
+    return time.strftime("%Y-%m-%d %H:%M UTC", time.gmtime(timestamp))
 
 
 def _format_days_left(days: int) -> str:

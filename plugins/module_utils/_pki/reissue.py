@@ -28,14 +28,14 @@ def is_signed_by(runner: Runner, certificate: str, ca_path: str) -> bool:
     return runner.run(argv, stdin=certificate, timeout=60).ok
 
 
-def sign(runner: Runner, ca: Authority, certificate: str, node: str = "") -> str:
-    """A copy of the certificate, signed by this CA. It expires within a day of the original.
+def sign(runner: Runner, ca: Authority, certificate: str, node: str = "", days: int = 0) -> str:
+    """A copy of the certificate, signed by this CA. It expires in `days`, or else within a day of the original.
 
     With `node`, it is that kubelet's client certificate whatever the original says, because a worker is not trusted.
     If that original has expired, the copy has a full lifetime.
     """
     usages, names = (["client"], []) if node else (x509.usages(certificate), x509.alternative_names(certificate))
-    days = math.ceil((x509.not_after(certificate) - time.time()) / DAY)
+    days = days or math.ceil((x509.not_after(certificate) - time.time()) / DAY)
     if node and not 0 < days <= NODE_DAYS:
         days = NODE_DAYS
     options = ["-days", str(max(1, days)), "-set_serial", str(secrets.randbits(127))]

@@ -21,7 +21,9 @@ def check_schedule(inventory: Inventory) -> Iterator[Finding]:
 def check_days(inventory: Inventory) -> Iterator[Finding]:
     if inventory.text("kube_renew_schedule") and inventory.number("kube_renew_days") == 0:
         problem = "would renew certificates only after they have expired, because kube_renew_days is 0"
-        yield about(inventory, "E0746", "kube_renew_schedule", problem, "raise kube_renew_days")
+        yield about(
+            inventory, "E0746", "kube_renew_schedule", problem, "raise kube_renew_days, or set kube_renew_schedule: ''"
+        )
 
 
 INVENTORY_RULES: tuple[Rule[Inventory], ...] = (Rule("E0745", check_schedule), Rule("E0746", check_days))

@@ -4,7 +4,8 @@
     state: requested
     directory: "{{ __etcd_pki }}"
     certificates: "{{ __etcd_member_certificates if etcd_is_member | bool else __etcd_client_certificates }}"
-    renew_days: "{{ etcd_renew_days }}"
+    # A value above the default can force a renewal.
+    renew_days: "{{ etcd_renew_days if etcd_renew_days | int > 90 else [etcd_renew_days | int, etcd_certificate_days | int // 2] | min }}"
   register: __etcd_report
 
 - name: Certificates | Sign the requests of all hosts

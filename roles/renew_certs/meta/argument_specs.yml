@@ -19,7 +19,7 @@ argument_specs:
         type: list
         elements: dict
         default: []
-        description: The cluster's kubeadm configuration. It sets the certificate lifetime if no API server is reachable.
+        description: The cluster's kubeadm configuration. It sets the lifetime and key algorithm of new certificates.
       renew_certs_days:
         type: int
         description: Certificates that expire within this many days are renewed.

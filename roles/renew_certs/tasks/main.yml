@@ -17,7 +17,14 @@
         state: renewed
         days: "{{ renew_certs_days }}"
         documents: "{{ renew_certs_documents }}"
+        only_signable: "{{ __renew_certs_only_signable | default(false) }}"
         timeout: "{{ renew_certs_timeout }}"
+      register: __renew_certs_result
+
+    - name: Show the new expiry dates
+      ansible.builtin.debug:
+        msg: "{{ [inventory_hostname ~ ': certificates after the renewal'] + __renew_certs_result.report }}"
+      when: not ansible_check_mode
 
     - name: Wait until this control plane is healthy
       quorum.kubernetes.kube_health:

@@ -3,6 +3,8 @@
   quorum.kubernetes.kubeadm_certs:
     state: reported
     days: "{{ renew_certs_days }}"
+    documents: "{{ renew_certs_documents }}"
+    only_signable: "{{ __renew_certs_only_signable | default(false) }}"
   register: __renew_certs_report
 
 - name: Report | Show the certificates

@@ -23,6 +23,7 @@ from tests.support.figures import Figure
 from tests.support.hosts import remote
 from tests.support.hosts.inventory import Host, Inventory, kubeconfig_path, node_name
 from tests.support.runs.playbook import Outcome, PlaybookRun
+from tests.support.sites import renewal
 from tests.support.waiting import wait_until
 
 KUBELET_CERTIFICATE = "/var/lib/kubelet/pki/kubelet-client-current.pem"
@@ -45,12 +46,12 @@ crictl stop --timeout 2 $(crictl ps -q --name '^(kube-apiserver|etcd|kube-contro
 """
 
 
-def expire(host: Host, path: str, signer: Host, pki: str) -> None:
-    """Replace a certificate by an expired copy from the CA in `pki`. A key in the same file is kept."""
+def expire(host: Host, path: str, signer: Host, pki: str, days_left: int = -1) -> None:
+    """Replace a certificate by an aged copy from the CA in `pki`. A key in the same file is kept."""
     old = x509.load_pem_x509_certificate(remote.output(host, f"openssl x509 -in {path}").encode())
     key = load_pem_private_key(remote.output(signer, f"cat {pki}/ca.key").encode(), None)
     assert isinstance(key, RSAPrivateKey | EllipticCurvePrivateKey)
-    start, end = (datetime.now(UTC) - timedelta(days=days) for days in (366, 1))
+    start, end = (datetime.now(UTC) + timedelta(days=days) for days in (days_left - 365, days_left))
     copy = x509.CertificateBuilder(old.issuer, old.subject, old.public_key(), 1, extensions=list(old.extensions))
     pem = copy.not_valid_before(start).not_valid_after(end).sign(key, SHA256()).public_bytes(Encoding.PEM).decode()
     remote.output(host, f"key=$(sed -n '/BEGIN.*KEY/,$p' {path}); cat >{path} <<PEM\n{pem.strip()}\n$key\nPEM")
@@ -64,11 +65,11 @@ class Site:
         self._inventory_file, self._folder = inventory_file, folder
         self._runs = 0
 
-    def renew(self, *arguments: str) -> tuple[Outcome, str]:
+    def renew(self, *arguments: str, playbook: str = "renew_certs.yml") -> tuple[Outcome, str]:
         """Run the playbook, which must succeed, and return its outcome and output."""
         log = self._folder / f"certificates-{self._runs}.log"
         self._runs += 1
-        with PlaybookRun(self._inventory_file, "renew_certs.yml", log, *arguments) as run:
+        with PlaybookRun(self._inventory_file, playbook, log, *arguments) as run:
             outcome = run.wait(6 * MINUTES)
             assert outcome.rc == 0, run.tail()
             return outcome, run.text()
@@ -109,6 +110,29 @@ def test_check_mode_lists_what_it_would_renew(site: Site) -> None:
     assert "+ renew apiserver-kubelet-client" in text
     assert ("+ renew apiserver-etcd-client" in text) == (not site.inventory.group("etcd"))
     assert site.days_served() == before
+
+
+def test_cluster_yml_renews_what_is_due(site: Site) -> None:
+    first = site.inventory.control_planes[0]
+    remote.output(first, renewal.MAKE_DUE)
+    assert "+ renew apiserver" in site.renew("--check", "--diff", playbook="cluster.yml")[1]
+    site.renew(playbook="cluster.yml")
+    remote.output(first, renewal.SERVED)
+    assert site.renew(playbook="cluster.yml")[0].changed == {}
+
+
+def test_the_timers_renew_external_etcd(site: Site) -> None:
+    servers, members = site.inventory.control_planes, site.inventory.group("etcd")
+    if not members:
+        pytest.skip("etcd is stacked: its certificates are kubeadm's")
+    for host in members + servers:
+        for name in ("server", "peer", "client") if host in members else ("apiserver",):
+            expire(host, f"/etc/etcd/pki/{name}.crt", members[0], "/etc/etcd/pki", days_left=30)
+    for hosts in (servers, members, servers):
+        remote.on_all(hosts, renewal.START)
+    script = f"for file in /etc/etcd/pki/*.crt; do openssl x509 -checkend {YEAR * 86400} -in $file || exit 1; done"
+    remote.on_all(members + servers, script)
+    assert site.missing() == ""
 
 
 def test_a_cluster_whose_certificates_have_all_expired_works_again(site: Site, figure: Figure) -> None:

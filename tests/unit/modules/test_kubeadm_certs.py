@@ -20,7 +20,6 @@ Json = dict[str, Any]
 APISERVER = "/etc/kubernetes/pki/apiserver.crt"
 ETCD = "/etc/kubernetes/pki/etcd/server.crt"
 DAY = 86400.0
-STORED_CONFIG = "kubernetesVersion: v1.37.1\n"
 TEN_YEARS = {"kind": "ClusterConfiguration", "certificateValidityPeriod": "87600h0m0s"}
 
 
@@ -43,13 +42,10 @@ class FakeHost:
             .on("crictl stop", self._stop)
             .on("kubeadm certs renew all", self._renew)
             .on("systemctl restart kubelet.service", self._kubelet)
-            .on(
-                "kubectl get configmap kubeadm-config",
-                Result(0, json.dumps({"data": {"ClusterConfiguration": STORED_CONFIG}})),
-            )
+            .on("kubeadm version", Result(0, "v1.37.1"))
         )
 
-    def run(self, state: str = "renewed", check_mode: bool = False, days: int = 90) -> Json:
+    def run(self, state: str = "renewed", check_mode: bool = False, days: int = 90, **more: object) -> Json:
         """Run the module."""
         certs = Certs(self.runner, Disk(str(self.root)), self.clock, self.clock.sleep)
         params = {
@@ -57,6 +53,8 @@ class FakeHost:
             "days": days,
             "timeout": 60,
             "documents": [{"kind": "KubeletConfiguration"}, TEN_YEARS],
+            "only_signable": False,
+            **more,
         }
         return run(params, check_mode, certs)
 
@@ -89,7 +87,7 @@ class FakeHost:
             {
                 "id": f"{name}@{created}",
                 "metadata": {"name": name},
-                "labels": {"io.kubernetes.pod.namespace": "kube-system"},
+                "labels": {"io.kubernetes.pod.namespace": "kube-system", "io.kubernetes.pod.uid": "hash"},
                 "createdAt": str(int(created * 1e9)),
             }
             for name, created in self.created.items()
@@ -149,15 +147,26 @@ def test_pod_that_does_not_restart_is_reported(tmp_path: Path) -> None:
         host.run()
 
 
-def test_configured_validity_applies_without_an_api_server(tmp_path: Path) -> None:
+@pytest.mark.parametrize("etcd", ["127.0.0.1", "192.0.2.41"])
+def test_kubeadm_gets_the_configured_lifetime_and_no_other_setting(tmp_path: Path, etcd: str) -> None:
     host = FakeHost(tmp_path)
-    host.run()
+    Host(tmp_path).write("/etc/kubernetes/manifests/kube-apiserver.yaml", f"- --etcd-servers=https://{etcd}:2379")
+    host.run(documents=[{**TEN_YEARS, "kubernetesVersion": "v1.99.0", "dns": "invalid"}])
+    (call,) = [call for call in host.runner.calls if "renew" in call.argv]
+    cluster = json.loads((call.stdin or "").split("---")[1])
+    assert (cluster["certificateValidityPeriod"], cluster["kubernetesVersion"]) == ("87600h0m0s", "v1.37.1")
+    assert ("dns" in cluster, "etcd" in cluster) == (False, etcd != "127.0.0.1")
+
+
+@pytest.mark.parametrize(
+    ("hours_left", "validity", "days", "is_due"),
+    [(47, "48h", 90, False), (23, "48h", 90, True), (47, "8760h", 90, True), (47, "48h", 400, True)],
+)
+def test_due_depends_on_the_configured_lifetime(tmp_path, hours_left, validity, days, is_due):
     host = FakeHost(tmp_path)
-    host.runner.on("kubectl get configmap kubeadm-config -o json", Result(1, "", "x509: certificate has expired"))
-    host.run()
-    (call,) = [call for call in host.runner.calls if call.argv[0] == "kubeadm"]
-    assert call.argv == ["kubeadm", "certs", "renew", "all", "--config=/dev/stdin"]
-    assert [json.loads(text) for text in (call.stdin or "").split("---")][1:] == [TEN_YEARS]
+    host.clock.now = SHORT_ENDS - hours_left * 3600
+    documents = [{"kind": "ClusterConfiguration", "certificateValidityPeriod": validity}]
+    assert bool(host.run("reported", days=days, documents=documents)["renew"]) == is_due
 
 
 def test_certificate_with_an_external_ca_is_not_reported_as_renewed(
@@ -178,14 +187,15 @@ def test_nothing_is_renewed_or_restarted_without_the_ca_keys(tmp_path: Path) -> 
         host.run()
     assert host.runner.lines() == []
     assert not host.run(days=1)["changed"]
+    assert not host.run(only_signable=True)["changed"]
     assert host.run(state="reported")["renew"]
 
 
 def test_kubeadm_error_is_reported(tmp_path: Path) -> None:
     host = FakeHost(tmp_path)
-    host.runner._rules = [rule for rule in host.runner._rules if rule[0][0] != "kubeadm"]
+    host.runner._rules = [rule for rule in host.runner._rules if "certs" not in rule[0]]
     host.runner.on("kubeadm certs renew", Result(1, "", "open ca.key: no such file"))
-    with pytest.raises(QuorumError, match=r"E2542 kubeadm certs renew all failed: open ca.key"):
+    with pytest.raises(QuorumError, match=r"E2542 kubeadm certs renew all .*failed: open ca.key"):
         host.run()
 
 

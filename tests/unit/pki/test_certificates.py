@@ -85,6 +85,6 @@ def test_components_with_old_certificates_restart_dependents_first() -> None:
 def test_the_report_is_sorted_by_expiry() -> None:
     found = [certificate("ca", kubeadm_certificates.AUTHORITY, 3650), certificate("apiserver", "kube-apiserver", -3)]
     assert kubeadm_certificates.lines(found, 0.0) == [
-        "apiserver  expired          /etc/apiserver",
-        "ca          3650 days left  /etc/ca",
+        "apiserver  expired          1969-12-29 00:00 UTC  /etc/apiserver",
+        "ca          3650 days left  1979-12-30 00:00 UTC  /etc/ca",
     ]

@@ -26,6 +26,7 @@ def test_only_members_get_the_ca_key_and_it_is_never_shown(tmp_path):
         "etcd_hosts": ["etcd1", "etcd2"],
         "etcd_is_member": "{{ inventory_hostname in etcd_hosts }}",
         "etcd_renew_days": 90,
+        "etcd_certificate_days": 365,
     }
     issue["vars"] = {
         "__etcd_pki": f"{tmp_path}/{{{{ inventory_hostname }}}}",

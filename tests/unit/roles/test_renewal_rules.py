@@ -64,3 +64,15 @@ def test_hosts_with_expired_certificates_are_renewed_first(
     done = run_plays(plays, {"quorum_planned": {"hosts": hosts}}, tmp_path)
     assert done.returncode == 0, done.stdout + done.stderr
     assert re.findall(r"renewed (\w+)", done.stdout) == order
+
+
+def test_cluster_yml_renews_the_planned_hosts_with_the_planned_lifetime(tmp_path: Path) -> None:
+    play = load(ROOT / "playbooks/steps/renewal.yml")[-1]
+    play["vars_files"] = [str(ROOT / f"roles/renew_certs/{name}/main.yml") for name in ("defaults", "vars")]
+    message = "renewed {{ inventory_hostname }} {{ renew_certs_documents[0].certificateValidityPeriod }}"
+    play |= {"become": False, "tasks": [{"ansible.builtin.debug": {"msg": message}}]}
+    plan = {"restart_order": ["cp3", "cp2", "cp1"], "renewal": {"validity": "48h", "algorithm": "RSA-2048"}}
+    hosts = {name: {"quorum_plan": plan} for name in ("cp1", "cp3")}
+    first = {"hosts": "localhost", "gather_facts": False}  # the first play cannot select hosts with hostvars
+    done = run_plays([first, play], {"quorum_renew_planned": {"hosts": hosts}}, tmp_path)
+    assert re.findall(r"renewed (\w+) 48h", done.stdout) == ["cp3", "cp1"], done.stdout + done.stderr

@@ -20,4 +20,6 @@ WRONG = [
     Case("E0746", value("kube_renew_days", 0), "kube_renew_schedule", "is 0", daily, value("kube_renew_days", 30)),
 ]
 
-RIGHT: dict[str, Callable[[], World]] = {"no renewal days without a timer": lambda: world().set("kube_renew_days", 0)}
+RIGHT: dict[str, Callable[[], World]] = {
+    "no renewal days without a timer": lambda: world().set("kube_renew_days", 0).set("kube_renew_schedule", "")
+}
