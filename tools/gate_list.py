@@ -49,6 +49,10 @@ LONG = {
         60,
     ),
     "etcd_removal": ("the documented commands remove external etcd members, also the one that signs", 30),
+    "neglect": (
+        "certificates are renewed without a playbook, and the cluster returns after they expired while it was off",
+        45,
+    ),
     "expired_external": ("a cluster with external etcd recovers after all its certificates have expired", 30),
     "control_plane_recovery": (
         "a lost control plane is replaced, and a backup restores a cluster that lost all of them",

@@ -286,6 +286,9 @@ host:
     timers:
       description: A fingerprint of each systemd timer of this collection, by name. Empty for a timer that cannot run.
       type: dict
+    next_expiry:
+      description: The Unix time at which the first certificate expires that kubeadm can renew here, or 0.
+      type: float
     snapshot_timer:
       description: Whether a timer of M(quorum.kubernetes.etcd_snapshot_timer) is installed.
       type: bool

@@ -116,7 +116,7 @@ class ControlPlane:
             self.start(name)
         elif "restart" in argv:
             self.start_all()
-        labels = {"io.kubernetes.pod.namespace": "kube-system"}
+        labels = {"io.kubernetes.pod.namespace": "kube-system", "io.kubernetes.pod.uid": "static"}
         containers = [
             {"id": f"{name}@{pid}", "metadata": {"name": name}, "labels": labels, "createdAt": self.started[name]}
             for name, pid in self.running().items()

@@ -52,7 +52,7 @@ from .._kubeadm.disk_facts import OnDisk
 from .._kubeadm.drift import Running
 from .._lifecycle import tokens
 from .._network import balancer_files, firewall, haproxy, packet_filter, tunnel_filter
-from .._pki import authorities, kubeconfigs, kubelet_certificates, trust_store
+from .._pki import authorities, certificates, kubeconfigs, kubelet_certificates, trust_store
 from .._rotation import stages
 from .._runtime import images
 from . import existing_setup, pod_network
@@ -129,6 +129,7 @@ def host(runner: Runner, disk: Disk, options: Options) -> HostFacts:
             trial=trial.read(disk),
             kubespray=kubespray.state(disk),
             cluster_names=derived_config.cluster_names(disk),
+            next_expiry=certificates.next_expiry(disk),
             epoch=time.time(),
             failed=probe.failed,
             machine=probe("machine", lambda: system.machine(disk)),

@@ -288,7 +288,10 @@ def external_etcd_data_problem(runner: Runner, disk: Disk) -> str:
 def certificate_expiry(disk: Disk) -> list[Certificate]:
     """The certificates of this host, including those of external etcd."""
     try:
-        return [Certificate(name=one.name, not_after=one.not_after) for one in certificates.read_all(disk)]
+        return [
+            Certificate(name=one.name, not_before=one.not_before, not_after=one.not_after)
+            for one in certificates.read_all(disk)
+        ]
     except QuorumError as error:
         return [Certificate(name="", not_after=0.0, error=log_lines.sanitized(error.problem))]
 

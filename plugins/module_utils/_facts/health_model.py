@@ -62,6 +62,7 @@ class Certificate(TypedDict, total=False):
     """A certificate and its expiry. `error` is set if the certificates could not be read."""
 
     name: str
+    not_before: float
     not_after: float
     error: str
 

@@ -266,6 +266,7 @@ class HostFacts(KubeadmState):
     encryption: secret_encryption.State | Unknown | None = NOT_REPORTED  # None if the host has no key
     rotation: Journal | Unknown | None = NOT_REPORTED  # None unless a key rotation is in progress
     authorities: Authorities | Unknown = NOT_REPORTED
+    next_expiry: float = 0.0  # see `certificates.next_expiry`
     load_balancer: LoadBalancer | Unknown = NOT_REPORTED
     vip_neighbor: str | Unknown = NOT_REPORTED  # see `neighbors.owner`; empty unless requested
     existing_setup: ExistingSetup | Unknown = field(default=NOT_REPORTED, metadata=json_format("theirs"))

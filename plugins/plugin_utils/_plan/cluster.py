@@ -310,6 +310,8 @@ class _Planner:
         cannot_store = first in delegates and drift.KUBELET_MAP in stored_changes(facts[first], self.configuration)
         self.changing: Collection[str] = () if postpones or cannot_store else self.changes
         self.repair = repair.options(inventory, facts, first, self.configuration if postpones else ())
+        self.renewal = renewal.settings(inventory, stored)
+        self.renewing = renewal.due_hosts(inventory, facts, self.renewal) if builds and not postpones else []
         self.needs_repair = builds and bool(self.repair["version"] or repair.objects(inventory, facts, first))
 
         keeps_old = initialized and endpoint_move.keeps_old_listeners(inventory, facts, endpoint)
@@ -343,7 +345,8 @@ class _Planner:
         intact_nodes = set(map(inventory.node_name, self.intact))
         to_label = [node for node in nodes if node["name"] not in intact_nodes]
         zones = {node["name"]: node["labels"].get(ZONE) for node in (first.cluster_nodes if first else ())}
-        final_steps = handover.final_steps(to_label, changed_nodes, first, facts.get(admin_host), self.is_new)
+        admin = None if admin_host in self.renewing else facts.get(admin_host)  # a renewal replaces admin.conf
+        final_steps = handover.final_steps(to_label, changed_nodes, first, admin, self.is_new)
         return {
             "first_control_plane": self.first_host,
             "initialized": self.initialized,
@@ -366,7 +369,7 @@ class _Planner:
             "rotation": self.rotation.options(),
             "endpoint_kind": self.endpoint.kind,
             "former_endpoints": self.former_endpoints if endpoint == self.endpoint else [],
-            "renewal": renewal.settings(inventory),
+            "renewal": self.renewal,
             "admin_endpoint": str(
                 plan_endpoint.admin_kubeconfig_endpoint(inventory, endpoint, self.addresses, admin_host)
             ),
@@ -561,7 +564,9 @@ class _Planner:
             **addons.groups(self.inventory, host, host_facts, host == self.first_host),
             "quorum_move_control_plane": self.is_build and host in self.stale_kubeconfigs,
             "quorum_old_endpoint": self.is_build and host in self.stale_listeners,
-            "quorum_renewal_timer": self.is_build and renewal.timer_differs(self.inventory, host, host_facts),
+            "quorum_renewal_timer": self.is_build
+            and renewal.timer_differs(self.inventory, host, host_facts, self.renewal),
+            "quorum_renew_planned": host in self.renewing,
             "quorum_replaced": self.is_build and host in self.replaced,
             "quorum_join_together": self.is_build and self._joins_in_parallel(action),
             "quorum_join_hooks": self.is_build and self._has_pending_join_hooks(host, action),

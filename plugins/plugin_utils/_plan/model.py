@@ -119,8 +119,8 @@ class Node(TypedDict, total=False):
 class Renewal(TypedDict):
     schedule: str  # Empty if there is no timer.
     days: int  # Certificates with fewer days left are renewed.
-    validity: str  # The inventory's certificateValidityPeriod, or empty.
-    algorithm: str  # The inventory's encryptionAlgorithm, or empty.
+    validity: str  # The certificateValidityPeriod of the inventory, or else of the cluster.
+    algorithm: str  # The encryptionAlgorithm, likewise.
 
 
 class Handover(TypedDict, total=False):

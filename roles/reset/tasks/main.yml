@@ -59,7 +59,7 @@
 - name: Remove the certificate renewal timer
   quorum.kubernetes.kubeadm_certs_timer:
     schedule: ""
-  when: reset_node | bool
+  when: reset_node | bool or reset_etcd | bool
 
 - name: Remove the etcdctl wrapper
   quorum.kubernetes.host_tools:

@@ -102,7 +102,7 @@ def facts(host: str) -> Facts:
         told["overlay"] = overlay(host)
         told["connections"] = {"count": 900, "max": 131072}
         told["external_dns"] = {"cluster_dns_error": "", "failing_servers": [], "working_servers": 1}
-        told["forwarding"] = {"ipv4/ip_forward": "1", "bridge/bridge-nf-call-iptables": ""}
+        told["forwarding"] = {"ipv4/ip_forward": "1", "bridge/bridge-nf-call-iptables": "1"}
         told["certificates"] = [{"name": "kubelet-client", "path": "k.pem", "not_after": NOW + 300 * DAY}]
     if host in CONTROL_PLANES:
         told["kubeadm"]["manifests"] = [f"{name}.yaml" for name in COMPONENTS]

@@ -38,7 +38,7 @@ def with_own_ca():
 
 
 def keyless():
-    return changed(deployed, KEYLESS)
+    return changed(deployed, KEYLESS).set("kube_renew_schedule", "")
 
 
 def upgraded(site):
