@@ -17,15 +17,21 @@ description:
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 options:
   backup:
-    description: The backup on this host.
+    description: The backup on this host. If it is empty, only O(snapshot) is unpacked, and no files are restored.
     type: path
-    required: true
+    default: ""
   snapshot:
     description:
       - A file on this host that M(quorum.kubernetes.etcd_snapshot) or M(quorum.kubernetes.etcd_snapshot_timer) saved.
         It replaces the snapshot in O(backup) and must come from the same etcd cluster. It is not encrypted, so its
         manifest cannot be authenticated.
     type: path
+    default: ""
+  keys_since:
+    description:
+      - Without O(backup), the UTC time at which the cluster got its service account key, as C(20261129T013000Z).
+      - If it is set, an older O(snapshot) is refused, as is one that needs other keys than this control plane has.
+    type: str
     default: ""
   cluster:
     description: Name of the cluster. It must match the name in the backup.
@@ -51,7 +57,7 @@ options:
   passphrase:
     description: Passphrase of the backup.
     type: str
-    required: true
+    default: ""
   directory:
     description: Directory for the unpacked backup. Only root can read it.
     type: path
@@ -169,7 +175,7 @@ from ..module_utils._core import versions
 from ..module_utils._core.advice import Route, Run, SetVariable, advise
 from ..module_utils._core.disk import Disk
 from ..module_utils._core.errors import QuorumError
-from ..module_utils._core.module import Result, finish
+from ..module_utils._core.module import Result, finish, require
 from ..module_utils._core.paths import RETIRED_AUTHORITIES
 from ..module_utils._core.runner import Runner, SubprocessRunner
 from ..module_utils._distro import kubespray
@@ -185,6 +191,9 @@ NEWER_SNAPSHOT = "later.db"
 def open_backup(module: AnsibleModule, directory: str, runner: Runner) -> tuple[backups.Manifest, bytes]:
     """Unpack and verify a backup. Return the manifest and the decrypted secrets."""
     params = module.params
+    if not params["backup"]:
+        require(params, "snapshot")
+        return {}, sealed.pack([])
     backup = backup_file.read(runner, params["backup"], directory, params["cluster"], params["passphrase"])
     manifest, archive = backup.manifest, backup.secrets
     backups.require_same_cluster(archive, params["ca_cert_hash"], params["related_ca_hashes"])
@@ -204,12 +213,16 @@ def open_snapshot(module: AnsibleModule, directory: str, archive: bytes, runner:
         backups.unbundle(module.params["snapshot"], scratch, backups.SNAPSHOT_PARTS)
         text = backup_file.read_part(scratch, backups.MANIFEST)
         manifest = backups.parse_manifest(text, module.params["cluster"], backups.SNAPSHOT_FORMAT)
-        related = module.params["related_ca_hashes"]
-        known = [*etcd_ca_certificates(archive), *backups.related_cas(archive)]
-        backups.require_same_etcd_ca("the snapshot", manifest.get("etcd_ca"), known)
-        verify_snapshot(module, os.path.join(scratch, backups.SNAPSHOT), manifest["snapshot"], runner)
-        backup_keys.require_keys_of_snapshot(os.path.join(scratch, backups.SNAPSHOT), archive, related)
-        os.replace(os.path.join(scratch, backups.SNAPSHOT), os.path.join(directory, NEWER_SNAPSHOT))
+        related, database = module.params["related_ca_hashes"], os.path.join(scratch, backups.SNAPSHOT)
+        if module.params["backup"]:
+            known = [*etcd_ca_certificates(archive), *backups.related_cas(archive)]
+            backups.require_same_etcd_ca("the snapshot", manifest.get("etcd_ca"), known)
+        verify_snapshot(module, database, manifest["snapshot"], runner)
+        if module.params["backup"]:
+            backup_keys.require_keys_of_snapshot(database, archive, related)
+        elif module.params["keys_since"]:
+            backup_keys.require_keys_on_host(Disk(), database, manifest, related, module.params["keys_since"])
+        os.replace(database, os.path.join(directory, NEWER_SNAPSHOT))
     return manifest
 
 
@@ -369,13 +382,14 @@ def run(module: AnsibleModule, runner: Runner) -> Result:
 def main() -> None:
     module = AnsibleModule(
         argument_spec={
-            "backup": {"type": "path", "required": True},
+            "backup": {"type": "path", "default": ""},
             "snapshot": {"type": "path", "default": ""},
+            "keys_since": {"type": "str", "default": "", "no_log": False},
             "cluster": {"type": "str", "required": True},
             "ca_cert_hash": {"type": "str", "default": ""},
             "related_ca_hashes": {"type": "list", "elements": "str", "default": []},
             "etcd_ca": {"type": "path", "default": ""},
-            "passphrase": {"type": "str", "required": True, "no_log": True},
+            "passphrase": {"type": "str", "default": "", "no_log": True},
             "directory": {"type": "path", "required": True},
             "paths": {"type": "list", "elements": "path", "default": []},
             "from_host_archive": {"type": "bool", "default": False},

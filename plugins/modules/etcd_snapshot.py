@@ -13,7 +13,7 @@ description:
   - Takes a snapshot from a healthy member, restores it to a scratch directory, and compares revision, number of keys
     and the hash of all keys with the running member.
   - As with M(quorum.kubernetes.etcd_snapshot_timer), the file contains the snapshot and a manifest, but no PKI. A
-    restore takes the PKI from an earlier backup; see M(quorum.kubernetes.cluster_restore).
+    restore takes the PKI from the hosts or from a backup; see M(quorum.kubernetes.cluster_restore).
   - The file name contains the cluster, the time and the member, so no earlier file is overwritten.
   - The snapshot is saved under that name only if it passes verification. Older files are then removed; see O(keep).
   - Fails if there is not enough disk space for the snapshot and the restored copy.
@@ -37,7 +37,8 @@ options:
     type: int
     default: 0
   etcdutl:
-    description: Path of etcdutl. With version 3.5, only the revision is compared.
+    description: Path of etcdutl. With version 3.5, only the revision is compared. If it is empty, there is no test
+      restore, and the number of keys in the snapshot is compared with the member's.
     type: path
     default: /usr/local/bin/etcdutl
   api_server_manifest:

@@ -11,9 +11,9 @@ module: etcd_snapshot_timer
 short_description: Schedule snapshots of the local etcd member with a systemd timer
 description:
   - Installs a program that takes and verifies a snapshot like M(quorum.kubernetes.etcd_snapshot), and a systemd timer
-    that runs it.
-  - Each file contains a snapshot and a manifest, but no PKI. A restore takes the PKI from an earlier backup; see
-    M(quorum.kubernetes.cluster_restore).
+    that runs it. It does a test restore only if the host has etcdutl of the member's minor version.
+  - Each file contains a snapshot and a manifest, but no PKI. A restore takes the PKI from the hosts or a backup;
+    see M(quorum.kubernetes.cluster_restore).
   - If O(repository) is set (control planes only), each snapshot is also uploaded with the PKI as a complete backup.
     The repository settings are stored in a file that only root can read.
 extends_documentation_fragment:
@@ -23,7 +23,7 @@ options:
   state:
     description:
       - With V(present) the timer is installed and started.
-      - With V(absent) the timer, the program and the stored credentials are removed. Snapshots are kept.
+      - With V(absent) the timer, the program and the stored credentials are removed. See O(delete).
     type: str
     choices: [present, absent]
     default: present
@@ -44,8 +44,7 @@ options:
     type: int
     default: 24
   etcd_version:
-    description: Version of the installed etcdutl. It is stored in the service unit, so that C(cluster.yml) can detect
-      when etcdutl needs an update.
+    description: Version of etcd, for a comment in the service unit.
     type: str
     default: ""
   external_etcd:
@@ -60,8 +59,13 @@ options:
     description:
       - Whether to test access to O(repository) before storing new settings, and to create it if it is missing.
       - If enabled, run the task on one host at a time, so that two hosts do not both create the repository.
+      - Also takes a snapshot at once if the host has none. If that fails, the module only warns.
     type: bool
     default: true
+  delete:
+    description: Internal. If it is set, V(absent) deletes the snapshots of the CAs in C(etcd_cas), except C(shared).
+    type: dict
+    default: {}
   service:
     description: Content of the systemd service unit, which runs the program C(/usr/local/lib/quorum-etcd-snapshot.pyz).
     type: str
@@ -104,16 +108,18 @@ from dataclasses import replace
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils._backup import restic, sealed, snapshot_timer
+from ..module_utils._backup import backups, restic, sealed, snapshot_job, snapshot_timer
 from ..module_utils._backup.snapshot_timer import ETCD_CA, PATHS
 from ..module_utils._core.disk import Disk
 from ..module_utils._core.errors import QuorumError
-from ..module_utils._core.module import Result, finish, require
+from ..module_utils._core.module import Result, finish, require, warn
 from ..module_utils._core.runner import Runner, SubprocessRunner
-from ..module_utils._host import timers
+from ..module_utils._host import services, timers
 from ..module_utils._host.configuration import HostConfig
 from ..module_utils._host.kernel import KernelView
 from ..module_utils._pki import authorities
+
+FIRST_SNAPSHOT_SECONDS = 600
 
 
 def install(module: AnsibleModule, host: HostConfig, runner: Runner, disk: Disk) -> None:
@@ -143,6 +149,26 @@ def install(module: AnsibleModule, host: HostConfig, runner: Runner, disk: Disk)
         timers.write(disk.path(ETCD_CA), params["etcd_ca"].encode(), timers.PRIVATE, host, check_mode)
 
 
+def take_first_snapshot(module: AnsibleModule, host: HostConfig, runner: Runner, disk: Disk) -> None:
+    """A failure must not stop a repair or an upgrade. check.yml reports it until the timer succeeds."""
+    own = backups.own_files(module.params["directory"], authorities.state(disk))
+    if backups.oldest_first(own, module.params["cluster"], backups.SNAPSHOT_NAME):
+        return
+    host.changes.append("take the first snapshot")
+    argv = ["systemctl", "start", os.path.basename(PATHS.service)]
+    if not module.check_mode and not (result := runner.run(argv, timeout=FIRST_SNAPSHOT_SECONDS)).ok:
+        reason = services.log_tail(runner, snapshot_timer.NAME) or result.reason()
+        warn(f"W2374 the first etcd snapshot has not succeeded: {reason}. Fix: see journalctl -u {snapshot_timer.NAME}")
+
+
+def delete_snapshots(module: AnsibleModule, host: HostConfig) -> None:
+    directory, delete = module.params["directory"], module.params["delete"]
+    own = backups.own_snapshots(directory, module.params["cluster"], delete["etcd_cas"])
+    host.remove_files([path for _created, path in own if path not in delete["shared"]])
+    if not module.check_mode:  # a job that was stopped leaves its copy of the database
+        Disk().empty(directory, snapshot_job.SCRATCH)
+
+
 def has_same_files(runner: Runner, stored: str, desired: str, password: str) -> bool:
     """Compare two encrypted archives. They must be decrypted, because each has a random salt."""
     try:
@@ -158,9 +184,13 @@ def run(module: AnsibleModule, runner: Runner, disk: Disk) -> Result:
     if module.params["state"] == "present":
         require(module.params, "schedule", *(() if module.params["cluster"] else ("service", "timer")))
         install(module, host, runner, disk)
+        if host.changes and module.params["initialize"]:
+            take_first_snapshot(module, host, runner, disk)
     else:
         host.remove_files([disk.path(ETCD_CA)])
         timers.remove(snapshot_timer.NAME, host, runner, disk, module.check_mode)
+        if module.params["delete"]:
+            delete_snapshots(module, host)
     return {"changed": bool(host.changes), "changes": host.changes, "diff": host.diff}
 
 
@@ -177,6 +207,7 @@ def main() -> None:
             "external_etcd": {"type": "bool", "default": False},
             "etcd_ca": {"type": "str", "default": "", "no_log": True},
             "initialize": {"type": "bool", "default": True},
+            "delete": {"type": "dict", "default": {}},
             "service": {"type": "str", "default": ""},
             "timer": {"type": "str", "default": ""},
         },

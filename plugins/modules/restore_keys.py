@@ -11,7 +11,7 @@ author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Compares the host's CAs, service account key and encryption key with those of a backup, and warns if they differ.
   - V(restored) replaces the CAs and the service account key, reissues the host's certificates, and ends an unfinished
-    rotation. Stop etcd, the static pods and the kubelet first.
+    rotation. Stop etcd, the static pods and the kubelet first. C(check.yml) then fails until they are rotated.
   - M(quorum.kubernetes.cluster_restore) restores the encryption key, and the files that a host lacks.
 options:
   state:
@@ -112,11 +112,13 @@ def run(params: Params, check_mode: bool, runner: Runner, disk: Disk) -> Result:
         raise QuorumError("E2901", problem, "use a backup from after the rotation, or unset kube_restore_keep_etcd")
     result: Result = {"rotated": rotated, "ca": keys.public(CA), "token_key_ids": keys.token_key_ids()}
     if params["state"] == "restored":
+        if not check_mode:
+            keys.record_revived(disk, rotated)
         return {**result, **changed([f"restore {name}" for name in rotated] if check_mode else keys.restore(disk))}
     warning = (
         f"W2900 the restore brings back the old keys in the backup: {', '.join(rotated)}. Credentials that they "
         "issued become valid again, and those of the current keys stop working. "
-        f"Fix: if they have leaked, run rotate.yml -e kube_rotate={','.join(rotated)} after the restore"
+        f"Fix: run rotate.yml -e kube_rotate={','.join(rotated)} after the restore"
     )
     return {**result, "changed": False, "warnings": [warning] if rotated else []}
 

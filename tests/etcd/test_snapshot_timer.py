@@ -11,7 +11,7 @@ import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils._backup import backups, snapshot_timer
 
 from tests.etcd.cluster import RealEtcd
-from tests.etcd.test_members import put
+from tests.etcd.test_members import coded, put
 from tests.etcd.test_snapshots import COMPACT, fill, keys, restore
 
 KEEP = 2
@@ -23,6 +23,7 @@ class Timer:
     def __init__(self, etcd: RealEtcd, member: str, folder: Path) -> None:
         self.etcd, self.member = etcd, member
         self.program, self.saved = folder / "program.pyz", folder / "saved"
+        self.etcdutl = etcd.binaries / "etcdutl"
         self.program.write_bytes(snapshot_timer.program())
 
     def fire(self) -> subprocess.CompletedProcess[str]:
@@ -32,7 +33,7 @@ class Timer:
             "directory": self.saved,
             "keep": KEEP,
             "endpoint": self.etcd.nodes[self.member].client_url,
-            "etcdutl": self.etcd.binaries / "etcdutl",
+            "etcdutl": self.etcdutl,
             "ca-cert": credentials.ca,
             "client-cert": credentials.cert,
             "client-key": credentials.key,
@@ -49,13 +50,20 @@ def timer(etcd: RealEtcd, tmp_path: Path) -> Timer:
     return Timer(etcd, "b", tmp_path)
 
 
-def test_a_cluster_is_restored_from_the_snapshot_of_one_member(etcd: RealEtcd, timer: Timer, tmp_path: Path) -> None:
+@pytest.mark.parametrize("method", ["a test restore", "reading all keys"])
+def test_a_cluster_is_restored_from_the_snapshot_of_one_member(
+    etcd: RealEtcd, timer: Timer, tmp_path: Path, method: str
+) -> None:
+    if method != "a test restore":
+        timer.etcdutl = tmp_path / "missing"
     fill(etcd, "saved", 30)
     etcd.gateway.call(etcd.endpoints[0], COMPACT, {"revision": "10", "physical": True})
+    assert put(etcd, "saved0001")
+    etcd.gateway.call(etcd.endpoints[0], "/v3/kv/deleterange", {"key": coded("saved0002")})
     done = timer.fire()
     assert (done.returncode, done.stderr) == (0, "")
     (name,) = timer.files()
-    assert f"saved {name}: 30 keys at revision 31, verified" in done.stdout
+    assert f"saved {name}: revision 33, verified by {method}" in done.stdout
     before = keys(etcd)
     fill(etcd, "later", 10)
     backups.unbundle(str(timer.saved / name), str(tmp_path), backups.SNAPSHOT_PARTS)
@@ -70,6 +78,7 @@ def test_a_cluster_is_restored_from_the_snapshot_of_one_member(etcd: RealEtcd, t
         etcd.start(member, *etcd.nodes, state="new")
     etcd.settle()
     assert keys(etcd) == before
+    assert timer.fire().stderr == ""  # the newest revision is the empty one that the restore has added
     assert put(etcd, "after the restore")
     print(f"figure: {len(before)} keys of {len(before)} restored from what a timer's program saved")
 

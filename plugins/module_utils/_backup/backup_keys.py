@@ -9,8 +9,9 @@ Each step is derived from the files, so an interrupted restore can continue with
 from __future__ import annotations
 
 import hashlib
+import os
 import re
-from collections.abc import Collection, Sequence
+from collections.abc import Callable, Collection, Sequence
 from typing import NamedTuple
 
 from .._core import paths
@@ -18,6 +19,7 @@ from .._core.disk import Disk
 from .._core.errors import QuorumError
 from .._core.runner import Runner
 from .._encryption import secret_encryption
+from .._host import files
 from .._pki import authorities, key_ids, reissue, x509
 from .._pki.authority import Authority
 from . import backups, sealed, snapshot_content
@@ -92,6 +94,19 @@ class BackupKeys:
         current, restored = (_key_names(read(secret_encryption.PATH)) for read in (disk.read, self._read))
         return sorted(names | ({ENCRYPTION_KEY} if current and restored and current != restored else set()))
 
+    def record_revived(self, disk: Disk, rotated: Collection[str]) -> None:
+        """Record the backup's keys with these names on a control plane. A record has no effect after a rotation.
+
+        The keys that they displace are recorded too, because the restore of a newer backup may return to those.
+        """
+        known = set(disk.read(paths.REVIVED_KEYS).splitlines())
+        lines = {line for name, line in _key_lines(self._read) if name in rotated and f"displaced {line}" not in known}
+        if lines and disk.exists(CA.public):
+            current = {line for name, line in _key_lines(disk.read) if name in rotated}
+            lines |= known | {f"displaced {line}" for line in current - known - lines}
+            text = "".join(f"{line}\n" for line in sorted(lines))
+            files.replace(disk.path(paths.REVIVED_KEYS), text.encode(), lambda new: os.chmod(new, 0o600))
+
     def restore(self, disk: Disk) -> list[str]:
         """Replace the keys that differ, reissue their certificates, and end a rotation. Return the changes."""
         pairs, steps = self._restorable(disk), []
@@ -146,19 +161,68 @@ def end_rotation(disk: Disk) -> list[str]:
     return [f"remove {paths.ROTATION}"]
 
 
-def require_keys_of_snapshot(snapshot: str, secrets: bytes, related: Collection[str]) -> None:
-    """Raise QuorumError if the CA or the encryption key was rotated between a backup and a separate snapshot."""
+def missing_keys(snapshot: str, secrets: bytes, related: Collection[str], is_complete: bool) -> list[str]:
+    """Which of the CA and the encryption key a snapshot needs and `secrets` lack.
+
+    Unless they are complete, secrets without any encryption key may be from before the hosts got theirs.
+    """
     own = backups.related_hashes(secrets)
     published = snapshot_content.values(snapshot, _ROOT_CA).get(_ROOT_CA, b"").decode(errors="replace")
     trusted = set(x509.ca_cert_hashes(published)) & {*own, *related}
     missing = ["CA"] if trusted and trusted.isdisjoint(own[:1]) else []
-    if available := _key_names(sealed.read_text(secrets, secret_encryption.PATH.lstrip("/"))):
+    available = _key_names(sealed.read_text(secrets, secret_encryption.PATH.lstrip("/")))
+    if available or is_complete:
         headers = snapshot_content.values(snapshot, b"/registry/secrets/", 64).values()
         used = (re.match(f"k8s:enc:secretbox:v1:{_GENERATED_KEY}".encode(), header) for header in headers)
         missing += ["encryption key"] if {key[1].decode() for key in used if key} - available else []
-    if missing:
+    return missing
+
+
+def require_keys_of_snapshot(snapshot: str, secrets: bytes, related: Collection[str]) -> None:
+    """Raise QuorumError if the CA or the encryption key was rotated between a backup and a separate snapshot."""
+    if missing := missing_keys(snapshot, secrets, related, is_complete=False):
         problem = f"the snapshot needs another {' and '.join(missing)} than the backup has"
         raise QuorumError("E2901", problem, "use a backup and a snapshot with no rotation between them")
+
+
+def require_keys_on_host(
+    disk: Disk, snapshot: str, manifest: backups.Manifest, related: Collection[str], keys_since: str
+) -> None:
+    """Raise QuorumError unless this control plane has the snapshot's keys.
+
+    Nothing readable in etcd identifies the service account key, so the time at which it was written has to do.
+    """
+    own = authorities.state(disk)
+    related = {*own.related, *related}
+    if manifest.get("etcd_ca") not in {*own.etcd, *related}:
+        problem = "the snapshot belongs to another cluster with the same name: this host does not know its etcd CA"
+        raise QuorumError("E2354", problem, "use a snapshot that restore.yml --tags list shows")
+    texts = {path.lstrip("/"): disk.read(path) for path in (CA.public, secret_encryption.PATH)}
+    if disk.exists(paths.ROTATION):
+        problem = "a key rotation is unfinished"
+    elif disk.exists(paths.RESTORE_UNFINISHED) and revived(disk):
+        problem = "the unfinished restore may have replaced the keys on only some hosts"
+    elif missing := missing_keys(snapshot, sealed.pack([], texts), related, is_complete=True):
+        problem = f"this host does not use its {' and '.join(missing)}"
+    elif manifest["created"] < keys_since:
+        problem = f"it is older than sa.pub, which was written at {keys_since}"
+    else:
+        return
+    fix = "add a backup with the same keys as -e kube_restore_backup=FILE; rotate.yml takes one at its start"
+    raise QuorumError("E2901", f"the snapshot cannot be restored with the keys on the hosts, because {problem}", fix)
+
+
+def revived(disk: Disk) -> list[str]:
+    """The keys in use that a restore has brought back after they were rotated."""
+    recorded = disk.read(paths.REVIVED_KEYS).splitlines()
+    return sorted({name for name, line in _key_lines(disk.read) if line in recorded})
+
+
+def _key_lines(read: Callable[[str], str]) -> list[tuple[str, str]]:
+    """The name of each key, and a line that identifies it without revealing it."""
+    found = [(pair.name, _identity(read(pair.public))) for pair in PAIRS]
+    found += [(ENCRYPTION_KEY, key) for key in _key_names(read(secret_encryption.PATH))]
+    return [(name, f"{name} {hashlib.sha256(key.encode()).hexdigest()}") for name, key in found if key]
 
 
 def _identity(public: str) -> str:

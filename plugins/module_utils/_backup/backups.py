@@ -53,9 +53,13 @@ ETCD_CA_CERTIFICATES = tuple(f"{pki}/ca.crt".lstrip("/") for pki in (paths.STACK
 OTHER_HOSTS = "more/"
 UNMANAGED = "unmanaged/"  # followed by a node name; see `transfer.Export`
 
+TIME_FORMAT = "%Y%m%dT%H%M%SZ"
+# Where the timer, upgrade.yml and remove_node.yml save snapshots, in kube_backup_directory.
+_SNAPSHOT_DIRECTORIES = ("", "upgrades", "removals")
+
 # Cluster name and UTC time. A snapshot's name also has the member, because every etcd host takes snapshots.
 BACKUP_NAME = re.compile(r"^(?P<cluster>.+)-\d{8}T\d{6}Z\.tar$")
-SNAPSHOT_NAME = re.compile(r"^(?P<cluster>.+)-\d{8}T\d{6}Z-.+\.snapshot\.tar$")
+SNAPSHOT_NAME = re.compile(r"^(?P<cluster>.+)-(?P<created>\d{8}T\d{6}Z)-.+\.snapshot\.tar$")
 
 
 class Manifest(TypedDict, total=False):
@@ -79,7 +83,7 @@ class Manifest(TypedDict, total=False):
 
 def now() -> str:
     """The timestamp for file names and manifests, in UTC: 20261129T013000Z."""
-    return time.strftime("%Y%m%dT%H%M%SZ", time.gmtime())
+    return time.strftime(TIME_FORMAT, time.gmtime())
 
 
 def snapshot_name(cluster: str, timestamp: str, member: str) -> str:
@@ -126,6 +130,17 @@ def own_files(directory: str, own: authorities.State, unseal: Callable[[str], by
     """
     names = (name for name in Disk().names(directory) if name.endswith(".tar"))
     return [name for name in names if not _is_foreign(os.path.join(directory, name), own, unseal)]
+
+
+def own_snapshots(directory: str, cluster: str, etcd_cas: Sequence[str]) -> list[tuple[str, str]]:
+    """The time and path of each snapshot of a cluster, oldest first. Its name decides only if no CA is known."""
+    own = authorities.State(etcd=etcd_cas)
+    return sorted(
+        (match["created"], os.path.join(parent, match[0]))
+        for parent in (os.path.join(directory, name) for name in _SNAPSHOT_DIRECTORIES)
+        for match in map(SNAPSHOT_NAME.match, own_files(parent, own))
+        if match and (etcd_cas or match["cluster"] == cluster)
+    )
 
 
 def _is_foreign(path: str, own: authorities.State, unseal: Callable[[str], bytes] | None) -> bool:
@@ -242,7 +257,7 @@ def unbundle(path: str, directory: str, parts: Sequence[str] = ()) -> None:
             members = {member.name: member for member in archive.getmembers()}
             parts = parts or PARTS[format_of(members)]
             if set(members) == set(SNAPSHOT_PARTS) != set(parts):
-                fix = "pass it as kube_restore_snapshot, together with an earlier backup in kube_restore_backup"
+                fix = "pass it as kube_restore_snapshot instead of kube_restore_backup"
                 raise QuorumError("E2355", f"{path} is only a snapshot, not a backup", fix)
             if set(members) != set(parts) or not all(member.isfile() for member in members.values()):
                 contents = (

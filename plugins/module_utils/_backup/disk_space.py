@@ -18,6 +18,8 @@ from .._kubeadm import data_directories, disk_limits
 
 #: Snapshots that take a smaller share of a file system are not what fills it.
 NEGLIGIBLE_PERCENT = 1
+#: The share that snapshots may take of a file system that etcd or the kubelet uses too.
+MAX_SHARED_PERCENT = 10
 
 
 class Space(NamedTuple):
@@ -37,8 +39,10 @@ class Space(NamedTuple):
         needed = snapshots.space_needed(db_size, copies)
         desired = needed + self.eviction + (db_size if self.has_etcd else 0)  # a defragmentation needs a copy too
         free, used, count = self.free, sum(sizes), 0
+        is_shared = self.has_etcd or self.eviction > 0
         for size in sizes[:-1]:
-            if free >= (desired if 100 * used > NEGLIGIBLE_PERCENT * self.total else needed):
+            takes_too_much = is_shared and 100 * (used + db_size) > MAX_SHARED_PERCENT * self.total
+            if not takes_too_much and free >= (desired if 100 * used > NEGLIGIBLE_PERCENT * self.total else needed):
                 break
             free, used, count = free + size, used - size, count + 1
         stays_refused = self._causes_pressure(db_size) and self._replace(free=free)._causes_pressure(db_size)

@@ -45,7 +45,9 @@ def snapshot_status(runner: Runner, disk: Disk) -> BackupStatus:
         return {}
     flag = _DIRECTORY_FLAG.search(disk.read(paths.SNAPSHOT_TIMER.replace(".timer", ".service")))
     directory = flag[1] if flag else ""
-    mtimes = [disk.modified(f"{directory}/{name}") for name in disk.names(directory) if not name.startswith(".")]
+    mtimes = [
+        disk.modified(f"{directory}/{name}") for name in filter(backups.SNAPSHOT_NAME.match, disk.names(directory))
+    ]
     problem = ""
     if runner.run(["systemctl", "is-failed", "--quiet", f"{UNIT}.service"], timeout=10).ok:
         log_line = services.log_tail(runner, UNIT)

@@ -11,12 +11,12 @@ import tempfile
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
-from .._core import paths
+from .._core import paths, versions
 from .._core.disk import Disk
 from .._core.errors import QuorumError
 from .._core.runner import Runner, SubprocessRunner
 from .._etcd import client as etcd_client
-from .._etcd import snapshots
+from .._etcd import release, snapshots
 from .._unmanaged import transfer
 from . import backup_file, backup_secrets, backups, remote_backups, snapshot_job
 from .restic import Repository, Restic
@@ -40,9 +40,11 @@ def run(arguments: Sequence[str], runner: Runner) -> Iterator[str]:
     gateway = etcd_client.HttpGateway(job.credentials, REQUEST_TIMEOUT)
     copies = snapshots.COPIES + bool(options.repository)  # an upload works next to the finished snapshot
     yield from (f"removed {name} to free disk space" for name in snapshot_job.make_space(job, gateway, copies))
+    if not _has_matching_etcdutl(job, gateway, runner):
+        job = replace(job, etcdutl="")
     path, snapshot = snapshot_job.save(job, gateway, runner)
-    summary = f"{snapshot['keys']} keys at revision {snapshot['revision']}, verified by a test restore"
-    yield f"saved {os.path.basename(path)}: {summary}"
+    method = "a test restore" if job.etcdutl else "reading all keys"
+    yield f"saved {os.path.basename(path)}: revision {snapshot['revision']}, verified by {method}"
     yield from (f"removed {name}" for name in snapshot_job.prune(job, path))
     if options.repository:
         client = Restic(runner, Repository.from_json(Disk().read(options.repository)))
@@ -51,6 +53,13 @@ def run(arguments: Sequence[str], runner: Runner) -> Iterator[str]:
         yield f"uploaded to {client.repository.url}"
         if not remote_backups.apply_retention(client, job.cluster, cas):
             yield "skipped retention, because another client has locked the repository"
+
+
+def _has_matching_etcdutl(job: Job, gateway: etcd_client.Gateway, runner: Runner) -> bool:
+    """A stacked member has etcdutl only after a backup, a restore or an upgrade, and nothing keeps it up to date."""
+    status = etcd_client.local_member(gateway, job.endpoint).view
+    installed = versions.parse(release.installed_version(runner, job.etcdutl))
+    return bool(status and installed and status.version.startswith(f"{installed.line}."))
 
 
 def _with_external_member(job: Job) -> Job:

@@ -39,6 +39,18 @@ def values(path: str, prefix: bytes, length: int | None = None) -> dict[bytes, b
     return {key: value for key, value in found.items() if value}
 
 
+def count_keys(path: str) -> int:
+    """The number of keys that exist at the newest revision."""
+    keys = set()
+    with open(path, "rb") as file, mmap.mmap(file.fileno(), 0, access=mmap.ACCESS_READ) as data:
+        for start, end in _bucket(data, b"key"):
+            if key := _fields(data, start, end).get(_KEY_FIELD):
+                keys.add(data[key])
+                if key.stop == end:  # a deletion has only the key
+                    keys.discard(data[key])
+    return len(keys)
+
+
 def peer_urls(path: str) -> dict[str, str]:
     """The name of the member at each peer URL, in a snapshot or a member's database."""
     with open(path, "rb") as file, mmap.mmap(file.fileno(), 0, access=mmap.ACCESS_READ) as data:

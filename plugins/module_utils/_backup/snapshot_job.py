@@ -2,8 +2,8 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Take and verify a snapshot of an etcd member, and prune old ones. Runs from a systemd timer and before upgrades.
 
-etcd hosts do not have the backup passphrase, so a snapshot file contains no certificates or keys. To restore a
-snapshot, restore.yml also needs an earlier backup.
+etcd hosts do not have the backup passphrase, so a snapshot file contains no certificates or keys. restore.yml uses
+those on the hosts, or those of a backup.
 """
 
 from __future__ import annotations
@@ -18,8 +18,9 @@ from .._core.runner import Runner
 from .._etcd import client as etcd_client
 from .._etcd import snapshots
 from .._etcd.members import Member
+from .._etcd.snapshots import SnapshotInfo
 from .._pki import authorities, x509
-from . import backups, disk_space
+from . import backups, disk_space, snapshot_content
 
 SCRATCH = ".quorum-snapshot-"
 REQUEST_TIMEOUT = 30.0
@@ -27,7 +28,10 @@ REQUEST_TIMEOUT = 30.0
 
 @dataclass(frozen=True)
 class Job:
-    """The options of a snapshot job. ``keep`` is the number of snapshots to retain; 0 disables pruning."""
+    """The options of a snapshot job. ``keep`` is the number of snapshots to retain; 0 disables pruning.
+
+    If ``etcdutl`` is empty, the snapshot is verified without a test restore.
+    """
 
     cluster: str
     directory: str
@@ -72,14 +76,37 @@ def make_space(job: Job, gateway: etcd_client.Gateway, copies: int) -> list[str]
     return backups.prune(job.directory, job.cluster, len(names) - surplus, backups.SNAPSHOT_NAME, among=names)
 
 
-def save(job: Job, gateway: etcd_client.HttpGateway, runner: Runner) -> tuple[str, snapshots.SnapshotInfo]:
+def _take(job: Job, gateway: etcd_client.HttpGateway, runner: Runner, member: Member, path: str) -> SnapshotInfo:
+    if job.etcdutl:
+        return snapshots.take(gateway, member, path, snapshots.EtcdUtl(runner, job.etcdutl))
+    info = snapshots.download(gateway, member, path)
+    fix = "take a new snapshot; if that fails too, check this host's disk and the etcd log"
+    try:
+        revision, keys = snapshot_content.revision(path), snapshot_content.count_keys(path)
+    except snapshot_content.READ_ERRORS as error:
+        raise QuorumError("E2345", f"the database in the etcd snapshot cannot be read: {error}", fix) from error
+    request = {"key": "AA==", "range_end": "AA==", "count_only": True, "revision": str(revision)}  # all keys
+    try:
+        expected = int(gateway.call(job.endpoint, etcd_client.RANGE, request).get("count", 0))
+    except QuorumError as error:
+        if snapshots.COMPACTED_ERROR not in error.problem:
+            raise
+    else:
+        if keys != expected:
+            raise QuorumError("E2345", f"the etcd snapshot has {keys} keys instead of {expected}", fix)
+    # The number of keys is not recorded: a restore would compare it with etcdutl's, which depends on its version.
+    info["revision"] = revision
+    return info
+
+
+def save(job: Job, gateway: etcd_client.HttpGateway, runner: Runner) -> tuple[str, SnapshotInfo]:
     """Take a snapshot, verify it, then move it into the job's directory. Return its path and metadata."""
     member = _prepare(job, gateway)
     disk_space.measure(Disk(), job.directory).require_no_pressure(member.view.db_size if member.view else 0)
     timestamp = backups.now()
     path = os.path.join(job.directory, backups.snapshot_name(job.cluster, timestamp, member.name))
     with backups.assemble(path, backups.SNAPSHOT_PARTS, SCRATCH) as parts:
-        snapshot = snapshots.take(gateway, member, parts[backups.SNAPSHOT], snapshots.EtcdUtl(runner, job.etcdutl))
+        snapshot = _take(job, gateway, runner, member, parts[backups.SNAPSHOT])
         with open(job.credentials.ca, encoding="utf-8") as file:
             etcd_ca = x509.ca_cert_hash(file.read())
         manifest = backups.Manifest(

@@ -20,7 +20,7 @@ ETCDUTL = "/usr/local/bin/etcdutl"
 ETCD_CA = f"{timers.SETTINGS}/etcd-ca.sealed"
 
 _SERVICE = """\
-# Ansible managed, for etcdutl {version}{etcd_ca}
+# Ansible managed, for etcd {version}{etcd_ca}
 
 [Unit]
 Description=Take and verify an etcd snapshot
@@ -103,7 +103,7 @@ def _service(options: Options) -> str:
     command = [PATHS.program, f"--cluster={options.cluster}", f'"--directory={argument}"', f"--keep={options.keep}"]
     command += [f"--endpoint={LOCAL_ENDPOINT}", f"--etcdutl={ETCDUTL}"]
     command += [f"--ca-cert={pki}/ca.crt", f"--client-cert={client}.crt", f"--client-key={client}.key"]
-    required = [directory, ETCDUTL]
+    required = [directory]
     if options.repository:
         command += [f"--repository={PATHS.settings}", *(["--external"] if options.external_etcd else [])]
         required.append(restic.BINARY)

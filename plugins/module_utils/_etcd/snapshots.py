@@ -291,31 +291,38 @@ def remove_leftovers(directory: str, prefix: str) -> None:
             shutil.rmtree(os.path.join(directory, name))
 
 
-def take(gateway: etcd_client.HttpGateway, member: Member, path: str, etcdutl: EtcdUtl) -> SnapshotInfo:
-    """Save a snapshot to ``path`` in a scratch directory, verify it, and return its metadata."""
+def download(gateway: etcd_client.HttpGateway, member: Member, path: str) -> SnapshotInfo:
+    """Save a snapshot to ``path`` in a scratch directory, and verify its digest. The metadata lacks its content."""
     if member.view is None:
         raise QuorumError("E2340", f"the etcd member {member.label} is unreachable", etcd_client.CHECK_LOGS)
     size = member.view.db_size
     require_free_space(f"a backup of {size // MIB} MiB", os.path.dirname(path), space_needed(size))
     url = member.client_urls[0]
     save(with_progress(gateway.snapshot(url), "Saving the etcd snapshot", size), path)
-    digest = verify_digest(path)
-    status = etcdutl.status(path)
-    live = live_hash(gateway, url, status.revision)
-    status, restored = trial_restore(etcdutl, path, live, status)
-    data_hash = restored or live or Hash(0, 0, 0)
     return {
-        "sha256": digest,
+        "sha256": verify_digest(path),
         "size": os.path.getsize(path),
-        "revision": status.revision,
-        "keys": status.keys,
-        "hash": data_hash.value,
-        "compact_revision": data_hash.compacted,
+        "revision": 0,
+        "keys": 0,
+        "hash": 0,
+        "compact_revision": 0,
         "etcd_version": member.view.version,
-        "storage_version": status.version,
+        "storage_version": "",
         "member": member.name,
         "cluster_id": member.view.cluster_id,
     }
+
+
+def take(gateway: etcd_client.HttpGateway, member: Member, path: str, etcdutl: EtcdUtl) -> SnapshotInfo:
+    """Download a snapshot, verify it with a test restore, and return its metadata."""
+    info = download(gateway, member, path)
+    status = etcdutl.status(path)
+    live = live_hash(gateway, member.client_urls[0], status.revision)
+    status, restored = trial_restore(etcdutl, path, live, status)
+    data_hash = restored or live or Hash(0, 0, 0)
+    info["revision"], info["keys"], info["storage_version"] = status.revision, status.keys, status.version
+    info["hash"], info["compact_revision"] = data_hash.value, data_hash.compacted
+    return info
 
 
 def require_free_space(

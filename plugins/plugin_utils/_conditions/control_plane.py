@@ -193,7 +193,7 @@ def stale_backups(cluster: Cluster) -> Iterator[Fault]:
     age = cluster.now - max(times or [created])
     if age > MAX_BACKUP_AGE_DAYS * DAY:
         subject = "the newest backup is" if times else "no backup was found, and the cluster is"
-        fix = "run backup.yml, and schedule etcd snapshots with kube_etcd_snapshot_schedule"
+        fix = "run backup.yml, and cluster.yml, which schedules snapshots unless kube_etcd_snapshot_schedule is empty"
         yield Fault(f"{subject} {duration(age)} old", state=WARNING, fix=fix)
     elif not (backups or uploads) and cluster.now - created > MAX_BACKUP_AGE_DAYS * DAY:
         message = "no backup was found, only etcd snapshots, which do not contain the PKI"

@@ -21,10 +21,12 @@ def repository(inventory: Inventory) -> restic.Repository | None:
     return restic.Repository(**json.loads(json.dumps(values, default=lambda _value: None))) if values["url"] else None
 
 
-def hosts(inventory: Inventory, facts: Mapping[str, HostFacts]) -> list[str]:
-    """The hosts that need or have a snapshot timer."""
-    servers = dict.fromkeys((*inventory.etcd_hosts, *inventory.control_planes))
-    return [host for host in servers if host in facts and (_needs_timer(inventory, host) or facts[host].snapshot_timer)]
+def hosts(inventory: Inventory, facts: Mapping[str, HostFacts], is_unmanaged: bool) -> list[str]:
+    """The hosts that need or have a snapshot timer. No host runs a member of an etcd that `is_unmanaged`."""
+    servers = [host for host in dict.fromkeys((*inventory.etcd_hosts, *inventory.control_planes)) if host in facts]
+    return [
+        host for host in servers if facts[host].snapshot_timer or (_needs_timer(inventory, host) and not is_unmanaged)
+    ]
 
 
 def timer_differs(inventory: Inventory, facts: Mapping[str, HostFacts], host: str, etcd: Etcd) -> bool:

@@ -1,13 +1,4 @@
 ---
-- name: Schedule | Install etcdutl, which verifies snapshots
-  quorum.kubernetes.etcd_release:
-    version: "{{ backup_etcd_version }}"
-    url: "{{ backup_etcd_archive_url }}"
-    checksum: "{{ backup_etcd_archive_checksum }}"
-    programs: [etcdutl]
-    proxy: "{{ quorum_proxy }}"
-  when: __backup_has_timer
-
 - name: Schedule | Install restic
   ansible.builtin.import_tasks: restic.yml
   when: __backup_uploads
@@ -46,4 +37,5 @@
     repository: "{{ quorum_backup_repository if __backup_uploads else '' }}"
     etcd_ca: "{{ __backup_etcd_archives | first | default('') }}"
     initialize: "{{ not __is_restored | default(false) }}"  # a restore from a file must not depend on the repository
-  throttle: 1  # two hosts must not create the repository at the same time
+  # Two hosts must not create the repository at the same time, and the members of a busy etcd should not all save at once.
+  throttle: "{{ 1 if quorum_backup_repository or quorum_plan.initialized | default(true) else 0 }}"

@@ -4,24 +4,22 @@
 
 from __future__ import annotations
 
-import pytest
 import testinfra.host
 
 from tests.support.figures import Figure
-from tests.support.hosts.inventory import Host, Inventory
+from tests.support.hosts.inventory import Host
 
 UNIT = "quorum-etcd-snapshot"
 SAVED = "find /var/backups/kubernetes -name '*.snapshot.tar' -printf '%f %m %s\\n'"
 
 
 def test_an_etcd_host_takes_a_snapshot_of_its_member(
-    inventory: Inventory, etcd_host: Host, system: testinfra.host.Host, figure: Figure
+    etcd_host: Host, system: testinfra.host.Host, figure: Figure
 ) -> None:
-    if not inventory.variable("kube_etcd_snapshot_schedule", ""):
-        pytest.skip("nobody asked for snapshots")
     assert system.check_output(f"systemctl is-active {UNIT}.timer") == "active"
     assert system.check_output(f"systemctl is-enabled {UNIT}.timer") == "enabled"
     before = set(system.check_output(SAVED).splitlines())
+    assert before, "cluster.yml has taken no snapshot"
     done = system.run(f"systemctl start {UNIT}.service || journalctl --unit {UNIT}.service --lines 5")
     new = set(system.check_output(SAVED).splitlines()) - before
     assert len(new) == 1, done.stdout

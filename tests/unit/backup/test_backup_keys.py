@@ -319,3 +319,43 @@ def test_backup_records_a_rotation_without_its_keys(new, monkeypatch):
     secrets = backup_secrets.pack("", {})[0]
     assert backups.was_rotating(secrets)
     assert b"a retired key" not in secrets
+
+
+def test_revived_keys_are_reported_until_they_are_replaced(old, new):
+    newer = new.backup()
+    assert backup_keys.revived(new) == []
+    new.restore(old.backup())
+    new.put(secret_encryption.PATH, old.encryption.text)
+    assert backup_keys.revived(new) == ALL
+    new.put(secret_encryption.PATH, secret_encryption.Config(secret_encryption.new_key(), True).text)
+    assert backup_keys.revived(new) == [name for name in ALL if name != "encryption-key"]
+    new.restore(newer)
+    assert backup_keys.revived(new) == []
+
+
+@pytest.mark.parametrize(
+    "case", ["same", "CA", "encryption key", "no encryption key", "sa.pub", "rotation", "restore", "cluster"]
+)
+def test_snapshot_without_a_backup_needs_its_keys_on_the_host(old, new, monkeypatch, case):
+    key_name = (old if case == "encryption key" else new).encryption.key_name
+    content = {
+        b"/registry/secrets/a/b": f"k8s:enc:secretbox:v1:{key_name}:data".encode(),
+        b"/registry/configmaps/kube-system/kube-root-ca.crt": (old if case == "CA" else new).read(CA.public).encode(),
+    }
+    monkeypatch.setattr(snapshot_content, "values", lambda *_arguments: content)
+    manifest = {
+        "created": "20270102T000000Z",
+        "etcd_ca": "other" if case == "cluster" else authorities.state(new).etcd[0],
+    }
+    if case == "no encryption key":
+        new.remove(secret_encryption.PATH)
+    elif case == "rotation":
+        new.put(paths.ROTATION_JOURNAL, "{}")
+    elif case == "restore":
+        new.put(paths.RESTORE_UNFINISHED, "")
+        new.restore(old.backup())
+        content.clear()
+    since = "20270103T000000Z" if case == "sa.pub" else "20270101T000000Z"
+    refusal = pytest.raises(QuorumError, match="E2354" if case == "cluster" else f"E2901 .*{case.removeprefix('no ')}")
+    with contextlib.nullcontext() if case == "same" else refusal:
+        backup_keys.require_keys_on_host(new, "", manifest, [], since)

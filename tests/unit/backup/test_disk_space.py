@@ -19,13 +19,18 @@ def space(free: int) -> Space:
     return Space("/var/backups", 100 * GIB, free, 15 * GIB, True)
 
 
-def test_a_schedule_that_does_not_fit_keeps_running_above_the_eviction_threshold() -> None:
-    size, count = 4 * GIB, 0
+@pytest.mark.parametrize(("free", "kept"), [(80, 10), (22, 4)], ids=["a tenth of the disk", "the eviction threshold"])
+def test_a_schedule_that_does_not_fit_keeps_running_with_fewer_snapshots(free: int, kept: int) -> None:
+    count = 0
     for _run in range(50):
-        count -= space(80 * GIB - count * size).surplus([size] * count, size, 2)
-        space(80 * GIB - count * size).require_no_pressure(size)
+        count -= space((free - count) * GIB).surplus([GIB] * count, GIB, 2)
+        space((free - count) * GIB).require_no_pressure(GIB)
         count += 1
-    assert count == 14
+    assert count == kept
+
+
+def test_snapshots_may_fill_a_file_system_of_their_own() -> None:
+    assert Space("/backups", 100 * GIB, 20 * GIB, 0, False).surplus([GIB] * 80, GIB, 2) == 0
 
 
 @pytest.mark.parametrize(

@@ -26,7 +26,12 @@ def host(folder: Path) -> Host:
     """A member with a timer, two snapshots and one in progress."""
     made = Host(folder).write(paths.SNAPSHOT_TIMER, "[Timer]\n")
     made.write(paths.SNAPSHOT_TIMER.replace("timer", "service"), 'ExecStart=x \\\n  "--directory=/save me" \\\n')
-    for name, time in (("old", 1000), ("new", 2000), (".scratch", 3000)):
+    for name, time in (
+        ("k8s-20270101T000000Z-a.snapshot.tar", 1000),
+        ("k8s-20270102T000000Z-a.snapshot.tar", 2000),
+        (".scratch", 3000),
+        ("upgrades", 3000),
+    ):
         made.write(f"/save me/{name}", "")
         os.utime(folder / "save me" / name, (time, time))
     return made

@@ -4,18 +4,21 @@
 
 from __future__ import annotations
 
+import contextlib
 import json
 import os
 import shutil
 import subprocess
 import sys
 import tarfile
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils._backup import (
     backups,
     scheduled_snapshot,
+    snapshot_content,
     snapshot_job,
     snapshot_timer,
 )
@@ -148,3 +151,15 @@ def test_the_new_snapshot_stays_if_the_clock_is_behind(job: Job, etcd: SavedEtcd
     for name in later:
         Path(job.directory, name).touch()
     assert snapshot_job.prune(job, save(job, etcd)) == later[:1]
+
+
+@pytest.mark.parametrize("keys", [2, 3])
+def test_without_etcdutl_the_keys_are_counted(
+    job: Job, etcd: SavedEtcd, monkeypatch: pytest.MonkeyPatch, keys: int
+) -> None:
+    call = etcd.call
+    monkeypatch.setattr(etcd, "call", lambda *given: {"count": "3"} if "count_only" in given[2] else call(*given))
+    monkeypatch.setattr(snapshot_content, "count_keys", lambda _path: keys)
+    with contextlib.nullcontext() if keys == 3 else pytest.raises(QuorumError, match="E2345"):
+        save(replace(job, etcdutl=""), etcd)
+    assert len(os.listdir(job.directory)) == (keys == 3)

@@ -88,6 +88,7 @@ class Backup:
             "encryption_config": "",
             "managed_files": False,
             "snapshot": "",
+            "keys_since": "",
             "etcd_ca": "",
             "ca_cert_hash": "",
             "related_ca_hashes": [],
@@ -316,6 +317,17 @@ def test_newer_snapshot_is_restored_with_the_backups_pki(tmp_path: Path, runner:
     assert Path(result["snapshot"]).read_bytes() == later.content
 
 
+def test_a_snapshot_needs_no_backup(tmp_path: Path, runner: FakeRunner, ca: str) -> None:
+    backup, later = Backup(tmp_path, runner), NewerSnapshot(tmp_path, x509.ca_cert_hash(ca))
+    alone = {"backup": "", "passphrase": "", "paths": [], "snapshot": str(later.path)}
+    with pytest.raises(QuorumError, match="E2354"):  # this machine is no control plane of that cluster
+        backup.restore(**alone, keys_since="20260101T000000Z")
+    result = backup.restore(**alone)
+    assert Path(result["snapshot"]).read_bytes() == later.content
+    assert result["manifest"] == {"created": "20261130T010000Z", "snapshot": later.described}
+    assert (result["encryption_config"], result["managed_files"], result["written"]) == ([], [], [])
+
+
 def test_newer_snapshot_of_another_etcd_is_refused(tmp_path: Path, runner: FakeRunner, ca: str) -> None:
     other = x509.ca_cert_hash(certificate(tmp_path / "other.crt"))
     with pytest.raises(QuorumError, match=r"E2354 .* the snapshot"):
@@ -362,7 +374,7 @@ def test_invalid_newer_snapshot_is_refused(tmp_path: Path, runner: FakeRunner, c
 
 def test_snapshot_file_is_refused_as_a_backup(tmp_path: Path, runner: FakeRunner, ca: str) -> None:
     later = NewerSnapshot(tmp_path, x509.ca_cert_hash(ca))
-    with pytest.raises(QuorumError, match=r"E2355 .* is only a snapshot, not a backup.*together with an earlier"):
+    with pytest.raises(QuorumError, match=r"E2355 .* is only a snapshot, not a backup.*kube_restore_snapshot"):
         Backup(tmp_path, runner, ca=ca).restore(backup=str(later.path))
 
 

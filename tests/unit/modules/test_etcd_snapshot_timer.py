@@ -4,18 +4,21 @@
 
 from __future__ import annotations
 
+import json
 from pathlib import Path
 from typing import Any
 
 import pytest
+from ansible_collections.quorum.kubernetes.plugins.module_utils._backup import backups
 from ansible_collections.quorum.kubernetes.plugins.module_utils._backup.snapshot_timer import PATHS
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.disk import Disk
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
 from ansible_collections.quorum.kubernetes.plugins.module_utils._host.timers import Paths
-from ansible_collections.quorum.kubernetes.plugins.modules import etcd_snapshot_timer
+from ansible_collections.quorum.kubernetes.plugins.modules import etcd_snapshot_info, etcd_snapshot_timer
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeModule, FakeRunner
 from ansible_collections.quorum.kubernetes.tests.unit.host.test_configuration import IDLE
+from ansible_collections.quorum.kubernetes.tests.unit.modules.test_cluster_restore import certificate
 
 TIMER = "quorum-etcd-snapshot.timer"
 UNIT_NOT_FOUND = Result(0, "LoadState=not-found\nActiveState=inactive\nUnitFileState=\n")
@@ -28,7 +31,7 @@ class Host:
         self.folder, self.disk = folder, Disk(str(folder))
         self.paths = Paths(*map(self.disk.path, PATHS))
 
-    def apply(self, state: str, runner: FakeRunner, check_mode: bool = False, **overrides: str) -> list[str]:
+    def apply(self, state: str, runner: FakeRunner, check_mode: bool = False, **overrides: Any) -> list[str]:
         params = {"state": state, "schedule": "daily", "directory": str(self.folder / "saved")}
         params |= {
             "cluster": "",
@@ -37,6 +40,8 @@ class Host:
             "external_etcd": False,
             "repository": "",
             "etcd_ca": "",
+            "initialize": False,
+            "delete": {},
         }
         params.update({"service": "[Service]\n", "timer": "[Timer]\nOnCalendar=daily\n"}, **overrides)
         result = etcd_snapshot_timer.run(FakeModule(params, check_mode), runner, self.disk)
@@ -109,3 +114,46 @@ def test_removal_keeps_only_the_snapshots(host: Host) -> None:
     ]
     assert host.files() == ["saved/snapshot"]
     assert host.apply("absent", systemd()) == []
+
+
+def save(host: Host, name: str, etcd_ca: str = "") -> str:
+    path, manifest = host.folder / "saved" / name, host.folder / "manifest"
+    path.parent.mkdir(parents=True, exist_ok=True)
+    manifest.write_text(json.dumps({"etcd_ca": etcd_ca}))
+    backups.bundle(str(path), {backups.MANIFEST: str(manifest)})
+    return str(path)
+
+
+def test_a_new_timer_saves_at_once_unless_there_is_a_snapshot(host: Host, monkeypatch: pytest.MonkeyPatch) -> None:
+    start, warnings = "systemctl start quorum-etcd-snapshot.service", []
+    monkeypatch.setattr(etcd_snapshot_timer, "warn", warnings.append)
+
+    def saves(check_mode: bool = False, status: int = 0) -> bool:
+        runner = systemd(UNIT_NOT_FOUND).on(start, Result(status, "")).on("journalctl")
+        host.apply("present", runner, check_mode, cluster="k8s", initialize=True)
+        return start in runner.lines()
+
+    assert (saves(check_mode=True), saves(), warnings) == (False, True, [])
+    assert saves(status=1)
+    assert [warning[:5] for warning in warnings] == ["W2374"]
+    save(host, "k8s-20270101T000000Z-a.snapshot.tar")
+    assert not saves()
+
+
+def test_a_reset_deletes_only_the_clusters_snapshots(host: Host) -> None:
+    ca = Path(host.disk.path("/etc/kubernetes/pki/etcd/ca.crt"))
+    ca.parent.mkdir(parents=True)
+    certificate(ca)
+    directory = str(host.folder / "saved")
+    (etcd_ca,) = etcd_snapshot_info.run("cp1", "k8s", directory, host.disk)["etcd_cas"]
+    names = ("k8s-20270101T000000Z-a", "upgrades/k8s-20270102T000000Z-b", "removals/k8s-20270103T000000Z-c")
+    shared, *own = (save(host, f"{name}.snapshot.tar", etcd_ca) for name in names)
+    kept = [shared, save(host, "k8s-20270104T000000Z-a.snapshot.tar", "other"), save(host, "k8s-20270101T000000Z.tar")]
+    save(host, ".quorum-snapshot-killed/snapshot.db")
+    found = etcd_snapshot_info.run("cp1", "k8s", directory, host.disk)
+    assert [one["path"] for one in found["snapshots"]] == [shared, *own]
+    ca.unlink()
+    options = {"cluster": "k8s", "delete": {"etcd_cas": found["etcd_cas"], "shared": [shared]}}
+    assert host.apply("absent", systemd(), True, **options) == host.apply("absent", systemd(), **options)
+    assert sorted(str(path) for path in Path(directory).rglob("*") if path.is_file()) == sorted(kept)
+    assert etcd_snapshot_info.run("cp1", "staging", directory, host.disk)["snapshots"] == []

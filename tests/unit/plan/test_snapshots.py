@@ -7,14 +7,14 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.module_utils._backup import restic, sealed, snapshot_timer
+from ansible_collections.quorum.kubernetes.plugins.module_utils._backup import restic, sealed
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.disk import Disk
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result, SubprocessRunner
 from ansible_collections.quorum.kubernetes.plugins.module_utils._host import timers
 from ansible_collections.quorum.kubernetes.plugins.modules import etcd_snapshot_timer
 from ansible_collections.quorum.kubernetes.tests.unit.backup.test_sealed import PASSPHRASE, make_keys_quickly
 from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import external_etcd
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import world
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import deployed, world
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeModule, FakeRunner
 from ansible_collections.quorum.kubernetes.tests.unit.host.test_configuration import IDLE
 from ansible_collections.quorum.kubernetes.tests.unit.project.project import load
@@ -38,7 +38,7 @@ def test_each_change_selects_a_host_once(
     made, disk, variables = external_etcd() if external else world(), Disk(str(tmp_path / "root")), {}
     runner = FakeRunner(SubprocessRunner()).on(restic.BINARY).on("systemd-analyze")
     runner.on("systemctl").on("systemctl show", Result(0, IDLE))
-    for path in (restic.BINARY, snapshot_timer.ETCDUTL, str(tmp_path / "100%")):
+    for path in (restic.BINARY, str(tmp_path / "100%")):
         Path(disk.path(path)).mkdir(parents=True)
     task = load(ROOT / "roles/backup/tasks/schedule.yml")[-1]["quorum.kubernetes.etcd_snapshot_timer"]
 
@@ -53,7 +53,9 @@ def test_each_change_selects_a_host_once(
             archive = sealed.seal(runner, sealed.pack([], {"key": "x"}), variables["kube_backup_repository_password"])
             scope["__backup_etcd_files"] = {"results": [{}, {"paths": ["/etc/etcd/pki/ca.key"], "sealed": archive}]}
         params = render("backup", f"dict({', '.join(f'{k}=({v[2:-2]})' for k, v in task.items())})", **scope)
-        return etcd_snapshot_timer.run(FakeModule({**params, "service": "", "timer": ""}), runner, disk)["changed"]
+        return etcd_snapshot_timer.run(FakeModule({**params, "service": "", "timer": "", "delete": {}}), runner, disk)[
+            "changed"
+        ]
 
     changed = []
     for change in (
@@ -71,3 +73,14 @@ def test_each_change_selects_a_host_once(
         assert not is_selected()
     assert changed == [not external or host != "cp1", host == "cp1", False, host == "cp1", True]
     assert not disk.exists(timers.SETTINGS)
+
+
+def test_the_default_is_a_timer_on_every_member_but_none_for_unmanaged_etcd() -> None:
+    made = deployed()
+    assert made.plan()["etcd"]["snapshot_hosts"] == ["cp1", "cp2", "cp3"]
+    assert external_etcd().plan()["etcd"]["snapshot_hosts"] == ["etcd1", "etcd2", "etcd3"]
+    etcd = {"external": {"endpoints": ["https://etcd.example.com:2379"], "caFile": "/etc/ssl/own/ca.crt"}}
+    for host in ("cp1", "cp2", "cp3"):
+        made.facts[host].update(snapshot_timer=False, timers={})
+        made.facts[host]["cluster"]["cluster_configuration"]["etcd"] = etcd
+    assert made.plan()["etcd"]["snapshot_hosts"] == []
