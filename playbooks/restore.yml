@@ -2,7 +2,8 @@
 # Restore a cluster from a backup: roll back a running cluster, or rebuild it after all control planes or all etcd hosts are
 # lost. Every host verifies the whole backup before anything changes. Workers keep running.
 #   ansible-playbook quorum.kubernetes.restore -e kube_restore_backup=FILE -e kube_confirm_restore=NAME
-#   ansible-playbook quorum.kubernetes.restore --tags list     only lists the backups in kube_backup_repository
+#   ansible-playbook quorum.kubernetes.restore -e kube_restore_snapshot=latest -e kube_confirm_restore=NAME
+#   ansible-playbook quorum.kubernetes.restore --tags list     only lists the snapshots, and the backups in kube_backup_repository
 #
 # plugin_utils/_plan/restore.py selects the hosts of each phase.
 
@@ -13,20 +14,25 @@
     __confirmations: [kube_confirm_restore, restore_confirm, kube_confirm_lost]
   tags: [list]
 
-- name: List the backups in the repository
-  hosts: "{{ 'kube_control_plane' if 'list' in ansible_run_tags else [] }}"
+- name: List the snapshots and backups
+  hosts: "{{ groups['kube_control_plane'] + groups['etcd'] | default([]) if 'list' in ansible_run_tags else [] }}"
   gather_facts: false
   become: true
   tags: [list]
   tasks:
-    - name: Find the reachable control planes
+    - name: Find the reachable hosts
       ansible.builtin.import_role:
         name: quorum.kubernetes.restore
         tasks_from: reachable
-    - name: List the backups
+    - name: List the snapshots on the hosts
+      ansible.builtin.import_role:
+        name: quorum.kubernetes.restore
+        tasks_from: snapshots
+    - name: List the backups in the repository
       ansible.builtin.import_role:
         name: quorum.kubernetes.restore
         tasks_from: list
+      when: quorum_backup_repository | length > 0 and 'kube_control_plane' in group_names
 
 - name: Gather facts and plan
   ansible.builtin.import_playbook: steps/hosts.yml

@@ -12,8 +12,8 @@ argument_specs:
       restore_snapshot:
         type: str
         description: >-
-          Snapshot on the controller that is restored instead of the one in the backup. The snapshot timer and upgrade.yml take such
-          snapshots.
+          Snapshot to restore: C(latest), the name of one on the hosts, or a file on the controller. The keys are those of the
+          backup if there is one, or else those on the hosts.
       restore_keep_etcd:
         type: bool
         description: Whether external etcd keeps its data. If true, only keys and certificates are restored.

@@ -4,4 +4,7 @@
     state: restored
     directory: "{{ __restore_unpack_directory }}"
     passphrase: "{{ __restore_passphrase }}"
-  when: not ansible_check_mode
+    # On new control planes, only the CA that the workers trust shows a rotation.
+    ca_cert_hash: "{{ __restore_plan.ca_cert_hash | default('') }}"
+    related_ca_hashes: "{{ restore_related_ca_hashes }}"
+  when: __restore_has_backup and not ansible_check_mode

@@ -1,21 +1,13 @@
 ---
 # This changes nothing in the cluster. All hosts are checked before the first one changes.
-- name: Require the cluster name as confirmation
-  ansible.builtin.assert:
-    that: restore_confirm == restore_cluster
-    fail_msg: >-
-      E2362 the restore of cluster {{ restore_cluster }} needs confirmation, because all changes since the backup will be lost.
-      Fix: to confirm, run again with -e kube_confirm_restore={{ restore_cluster }}
-    quiet: true
-  run_once: true
-
 - name: Check that the backup exists
   ansible.builtin.assert:
-    that: (restore_backup or restore_from_repository) | length > 0 and __restore_missing | length == 0
+    that: (__restore_has_backup or restore_snapshot | length > 0) and __restore_missing | length == 0
     fail_msg: >-
       E2363 {{ __restore_missing | join(' and ') ~ ' is not a file on the controller'
       if __restore_missing else 'no backup was specified' }}.
-      Fix: specify the backup with -e kube_restore_backup=FILE or -e kube_restore_from_repository=latest
+      Fix: specify the backup with -e kube_restore_backup=FILE, -e kube_restore_from_repository=latest
+      or -e kube_restore_snapshot=latest
     quiet: true
   run_once: true
 
@@ -38,11 +30,42 @@
   run_once: true
   when: restore_keep_etcd | bool
 
-# Check mode cannot copy the backup to the host, so it only compares the keys.
+- name: Select the snapshot
+  ansible.builtin.include_tasks: snapshots.yml
+  when: __restore_is_on_hosts or not __restore_has_backup
+
+- name: Check that a host has the snapshot
+  ansible.builtin.assert:
+    that: __restore_selected | length > 0
+    fail_msg: >-
+      E2363 {{ restore_snapshot }} is neither a file on the controller nor a snapshot of this cluster on its hosts.
+      Fix: use a name that restore.yml --tags list shows, or a backup
+    quiet: true
+  run_once: true
+  when: __restore_is_on_hosts
+
+- name: Check that the hosts have the keys if there is no backup
+  ansible.builtin.assert:
+    that: __restore_hosts_have_keys
+    fail_msg: >-
+      E2901 a snapshot has no keys, and a control plane that would serve it has lost them, or no etcd host has its CA key.
+      Fix: add a backup with -e kube_restore_backup=FILE or -e kube_restore_from_repository=latest
+    quiet: true
+  run_once: true
+  when: not __restore_has_backup
+
+- name: Compare the keys without copying the backup
+  ansible.builtin.include_tasks: compare.yml
+  vars:
+    __restore_is_preview: true
+  when: __restore_has_backup and (ansible_check_mode or (restore_confirm != restore_cluster and restore_backup | length > 0))
+
+# The keys of a backup in the repository are known only after its download, so open.yml asks then.
+- name: Require the confirmation
+  ansible.builtin.import_tasks: confirm.yml
+  run_once: true
+  when: ansible_check_mode or restore_from_repository | length == 0
+
 - name: Unpack and verify the backup
   ansible.builtin.include_tasks: open.yml
   when: not ansible_check_mode
-
-- name: Compare the keys in check mode
-  ansible.builtin.include_tasks: compare.yml
-  when: ansible_check_mode

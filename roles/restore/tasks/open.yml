@@ -19,13 +19,17 @@
 
 - name: Unpack | Verify the backup, and remove it if it is rejected
   block:
+    - name: Unpack | Fetch the snapshot from its host
+      ansible.builtin.include_tasks: fetch.yml
+      when: __restore_is_on_hosts
+
     - name: Unpack | Copy the backup to the host
       quorum.kubernetes.builtin_copy:
         # Resolve a relative path against the current directory. Ansible would look for it next to the playbook.
         src: "{{ item | expanduser | realpath }}"
         dest: "{{ __restore_work_directory }}/{{ item | basename }}"
         mode: "0600"
-      loop: "{{ [restore_backup, restore_snapshot] | select }}"
+      loop: "{{ [restore_backup, __restore_snapshot_source] | select }}"
 
     - name: Unpack | Download the backup
       quorum.kubernetes.backup_repository:
@@ -37,8 +41,9 @@
 
     - name: Unpack | Extract and verify the backup
       quorum.kubernetes.cluster_restore:
-        backup: "{{ __restore_file }}"
+        backup: "{{ __restore_file if __restore_has_backup else '' }}"
         snapshot: "{{ __restore_snapshot_file }}"
+        keys_since: "{{ __restore_keys_since | min if not __restore_has_backup and inventory_hostname in __restore_servers else '' }}"
         cluster: "{{ restore_cluster }}"
         ca_cert_hash: "{{ restore_ca_cert_hash }}"
         related_ca_hashes: "{{ restore_related_ca_hashes }}"
@@ -51,6 +56,11 @@
 
     - name: Unpack | Compare the keys
       ansible.builtin.import_tasks: compare.yml
+      when: __restore_has_backup
+
+    - name: Unpack | Require the confirmation
+      ansible.builtin.import_tasks: confirm.yml
+      when: restore_from_repository | length > 0
 
     - name: Unpack | Check that the API endpoint will be served
       ansible.builtin.include_tasks: unmanaged.yml
@@ -67,3 +77,13 @@
     - name: Unpack | Report why the backup was rejected
       ansible.builtin.fail:
         msg: "{{ ansible_failed_result.msg | default('another host has failed') }}"
+  always:
+    - name: Unpack | Remove the snapshot from the controller
+      ansible.builtin.file:
+        path: "{{ __restore_transit.path }}"
+        state: absent
+      delegate_to: localhost
+      vars:
+        ansible_become: false  # an inventory that sets this overrides the keyword `become`
+      throttle: 1
+      when: __restore_transit.path is defined

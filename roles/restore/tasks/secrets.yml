@@ -9,4 +9,4 @@
     managed_files: true
     # Keep an existing EncryptionConfiguration if the etcd data may be newer than the backup, because it may need newer keys.
     encryption_config: "{{ 'if_missing' if __restore_data_may_be_newer else 'replace' }}"
-  when: not ansible_check_mode
+  when: __restore_has_backup and not ansible_check_mode

@@ -5,6 +5,7 @@
     token_key_ids: "{{ __restore_signer_keys.token_key_ids }}"
     related_ca_hashes: "{{ restore_related_ca_hashes }}"
   register: __restore_kubelet
+  when: __restore_has_backup  # otherwise no key has changed
 
 - name: Worker | Sign the kubelet's client certificate with the restored CA
   quorum.kubernetes.restore_kubelet:

@@ -3,8 +3,30 @@
 __restore_work_directory: "{{ restore_directory }}/.quorum-restore"
 __restore_file: "{{ __restore_work_directory }}/{{ 'download.tar' if restore_from_repository else restore_backup | basename }}"
 __restore_passphrase: "{{ (quorum_backup_repository | from_json).password if restore_from_repository else restore_passphrase }}"
-__restore_snapshot_file: "{{ __restore_work_directory ~ '/' ~ (restore_snapshot | basename) if restore_snapshot else '' }}"
-__restore_missing: "{{ [restore_backup, restore_snapshot] | select | map('expanduser') | reject('ansible.builtin.file') }}"
+__restore_has_backup: "{{ (restore_backup or restore_from_repository) | length > 0 }}"
+__restore_missing: >-
+  {{ [restore_backup, '' if __restore_is_on_hosts else restore_snapshot] | select | map('expanduser') | reject('ansible.builtin.file') }}
+
+# restore_snapshot is a file on the controller. Otherwise it selects one of those that snapshots.yml finds on the hosts.
+__restore_is_on_hosts: >-
+  {{ (restore_snapshot == 'latest' or restore_snapshot.endswith('.snapshot.tar'))
+     and restore_snapshot | expanduser is not ansible.builtin.file }}
+__restore_found: "{{ ansible_play_hosts | map('extract', hostvars, '__restore_on_host') }}"
+__restore_snapshots: "{{ __restore_found | map(attribute='snapshots') | flatten | sort(attribute='created') }}"
+__restore_selected: >-
+  {{ __restore_snapshots[-1:] if restore_snapshot == 'latest'
+     else (__restore_snapshots | selectattr('name', 'eq', restore_snapshot | basename) | list)[:1] if restore_snapshot
+     else __restore_snapshots }}
+__restore_snapshot_source: "{{ __restore_transit.path ~ '/' ~ __restore_selected[0].name if __restore_is_on_hosts else restore_snapshot }}"
+__restore_snapshot_file: "{{ __restore_work_directory ~ '/' ~ (__restore_snapshot_source | basename) if restore_snapshot else '' }}"
+# Without a backup, the control planes that serve the restored data need their keys. The others join afterwards.
+__restore_servers: "{{ __restore_plan.phases.start | default([inventory_hostname]) }}"
+__restore_keys_since: "{{ __restore_servers | map('extract', hostvars, ['__restore_on_host', 'keys_since']) }}"
+__restore_hosts_have_keys: >-
+  {{ __restore_keys_since | length > 0 and '' not in __restore_keys_since
+     and (__restore_plan.phases.external | default([]) | length == 0 or __restore_external_ca_keys is any) }}
+__restore_external_ca_keys: "{{ __restore_plan.phases.external | map('extract', hostvars, ['__restore_on_host', 'has_etcd_ca_key']) }}"
+
 __restore_unpack_directory: "{{ __restore_work_directory }}/opened"
 __restore_ca_keys: "{{ ansible_play_hosts_all | map('extract', hostvars, '__restore_ca_key') }}"
 __restore_ca_is_lost: "{{ __restore_ca_keys | map(attribute='stat.exists') | select | length == 0 }}"

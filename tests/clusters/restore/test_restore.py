@@ -12,7 +12,7 @@ from pathlib import Path
 
 from tests.support.figures import Figure
 from tests.support.hosts import remote
-from tests.support.sites.restoring import RestoreSite
+from tests.support.sites.restoring import CONFIRMED, SAVE, SAVED, RestoreSite, passphrase
 
 
 def test_a_fetched_backup_is_private_and_complete(backup: Path) -> None:
@@ -44,6 +44,21 @@ def test_a_running_cluster_is_rolled_back(restore_site: RestoreSite, backup: Pat
     outcome = restore_site.restore(backup)
     writes = f"{len(restore_site.saved)} writes of the backup are there, {later} later ones are gone"
     figure(f"rolled back in {outcome.seconds:.0f} s: {writes}")
+
+
+def test_a_snapshot_is_listed_and_restored_from_the_hosts(restore_site: RestoreSite, figure: Figure) -> None:
+    restore_site.write_more()
+    host = restore_site.inventory.etcd_hosts[-1]
+    name = remote.output(host, SAVE, timeout=60).strip()
+    restore_site.write_since()
+    with passphrase(""):
+        assert restore_site.run("restore.yml", "--tags=list")[1] == ""
+        assert f"{host.name}:{SAVED}/{name}" in restore_site.last_log()
+        outcome = restore_site.succeed("restore.yml", f"--extra-vars=kube_restore_snapshot={name}", CONFIRMED)
+    restore_site.assert_as_saved()
+    assert list(Path("/var/tmp").glob("quorum-snapshot.*")) == []
+    assert "quorum-backup." not in remote.output(host, "ls /var/tmp")
+    figure(f"rolled back to a snapshot on {host.name} in {outcome.seconds:.0f} s")
 
 
 def test_no_log_has_a_secret(restore_site: RestoreSite, figure: Figure) -> None:

@@ -103,3 +103,37 @@ def test_a_failed_start_names_the_rollback_only_in_a_trial(tmp_path: Path) -> No
     errors = dict(re.findall(r"(?m)^fatal: \[(\w+).*E2211 (.*)", done.stdout))
     assert errors.keys() == hosts.keys(), done.stdout
     assert [name for name, text in errors.items() if "'1.36.3'" in text] == ["trial"]
+
+
+def on_hosts(**found: dict[str, Any]) -> dict[str, Any]:
+    return {"ansible_play_hosts": list(found), "hostvars": {host: {"__restore_on_host": found[host]} for host in found}}
+
+
+@pytest.mark.parametrize(
+    ("given", "selected"),
+    [("latest", ["3"]), ("/saved/2.snapshot.tar", ["2"]), ("4.snapshot.tar", []), ("", ["1", "2", "3"])],
+)
+def test_a_snapshot_is_selected_among_all_hosts(given: str, selected: list[str]) -> None:
+    def saved(*times: str) -> dict[str, Any]:
+        return {"snapshots": [{"created": time, "name": f"{time}.snapshot.tar"} for time in times]}
+
+    scope = {**on_hosts(cp1=saved("1", "3"), cp2=saved(), cp3=saved("2")), "restore_snapshot": given}
+    assert [one["created"] for one in render("restore", "__restore_selected", **scope)] == selected
+    assert render("restore", "__restore_is_on_hosts", **scope) is bool(given)
+
+
+@pytest.mark.parametrize(
+    ("start", "external", "has_keys"),
+    [
+        (["cp1"], [], True),
+        (["cp1", "new"], [], False),
+        ([], [], False),
+        (["cp1"], ["new"], False),
+        (["cp1"], ["new", "etcd1"], True),
+    ],
+)
+def test_without_a_backup_the_serving_hosts_need_keys(start: list[str], external: list[str], has_keys: bool) -> None:
+    new = {"keys_since": "", "has_etcd_ca_key": False}
+    scope = on_hosts(new=new, cp1={**new, "keys_since": "1"}, etcd1={**new, "has_etcd_ca_key": True})
+    plan = {"phases": {"start": start, "external": external}}
+    assert render("restore", "__restore_hosts_have_keys", **scope, __restore_plan=plan) is has_keys
