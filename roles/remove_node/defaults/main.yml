@@ -10,4 +10,6 @@ remove_node_empty_dir: "{{ kube_drain_empty_dir }}"
 remove_node_unmanaged: "{{ kube_drain_unmanaged }}"
 remove_node_allow_downtime: "{{ quorum_settings.kube_allow_workload_downtime }}"
 remove_node_drain_timeout: "{{ kube_drain_timeout }}"
+remove_node_keep_snapshots: "{{ quorum_settings.kube_reset_keep_snapshots }}"
+remove_node_snapshot_directory: "{{ kube_backup_directory }}"
 remove_node_timeout: 300

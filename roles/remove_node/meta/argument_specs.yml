@@ -40,6 +40,12 @@ argument_specs:
       remove_node_drain_timeout:
         type: int
         description: Timeout for draining a node, in seconds.
+      remove_node_keep_snapshots:
+        type: bool
+        description: Whether the etcd snapshots, which are not encrypted, stay on a removed host.
+      remove_node_snapshot_directory:
+        type: str
+        description: Directory of the snapshots on the host.
       remove_node_timeout:
         type: int
         default: 300

@@ -72,6 +72,10 @@
   delegate_to: "{{ __remove_node_delegate }}"
   when: __remove_node_steps.member
 
+- name: Make sure that a remaining host has the newest etcd snapshot
+  ansible.builtin.include_tasks: snapshots.yml
+  when: __remove_node_steps.reset and not remove_node_keep_snapshots | bool
+
 - name: Reset the host
   ansible.builtin.include_role:
     name: quorum.kubernetes.reset
@@ -82,6 +86,10 @@
     reset_leave_cluster: "{{ not ansible_check_mode and __remove_node_steps.kind != 'dead_control_plane' }}"
     reset_kubeconfig: false
     reset_packages: false
+    reset_keep_snapshots: "{{ remove_node_keep_snapshots | bool or __remove_node_keeps_snapshots }}"
+    reset_snapshot_directory: "{{ remove_node_snapshot_directory }}"
+    # If both hosts list a file, the directory is on a shared file system.
+    __reset_shared_snapshots: "{{ __remove_node_snapshots[1] | map(attribute='path') }}"
     reset_load_balancer: "{{ inventory_hostname in remove_node_load_balancers }}"
     # Removes the API server's client certificate for external etcd.
     reset_etcd: "{{ __remove_node_is_control_plane and not remove_node_local_etcd | bool }}"

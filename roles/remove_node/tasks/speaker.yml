@@ -4,3 +4,8 @@
     key: quorum_remaining_control_plane
   changed_when: false
   when: inventory_hostname not in __remove_node_hosts and __remove_node_api.api_ready | default(false)
+
+# hostvars has no role defaults.
+- name: Delegate | Record where this host keeps its snapshots
+  ansible.builtin.set_fact:
+    __remove_node_directory: "{{ remove_node_snapshot_directory }}"

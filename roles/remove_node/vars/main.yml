@@ -9,6 +9,12 @@ __remove_node_host_plans: "{{ hostvars[__remove_node_delegate].quorum_plan.hosts
 __remove_node_removal_plan: "{{ hostvars[__remove_node_delegate].__remove_node_plan }}"
 __remove_node_steps: "{{ __remove_node_removal_plan.removals[inventory_hostname] }}"
 __remove_node_is_control_plane: "{{ __remove_node_steps.kind in ['control_plane', 'dead_control_plane'] }}"
+# Those of this host, and those of the delegate.
+__remove_node_snapshots: "{{ __remove_node_found.results | default([{}, {}]) | map(attribute='snapshots', default=[]) }}"
+__remove_node_has_newest: >-
+  {{ __remove_node_snapshots[0] | length > 0
+     and ((__remove_node_snapshots[1] + __remove_node_snapshots[0]) | sort(attribute='created') | last).host == inventory_hostname }}
+__remove_node_keeps_snapshots: "{{ __remove_node_has_newest and __remove_node_saved.path is not defined }}"
 __remove_node_summary:
   cluster: "{{ remove_node_cluster_name }}"
   nodes: "{{ __remove_node_health.nodes | default([]) }}"

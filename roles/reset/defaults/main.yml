@@ -6,6 +6,8 @@ reset_leave_cluster: true
 reset_load_balancer: true
 reset_vip: "{{ kube_api_vip }}"
 reset_packages: "{{ kube_reset_packages }}"
+reset_keep_snapshots: "{{ quorum_settings.kube_reset_keep_snapshots }}"
+reset_snapshot_directory: "{{ kube_backup_directory }}"
 reset_etcd: false
 reset_etcd_member: false
 reset_kubeconfig: "{{ not reset_leave_cluster | bool }}"

@@ -27,6 +27,12 @@ argument_specs:
       reset_packages:
         type: bool
         description: Whether to remove the Kubernetes packages too. The role fails if other packages depend on them.
+      reset_keep_snapshots:
+        type: bool
+        description: Whether the cluster's etcd snapshots, which are not encrypted, stay on the host. Backups always stay.
+      reset_snapshot_directory:
+        type: str
+        description: Directory of the snapshots on the host.
       reset_etcd:
         type: bool
         default: false

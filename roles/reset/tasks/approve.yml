@@ -21,9 +21,17 @@
       diff: false
       when: reset_etcd_member | bool
 
+- name: Approve | Find the snapshots to delete
+  ansible.builtin.import_tasks: snapshots.yml
+  when: inventory_hostname in __reset_hosts
+
 - name: Approve | Show what will be deleted
   ansible.builtin.debug:
-    msg: "{{ __reset_plan.summary | default([]) }}"  # after --start-at-task, which the next module refuses
+    # The summary is undefined after --start-at-task, which the next module refuses.
+    msg: "{{ __reset_plan.summary | default([]) + ([__reset_heading] + __reset_files if __reset_files else []) }}"
+  vars:
+    __reset_heading: "etcd snapshots to delete, unless you pass -e kube_reset_keep_snapshots=true:"
+    __reset_files: "{{ __reset_snapshots | map(attribute='location') }}"
   run_once: true
 
 - name: Approve | Confirm the reset

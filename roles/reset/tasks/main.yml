@@ -12,6 +12,9 @@
     kube_packages_unwanted: "{{ __reset_load_balancer_packages if reset_load_balancer | bool else [] }}"
   when: reset_packages | bool
 
+- name: Identify the snapshots while the host has its CAs
+  ansible.builtin.import_tasks: snapshots.yml
+
 # The next two tasks fail if the cluster still needs this host's etcd member, so they run before any other change.
 - name: Remove Kubernetes
   quorum.kubernetes.kubeadm_reset:
@@ -51,9 +54,14 @@
   ansible.builtin.include_tasks: load_balancer.yml
   when: reset_load_balancer | bool
 
-- name: Remove the etcd snapshot timer
+- name: Remove the etcd snapshot timer and the snapshots
   quorum.kubernetes.etcd_snapshot_timer:
     state: absent
+    cluster: "{{ reset_cluster_name }}"
+    directory: "{{ reset_snapshot_directory }}"
+    delete: >-
+      {{ {'etcd_cas': __reset_found.etcd_cas, 'shared': __reset_shared_snapshots | default([])}
+         if __reset_found.etcd_cas is defined else {} }}
   when: reset_node | bool or reset_etcd | bool
 
 - name: Remove the certificate renewal timer

@@ -1,6 +1,12 @@
 ---
 __reset_prompt: "This removes cluster '{{ reset_cluster_name }}' and its data from all hosts in this run. Type the cluster name to confirm"
 __reset_answer: "{{ (reset_confirm | string).split(',')[0] or (__reset_prompt_result.user_input | default('')) }}"
+# A removed node that remains an external etcd member keeps its snapshots.
+__reset_deletes_snapshots: >-
+  {{ not reset_keep_snapshots | bool
+     and (reset_etcd_member | bool or (reset_node | bool and 'etcd' not in quorum_host.roles | default([]))) }}
+__reset_snapshots: >-
+  {{ ansible_play_hosts | map('extract', hostvars) | map(attribute='__reset_found.snapshots', default=[]) | flatten }}
 # Patterns that match unmanaged configuration. The load_balancer role uses the same ones.
 __reset_haproxy_unmanaged_patterns:
   - path: /etc/haproxy/haproxy.cfg

@@ -25,6 +25,7 @@ def reset(tmp_path, made):
         groups = {name: {"hosts": {host: {} for host in hosts}} for name, hosts in made.raw.groups.items()}
         for host, facts in made.facts.items():
             own = {name: {"changed": False} for name in MODULES.split()} | {"kubeadm_info": {"host": facts}}
+            own["etcd_snapshot_info"] = {"snapshots": [{"location": f"{host}:/a.snapshot.tar"}], "etcd_cas": []}
             (tmp_path / f"{host}.json").write_text(json.dumps(own | answers.get(host, {})))
             groups["all"]["hosts"][host]["ansible_connection"] = "ssh" if host in down else "simulated"
         ssh = tmp_path / "ssh"
@@ -55,6 +56,12 @@ def test_one_refusal_spares_all_hosts(reset, made, host, module):
     made.group("etcd", "etcd1")
     status, wiped, output = reset(CONFIRMED, "--limit=all", **{host: {module: {"failed": True, "msg": "still votes"}}})
     assert (status, wiped, "still votes" in output) == (2, [], True)
+
+
+@pytest.mark.parametrize("keeps", [False, True])
+def test_the_snapshots_to_delete_are_named_before_the_confirmation(reset, keeps):
+    _status, wiped, output = reset(f"--extra-vars=kube_confirm_reset=other kube_reset_keep_snapshots={keeps}")
+    assert (wiped, "E2430" in output, "cp1:/a.snapshot.tar" in output) == ([], True, not keeps)
 
 
 def test_a_foreign_host_is_wiped_only_if_the_confirmation_names_it(reset, made):
