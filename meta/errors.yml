@@ -1732,8 +1732,8 @@ Snapshots, backups and restores:
     title: etcdutl failed
     explanation: Correct the error that etcdutl reports. If the snapshot is corrupt, use another one.
   E2345:
-    title: The snapshot failed its test restore
-    explanation: The restored copy differs from the snapshot. Do not use it; take a new one.
+    title: The snapshot failed its verification
+    explanation: It is unreadable, or differs from its restored copy or from the member. Do not use it; take a new one.
   E2346:
     title: Not enough disk space for a snapshot or backup
     explanation: Free some space, or choose another directory.
@@ -1769,7 +1769,7 @@ Snapshots, backups and restores:
     explanation: Its cluster name differs, or no host knows its CA as a current or retired one. Use a backup of this cluster.
   E2355:
     title: The file is not a backup, or is truncated
-    explanation: A plain etcd snapshot is not a backup. Pass it as the snapshot, together with an earlier backup of the cluster.
+    explanation: A plain etcd snapshot is not a backup. Pass it as `kube_restore_snapshot`.
   E2356:
     title: A systemd timer cannot be stopped
     explanation: Check `systemctl status` for the unit that the message names, and run again.
@@ -1797,7 +1797,7 @@ Snapshots, backups and restores:
     explanation: Everything written since the backup will be lost. To proceed, run again with `-e kube_confirm_restore=CLUSTER`.
   E2363:
     title: No backup file was given, or it does not exist
-    explanation: Name a file on the controller with `-e kube_restore_backup=FILE`.
+    explanation: Pass `-e kube_restore_backup=FILE`, or a snapshot that `--tags list` shows as `kube_restore_snapshot`.
   E2364:
     title: A host with etcd data is unreachable or excluded by --limit
     explanation: It would keep the old data. Make it reachable, or confirm its loss with `-e kube_confirm_lost=HOST`.
@@ -1840,6 +1840,10 @@ Snapshots, backups and restores:
       A new control plane node gets them only if all of its peers agree, and if it has the interface and the other files that the
       pod needs. A restore also skips a pod that serves a former API endpoint. With a single peer, review the lines in which
       a name or an address was replaced. See [your own static pods](static-pods.md).
+  W2374:
+    title: No etcd snapshot could be taken
+    explanation: >-
+      The run continues without it. The timer tries again at its next time, and a removed host keeps its own snapshots.
 
 Files, kernel and services:
   E2401:
@@ -2485,11 +2489,11 @@ Restores across a key rotation:
   W2900:
     title: The restore brings back old keys
     explanation: >-
-      The data in the backup depends on them. If they were rotated because they had leaked, rotate them again at once.
+      The data in the backup depends on them. `check.yml` reports an error until you rotate them again.
   E2901:
-    title: The backup lacks keys that the restore needs
+    title: The backup or the hosts lack keys that the restore needs
     explanation: >-
-      A snapshot, or the data of a running etcd, needs a backup with the same CA and encryption key. Nothing was changed.
+      A snapshot, or the data of a running etcd, needs the keys that it was written with. Nothing was changed.
   E2902:
     title: A certificate could not be reissued
     explanation: >-

@@ -67,6 +67,7 @@ plugin_routing:
     adoption_info: *guarded
     api_server_info: *guarded
     etcd_info: *guarded
+    etcd_snapshot_info: *guarded
     kube_drain_plan: *guarded
     kubeadm_info: *guarded
     pod_security_info: *guarded

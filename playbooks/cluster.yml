@@ -146,9 +146,6 @@
 - name: Remove the old API endpoint
   ansible.builtin.import_playbook: steps/old_endpoint.yml
 
-- name: Schedule etcd snapshots
-  ansible.builtin.import_playbook: steps/snapshots.yml
-
 - name: Schedule certificate renewal
   ansible.builtin.import_playbook: steps/renewal.yml
 
@@ -169,6 +166,10 @@
 
 - name: Turn encryption at rest on or off
   ansible.builtin.import_playbook: steps/encryption.yml
+
+# After the encryption, so that the first snapshot has no unencrypted Secrets.
+- name: Schedule etcd snapshots
+  ansible.builtin.import_playbook: steps/snapshots.yml
 
 - name: Run the hooks of new nodes
   ansible.builtin.import_playbook: steps/after_join.yml

@@ -32,6 +32,7 @@ CA_CERTIFICATE = f"{PKI}/ca.crt"
 ROTATION = f"{PKI}/rotation"
 ROTATION_JOURNAL = f"{ROTATION}/journal.json"
 RETIRED_AUTHORITIES = f"{PKI}/retired-authorities.crt"
+REVIVED_KEYS = f"{PKI}/revived-keys"  # fingerprints of rotated keys that a restore has brought back
 
 # The directory of generated API server files, and the file with the fingerprints of all managed control plane files.
 MANAGED_FILES = f"{KUBERNETES}/quorum"

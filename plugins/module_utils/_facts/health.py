@@ -17,7 +17,7 @@ from urllib.parse import urlsplit
 
 from .._api import pods, service_path
 from .._api.direct import DirectKubectl
-from .._backup import monitoring
+from .._backup import backup_keys, monitoring
 from .._components import crashes, kubelet
 from .._core import log_lines, paths
 from .._core.addresses import server_url
@@ -125,6 +125,7 @@ def collect(runner: Runner, disk: Disk, options: Options) -> HealthFacts:
             kubeadm=gather.kubeadm_state(on_disk, host_state.classify(on_disk.observed), ""),
             kubespray=kubespray.state(disk),
             trial=trial.read(disk),
+            revived_keys=backup_keys.revived(disk),
             swap_allowed=not config.fail_swap_on,
             disk_limits=disk_limits.configured_thresholds(config_text),
             machine=probe("machine", lambda: system.machine(disk)),

@@ -170,6 +170,7 @@ class HealthFacts:
     kubeadm: KubeadmState | Unknown = NOT_REPORTED
     kubespray: str = ""  # see `kubespray.state`
     trial: Trial | None = None
+    revived_keys: Sequence[str] = ()  # rotated keys that a restore has brought back
     swap_allowed: bool = False
     disk_limits: Mapping[str, str] = field(default_factory=dict)  # the kubelet's hard eviction thresholds
     machine: Machine | Unknown = NOT_REPORTED

@@ -28,6 +28,7 @@ _NOT_THE_USERS = (
     *paths.ALL_FILES,
     *(f"{paths.MANIFESTS}/{name}" for name in paths.KUBEADM_MANIFESTS),
     *(paths.KUBEADM_SCRATCH, paths.MANAGED_FILES, paths.ROTATION, paths.RETIRED_AUTHORITIES, paths.KUBELET),
+    paths.REVIVED_KEYS,
     *(paths.EXTERNAL_ETCD_PKI, paths.ETCD_DATA, data_guard.LINK, f"{paths.KUBERNETES}/ssl", "/etc/ssl/etcd"),
     *("/etc/ssl/certs/ca-certificates.crt", "/etc/pki/ca-trust/extracted"),
     *(f"/etc/{name}" for name in ("hosts", "hostname", "resolv.conf", "machine-id", "passwd", "group", "shadow")),

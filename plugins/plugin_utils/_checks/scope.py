@@ -154,7 +154,7 @@ SCOPES: dict[str, Scope] = {
     "reset": Scope(
         MAINTAIN,
         _codes(_GROUP_ERRORS, _HOST_ERRORS, "E0615"),  # E0615: it would delete the backups
-        _variables("cluster_name kubeconfig_path etcd_data_directory reset_packages"),
+        _variables("cluster_name kubeconfig_path etcd_data_directory reset_packages reset_keep_snapshots"),
         _variables("api_endpoint api_vip"),
     ),
     # A misspelt kube_user_namespace must not result in cluster-wide access.

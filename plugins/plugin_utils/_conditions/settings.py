@@ -137,6 +137,9 @@ def unmanaged_cni(cluster: Cluster) -> Iterator[Fault]:
 def unfinished_rotation(cluster: Cluster) -> Iterator[Fault]:
     if cluster.rotation:
         yield Fault(stages.status(cluster.rotation), state=WARNING, harmless=True)
+    if revived := ",".join(sorted({name for facts in cluster.facts.values() for name in facts.revived_keys})):
+        fix = f"run rotate.yml -e kube_rotate={revived}"
+        yield Fault(f"a restore has brought back keys that had been rotated: {revived}", fix=fix, harmless=True)
 
 
 CONDITIONS = (

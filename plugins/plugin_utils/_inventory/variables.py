@@ -724,7 +724,7 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
         Variable(
             "kube_etcd_snapshot_schedule",
             "str",
-            "",
+            "*-*-* 00/6:00",
             "Schedule for etcd snapshots, as a systemd `OnCalendar` value. If empty, no snapshots are scheduled.",
         ),
         Variable(
@@ -919,6 +919,12 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             False,
             "Make reset.yml also remove the packages that cluster.yml installed, and containerd's settings and images.",
         ),
+        Variable(
+            "kube_reset_keep_snapshots",
+            "bool",
+            False,
+            "Make reset.yml and remove_node.yml leave the unencrypted etcd snapshots on the hosts that they wipe.",
+        ),
     ),
     "Backups and restores": (
         Variable(
@@ -1032,7 +1038,7 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "kube_restore_snapshot",
             "str",
             "",
-            "Snapshot on the controller to restore instead of the backup's, such as a scheduled or pre-upgrade one.",
+            "Snapshot for restore.yml: `latest`, a name from `--tags list`, or a file on the controller.",
             needed_by=None,
         ),
         Variable(

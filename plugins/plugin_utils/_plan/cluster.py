@@ -214,7 +214,7 @@ def _etcd_plan(
         "endpoints": plan_changes.etcd_servers(inventory, [], stored) if is_unmanaged else urls,
         "quota_bytes": etcd_settings.desired_quota(inventory)[1],
         "expose_metrics": inventory.flag("kube_metrics"),
-        "snapshot_hosts": snapshots.hosts(inventory, facts),
+        "snapshot_hosts": snapshots.hosts(inventory, facts, is_unmanaged),
     }
 
 

@@ -38,6 +38,10 @@ def test_no_kubernetes_file_is_left(machine: Host, system: testinfra.host.Host, 
     assert found == []
 
 
+def test_no_snapshot_is_left(machine: Host, system: testinfra.host.Host) -> None:
+    assert system.run("find /var/backups -name '*.snapshot.tar'").stdout == ""
+
+
 def test_no_private_ca_is_left(machine: Host, system: testinfra.host.Host) -> None:
     assert system.check_output("find /etc /usr/local/share -name 'quorum-trusted-*'") == ""
 

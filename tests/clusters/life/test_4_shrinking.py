@@ -83,6 +83,7 @@ def test_an_interrupted_removal_is_resumed_and_the_hosts_are_clean(
         assert f"wipe {dead.name} before it is powered on again" in life.last_log()
         left = traces.differences(bare, traces.take(leaving))
         assert left == {}, left
+        assert remote.output(leaving[0], "find /var/backups -name '*.snapshot.tar'").strip() == ""
         life.unchanged("remove_node.yml", remove)
         life.set_control_planes(first, *others)
         life.succeed("cluster.yml")

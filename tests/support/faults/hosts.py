@@ -31,6 +31,7 @@ _RESULTS = {
     "cluster_restore": {"snapshot": "snapshot.db", "manifest": _MANIFEST, "bump_revision": 1, "managed_files": ["a"]},
     "containerd_swap": {"route": "containerd -> containerd.io"},
     "etcd_certificates": {"ca": "PEM", "has_ca_key": True, "requests": [], "certificates": _CERTIFICATES},
+    "etcd_snapshot": {"path": "/saved/snapshot.tar"},
     "host_patch": {"pending": {}, "reboot": True},
     "kube_health": {"missing": [], "nodes": []},
     "kube_rotation_cluster": {"dependents": []},
@@ -109,6 +110,11 @@ class Hosts:
 
     def _etcd_service(self, _host, _arguments):
         return {"needs": "restart" if self.operation.state == "outdated" else ""}
+
+    def _etcd_snapshot_info(self, host, _arguments):
+        name = f"kubernetes-20270101T000000Z-{host}.snapshot.tar"
+        saved = {"name": name, "path": f"/saved/{name}", "location": name, "created": "20270101T000000Z", "host": host}
+        return {"snapshots": [saved], "etcd_cas": [], "keys_since": "20260101T000000Z", "has_etcd_ca_key": True}
 
     def _etcd_info(self, _host, _arguments):
         members = [{**health.member(name), "leader": "1"} for name in sorted(self.cluster.members)]

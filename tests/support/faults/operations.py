@@ -55,6 +55,12 @@ OPERATIONS = {
     ),
     "backup": _once("backup", "cluster_backup"),
     "restore": Operation("restore", "etcd_restore", {**_BACKUP, "kube_confirm_restore": _NAME}),
+    "restore-snapshot": Operation(
+        "restore",
+        "etcd_restore",
+        {"kube_restore_snapshot": "latest", "kube_confirm_restore": _NAME},
+        layouts=("external",),
+    ),
     "restore-unconfirmed": Operation("restore", "", _BACKUP, layouts=_STACKED),
     "restore-stored": Operation("restore", "", _BACKUP, {"kube_confirm_restore": _NAME}, layouts=_STACKED),
     "rotate": Operation("rotate", "kube_rotation.cleanup", {"kube_rotate": "ca,etcd-ca", "kube_confirm_rotate": _NAME}),

@@ -30,7 +30,7 @@ def test_a_data_directory_on_which_etcd_cannot_start_is_refused(path: str) -> No
 
 
 def test_a_line_break_in_the_backup_directory_stops_only_scheduled_snapshots() -> None:
-    made = world().set(BACKUPS, "/srv/backups\n")
+    made = world().set(BACKUPS, "/srv/backups\n").set(SCHEDULE, "")
     assert errors(made) == []
     made.set(SCHEDULE, "daily")
     assert [errors(made, operation) for operation in ("inventory", "backup", "restore")] == [["E0910"], [], []]

@@ -112,7 +112,7 @@ def test_a_skipped_worker_is_left_alone() -> None:
 
 
 def test_etcd_hosts_are_selected_if_snapshots_are_enabled_or_still_scheduled() -> None:
-    beside = external_etcd()
+    beside = external_etcd().set("kube_etcd_snapshot_schedule", "")
     assert beside.plan()["etcd"]["snapshot_hosts"] == []
     beside.facts["etcd2"]["snapshot_timer"] = True
     beside.facts["w1"]["snapshot_timer"] = True

@@ -194,8 +194,8 @@ def test_external_etcd_brings_its_members() -> None:
     assert plan["etcd"]["endpoints"][0].startswith("https://10.0.1.")
     assert plan["etcd"]["members"][0]["name"] == "etcd1"
     assert plan["etcd"]["members"][0]["peer_url"].endswith(":2380")
-    stacked = {"external": False, "version": "3.7.5", "members": [], "endpoints": [], "snapshot_hosts": []}
-    stacked |= {"quota_bytes": 2 << 30, "expose_metrics": False}
+    stacked = {"external": False, "version": "3.7.5", "members": [], "endpoints": []}
+    stacked |= {"quota_bytes": 2 << 30, "expose_metrics": False, "snapshot_hosts": ["cp1", "cp2", "cp3"]}
     assert world().plan()["etcd"] == stacked
 
 

@@ -101,6 +101,9 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
         "module_utils/_rotation/store.py Store.write: os.remove, os.replace",
         "module_utils/_rotation/store.py _write_like: open, os.fchmod",
     ),
+    "Snapshots that their name and etcd CA identify as this cluster's, and the timer's temporary directories.": (
+        "modules/etcd_snapshot_timer.py delete_snapshots: empty, remove_files",
+    ),
     "The destination of a fetch, which Ansible's own transfer would replace too.": (
         "plugin_utils/_actions/transfers.py _download: open, unlink",
     ),
@@ -274,6 +277,7 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
         "module_utils/_pki/authority.py install: os.chmod",
         "module_utils/_pki/authorities.py retire: os.chmod",
         "module_utils/_backup/backup_keys.py end_rotation: clear",
+        "module_utils/_backup/backup_keys.py BackupKeys.record_revived: os.chmod",
         "module_utils/_pki/reissue.py write: os.chmod, os.chown",
         "modules/restore_kubelet.py replace_ca: remove",
         "modules/restore_kubelet.py restore: remove",
@@ -345,6 +349,7 @@ IN_TASKS: dict[str, tuple[str, ...]] = {
     "A temporary file that the task before has made.": (
         "backup/fetch.yml: Fetch | Copy the backup to the temporary file",
         "backup/fetch.yml: Fetch | Remove the temporary file",
+        "restore/open.yml: Unpack | Remove the snapshot from the controller",
     ),
     "The marker file of an unfinished restore.": (
         "restore/begin.yml: Begin | Record that a restore is in progress",
@@ -390,7 +395,6 @@ IN_TASKS: dict[str, tuple[str, ...]] = {
         "control_plane/change.yml: Change | Apply the changed settings",
         "control_plane/files.yml: Files | Write the configuration files of the control plane",
         "backup/main.yml: Install etcdutl, which verifies the snapshot",
-        "backup/schedule.yml: Schedule | Install etcdutl, which verifies snapshots",
         "backup/schedule.yml: Schedule | Install or remove the etcd snapshot timer",
         "etcd/install.yml: Install | Install etcd",
         "etcd/reset.yml: Reset | Remove etcd from the host",
@@ -398,7 +402,7 @@ IN_TASKS: dict[str, tuple[str, ...]] = {
         "kube_packages/removable.yml: Dependencies | Check that no other package depends on the packages to remove",
         "reset/approve.yml: Approve | Check the stacked etcd member",
         "reset/approve.yml: Approve | Check the external etcd member",
-        "reset/main.yml: Remove the etcd snapshot timer",
+        "reset/main.yml: Remove the etcd snapshot timer and the snapshots",
         "reset/main.yml: Remove the cluster's firewall rules, bundle files and private CAs",
         "reset/main.yml: Remove Kubernetes",
         "restore/ca.yml: CA | Restore the external etcd CA if no host has it",

@@ -74,6 +74,12 @@ def test_restore_brings_back_the_old_keys_and_ends_a_rotation(site: RotatedSite)
     assert site.leaks() == {}
 
 
+def test_the_revived_keys_fail_the_check(site: RotatedSite) -> None:
+    outcome, _errors = site.run("check.yml")
+    assert outcome.rc != 0
+    assert "kube_rotate=" in site.last_log()
+
+
 def test_nodes_and_kubeconfig_trust_the_ca_in_the_restored_data(site: RotatedSite) -> None:
     cluster_info = site.api.get("/api/v1/namespaces/kube-public/configmaps/cluster-info")
     assert base64.b64encode(site.config.ca).decode() in cluster_info["data"]["kubeconfig"]

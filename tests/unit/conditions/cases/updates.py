@@ -22,6 +22,7 @@ def containerd(*newer: str, today: date = date.min, **variables: str) -> Callabl
 
 CASES = (
     Case("RotationFinished", "", "switch", fact("cp2", "rotation", {"names": ["ca"], "finished": "trust"}), WARNING),
+    Case("RotationFinished", "", "ca,etcd-ca", fact("cp2", "revived_keys", ["ca", "etcd-ca"])),
     Case("NoRebootPending", "lb1", "reboot", fact("lb1", "reboot_reason", "requested by dbus"), WARNING),
     Case("ContainerdIsCurrent", "w1", "2.3.8-1", containerd("2.4.3-1", "2.3.8-1"), WARNING),
     Case("ContainerdIsCurrent", "w1", "2.4.3-1", containerd("2.4.3-1", kube_containerd_version="2.4.*"), WARNING),
