@@ -81,6 +81,8 @@ plan:
         current: {type: str, description: "The cluster's version, or its version before the trial. Empty if it is
           unknown."}
         trial: {type: dict, description: "The record of the trial, empty if there is none."}
+        refuses_removed_apis: {type: bool, description: "Whether the run starts a minor upgrade without
+          C(kube_allow_removed_apis)."}
         hosts: {type: list, elements: str, description: "The control planes that a trial or a rollback has yet to
           change, broken ones first."}
         interrupted: {type: list, elements: str, description: "The control planes on which the upgrade to this version
@@ -115,8 +117,8 @@ plan:
       contains:
         schedule: {type: str, description: "Empty if there is no timer."}
         days: {type: int, description: "Certificates with fewer days left are renewed."}
-        validity: {type: str, description: "The inventory's certificateValidityPeriod, or empty."}
-        algorithm: {type: str, description: "The inventory's encryptionAlgorithm, or empty."}
+        validity: {type: str, description: "The certificateValidityPeriod of the inventory, or else of the cluster."}
+        algorithm: {type: str, description: "The encryptionAlgorithm, likewise."}
     admin_endpoint: {type: str, description: "API endpoint in the admin kubeconfig."}
     kubeconfig_hints: {type: list, elements: str, description: "Advice for the summary, if clients may be unable to
       reach that endpoint."}
@@ -322,7 +324,7 @@ plan:
         allow_downgrade: {type: bool, description: "Whether packages may be downgraded."}
         sysctls: {type: dict, description: "Additional kernel parameters."}
         baseline: {type: list, elements: str, description: "The steps of host_baseline that the host needs."}
-        firewall: {type: dict, description: "Options of host_firewall, empty unless the host has a firewall to open."}
+        firewall: {type: dict, description: "Options of host_firewall: the tunnel filter and any ports to open."}
         runtimes: {type: dict, description: "containerd's tables of additional runtimes, by name."}
         unmanaged_runtime: {type: bool, description: "Whether the package and configuration of the container runtime are
           left as they are."}

@@ -134,7 +134,7 @@ kube_hardening_skip: []
 kube_hardening_pod_security: restricted
 kube_allow_pod_security_violations: false
 kube_control_plane_files: []
-kube_etcd_snapshot_schedule: ''
+kube_etcd_snapshot_schedule: '*-*-* 00/6:00'
 kube_etcd_snapshot_keep: 24
 kube_etcd_version: ''
 kube_stacked_etcd_version: ''
@@ -155,6 +155,7 @@ kube_allow_workload_downtime: false
 kube_drain_policy: stop
 kube_upgrade_batch: '1'
 kube_stop_after: ''
+kube_allow_removed_apis: false
 kube_upgrade_snapshot: true
 kube_upgrade_trial: false
 kube_upgrade_via: []
@@ -166,7 +167,7 @@ kube_hooks: {}
 kube_maintenance_hosts: ''
 kube_remove_hosts: ''
 kube_renew_days: 90
-kube_renew_schedule: ''
+kube_renew_schedule: daily
 kube_check_accept: ''
 kube_check_strict: false
 kube_check_timeout: 25
@@ -177,6 +178,7 @@ kube_support_bundle: ''
 kube_break_lock: ''
 kube_confirm_reset: ''
 kube_reset_packages: false
+kube_reset_keep_snapshots: false
 kube_backup_directory: /var/backups/kubernetes
 kube_backup_from_member: ''
 kube_backup_keep: 7
@@ -310,6 +312,7 @@ quorum_settings:
   kube_confirm_stranded_data: "{{ '' if 'kube_confirm_stranded_data' in __quorum_own_variables else kube_confirm_stranded_data }}"
   kube_allow_workload_downtime: "{{ False if 'kube_allow_workload_downtime' in __quorum_own_variables else kube_allow_workload_downtime }}"
   kube_stop_after: "{{ '' if 'kube_stop_after' in __quorum_own_variables else kube_stop_after }}"
+  kube_allow_removed_apis: "{{ False if 'kube_allow_removed_apis' in __quorum_own_variables else kube_allow_removed_apis }}"
   kube_upgrade_trial: "{{ False if 'kube_upgrade_trial' in __quorum_own_variables else kube_upgrade_trial }}"
   kube_upgrade_via: "{{ [] if 'kube_upgrade_via' in __quorum_own_variables else kube_upgrade_via }}"
   kube_upgrade_from: "{{ '' if 'kube_upgrade_from' in __quorum_own_variables else kube_upgrade_from }}"
@@ -317,7 +320,7 @@ quorum_settings:
   kube_reboot: "{{ 'needed' if 'kube_reboot' in __quorum_own_variables else kube_reboot }}"
   kube_reboot_timeout: "{{ 900 if 'kube_reboot_timeout' in __quorum_own_variables else kube_reboot_timeout }}"
   kube_hooks: "{{ {} if 'kube_hooks' in __quorum_own_variables else kube_hooks }}"
-  kube_renew_schedule: "{{ '' if 'kube_renew_schedule' in __quorum_own_variables else kube_renew_schedule }}"
+  kube_renew_schedule: "{{ 'daily' if 'kube_renew_schedule' in __quorum_own_variables else kube_renew_schedule }}"
   kube_check_accept: "{{ '' if 'kube_check_accept' in __quorum_own_variables else kube_check_accept }}"
   kube_check_strict: "{{ False if 'kube_check_strict' in __quorum_own_variables else kube_check_strict }}"
   kube_check_timeout: "{{ 25 if 'kube_check_timeout' in __quorum_own_variables else kube_check_timeout }}"
@@ -326,6 +329,7 @@ quorum_settings:
   kube_check_page: "{{ '' if 'kube_check_page' in __quorum_own_variables else kube_check_page }}"
   kube_support_bundle: "{{ '' if 'kube_support_bundle' in __quorum_own_variables else kube_support_bundle }}"
   kube_break_lock: "{{ '' if 'kube_break_lock' in __quorum_own_variables else kube_break_lock }}"
+  kube_reset_keep_snapshots: "{{ False if 'kube_reset_keep_snapshots' in __quorum_own_variables else kube_reset_keep_snapshots }}"
   kube_backup_from_member: "{{ '' if 'kube_backup_from_member' in __quorum_own_variables else kube_backup_from_member }}"
   kube_backup_repository: "{{ '' if 'kube_backup_repository' in __quorum_own_variables else kube_backup_repository }}"
   kube_backup_repository_password: "{{ '' if 'kube_backup_repository_password' in __quorum_own_variables else kube_backup_repository_password }}"

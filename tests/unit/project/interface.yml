@@ -7,10 +7,10 @@ make: [bench, bench-backup, bench-large, bench-scale, bench-upgrade, bench-valid
 make test-molecule-: [addons, air_gap, bad_changes, batches, calico, check, check_mode, cilium, compact, conformance, control_plane_recovery,
   database, debian13, default, defrag, defrag_external, dns, docker, docker_take_over, etcd_recovery, etcd_removal, expired_external,
   external_etcd, failed_upgrade, firewalls, grow, hardened, hardened_addons, hardened_changes, in_use, life, local_load_balancer,
-  lost_data, lost_data_external, nodes, outdated, own_load_balancer, patch, public, released, reset, resume, rotate, rotate_external,
-  rotate_single, route, rpm, single_node, take_over, take_over_external, take_over_ha, take_over_kubespray, take_over_kubespray_external,
-  take_over_kubespray_old, trial, tutorial, vagrant_ha, vagrant_ipvs, vagrant_lab, vagrant_pair, vagrant_single, vagrant_worker,
-  versions, workflows]
+  lost_data, lost_data_external, neglect, nodes, outdated, own_load_balancer, patch, public, released, reset, resume, rotate,
+  rotate_external, rotate_single, route, rpm, single_node, take_over, take_over_external, take_over_ha, take_over_kubespray,
+  take_over_kubespray_external, take_over_kubespray_old, trial, tutorial, vagrant_ha, vagrant_ipvs, vagrant_lab, vagrant_pair,
+  vagrant_single, vagrant_worker, versions, workflows]
 lab:
   up: [--topology, balanced, compact, dual-stack, edge, external-etcd, five-etcd, five-nodes, ha, life, local-lb, nine-workers,
     pair, single, small, workers, --name, --kubernetes, 1.38.0, 1.37.3, 1.37.1, 1.36.3, 1.35.12, 1.34.3, 1.33.4, 1.32.3,
@@ -49,48 +49,48 @@ playbooks:
 variables: {kube_version: str, kube_cluster_name: str, kube_dns_domain: str, kube_kubeconfig_path: str, kube_kubeconfig_endpoint: str,
   kube_pod_subnet: str, kube_service_subnet: str, kube_node_cidr_mask: int, kube_node_cidr_mask_ipv6: int, kube_network_plugin: str,
   kube_network_manifests: list, kube_network_mtu: int, kube_flannel_version: str, kube_flannel_image: str, kube_flannel_cni_plugin_image: str,
-  kube_flannel_interface: str, kube_calico_version: str, kube_calico_vxlan: str, kube_calico_ip_autodetection: str, kube_calico_manifest_url: str,
-  kube_calico_manifest_checksum: str, kube_cilium_version: str, kube_cilium_hubble: bool, kube_cilium_values: dict, kube_cilium_chart_url: str,
-  kube_cilium_chart_checksum: str, kube_helm_version: str, kube_helm_archive_url: str, kube_helm_archive_checksum: str,
-  kube_proxy_mode: str, kube_dns_upstreams: list, kube_dns_zones: dict, kube_dns_hosts: dict, kube_dns_corefile: str, kube_dns_replicas: int,
-  kube_dns_resources: dict, kube_dns_disruption_budget: bool, kube_addons: list, kube_load_balancer_addresses: list, kube_addon_images: dict,
-  kube_addons_mirror: str, kube_manifests: list, kube_cloud_provider: str, kube_tools: list, kube_kompose_version: str,
-  kube_kompose_url: str, kube_kompose_checksum: str, kube_kustomize_version: str, kube_kustomize_archive_url: str, kube_kustomize_archive_checksum: str,
-  kube_api_port: int, kube_api_endpoint: str, kube_api_vip: str, kube_api_vip_interface: str, kube_api_vip_router_id: int,
-  kube_load_balancer_port: int, kube_local_load_balancer_port: int, kube_api_on_localhost: bool, kube_confirm_endpoint: str,
-  kube_confirm_rejoin: str, kube_certificate_authorities: dict, kube_cert_extra_sans: list, kube_image_repository: str,
-  kube_sandbox_image: str, kube_registry_mirrors: dict, kube_registries: dict, kube_trusted_cas: str, kube_package_repository: str,
-  kube_package_key_url: str, kube_package_key_fingerprint: str, kube_containerd_version: str, kube_containerd_repository: dict,
-  kube_containerd_key_url: str, kube_containerd_key_fingerprint: str, kube_downloads_directory: str, kube_downloads_os_family: str,
-  kube_bundle: str, kube_bundle_checksum: str, kube_bundle_systems: list, kube_bundle_images: list, kube_http_proxy: str,
-  kube_https_proxy: str, kube_no_proxy: str, kube_node_ip: str, kube_node_name: str, kube_node_labels: dict, kube_node_taints: taints,
-  kube_swap_off: bool, kube_host_packages: list, kube_firewall: str, kube_firewall_api_clients: list, kube_time_sync: bool,
-  kube_runtimes: dict, kube_node_kubelet_config: dict, kube_adopt_containerd: bool, kube_containerd_config: dict, kube_container_runtime: str,
-  kube_docker_config: dict, kube_cri_dockerd_version: str, kube_cri_dockerd_archive_url: str, kube_cri_dockerd_archive_checksum: str,
-  kube_apiserver_extra_args: args, kube_controller_manager_extra_args: args, kube_scheduler_extra_args: args, kube_kubelet_extra_args: args,
-  kube_kubelet_config: dict, kube_proxy_config: dict, kube_cluster_configuration: dict, kube_leader_election: dict, kube_timeouts: dict,
-  kube_ignore_preflight_errors: list, kube_encrypt_secrets: bool, kube_audit: bool, kube_audit_policy: dict, kube_oidc: records,
-  kube_hardening: str, kube_hardening_skip: list, kube_hardening_pod_security: str, kube_allow_pod_security_violations: bool,
-  kube_control_plane_files: records, kube_etcd_snapshot_schedule: str, kube_etcd_snapshot_keep: int, kube_etcd_version: str,
-  kube_stacked_etcd_version: str, kube_etcd_archive_url: str, kube_etcd_archive_checksum: str, kube_etcd_data_directory: str,
+  kube_flannel_interface: str, kube_network_policies: bool, kube_network_policies_image: str, kube_calico_version: str,
+  kube_calico_vxlan: str, kube_calico_ip_autodetection: str, kube_calico_manifest_url: str, kube_calico_manifest_checksum: str,
+  kube_cilium_version: str, kube_cilium_hubble: bool, kube_cilium_values: dict, kube_cilium_chart_url: str, kube_cilium_chart_checksum: str,
+  kube_helm_version: str, kube_helm_archive_url: str, kube_helm_archive_checksum: str, kube_proxy_mode: str, kube_dns_upstreams: list,
+  kube_dns_zones: dict, kube_dns_hosts: dict, kube_dns_corefile: str, kube_dns_replicas: int, kube_dns_resources: dict,
+  kube_dns_disruption_budget: bool, kube_addons: list, kube_load_balancer_addresses: list, kube_addon_images: dict, kube_addons_mirror: str,
+  kube_manifests: list, kube_cloud_provider: str, kube_tools: list, kube_kompose_version: str, kube_kompose_url: str, kube_kompose_checksum: str,
+  kube_kustomize_version: str, kube_kustomize_archive_url: str, kube_kustomize_archive_checksum: str, kube_api_port: int,
+  kube_api_endpoint: str, kube_api_vip: str, kube_api_vip_interface: str, kube_api_vip_router_id: int, kube_load_balancer_port: int,
+  kube_local_load_balancer_port: int, kube_api_on_localhost: bool, kube_confirm_endpoint: str, kube_confirm_rejoin: str,
+  kube_certificate_authorities: dict, kube_cert_extra_sans: list, kube_image_repository: str, kube_sandbox_image: str, kube_registry_mirrors: dict,
+  kube_registries: dict, kube_trusted_cas: str, kube_package_repository: str, kube_package_key_url: str, kube_package_key_fingerprint: str,
+  kube_containerd_version: str, kube_containerd_repository: dict, kube_containerd_key_url: str, kube_containerd_key_fingerprint: str,
+  kube_downloads_directory: str, kube_downloads_os_family: str, kube_bundle: str, kube_bundle_checksum: str, kube_bundle_systems: list,
+  kube_bundle_images: list, kube_http_proxy: str, kube_https_proxy: str, kube_no_proxy: str, kube_node_ip: str, kube_node_name: str,
+  kube_node_labels: dict, kube_node_taints: taints, kube_swap_off: bool, kube_host_packages: list, kube_firewall: str, kube_firewall_api_clients: list,
+  kube_host_protections: list, kube_time_sync: bool, kube_runtimes: dict, kube_node_kubelet_config: dict, kube_adopt_containerd: bool,
+  kube_containerd_config: dict, kube_container_runtime: str, kube_docker_config: dict, kube_cri_dockerd_version: str, kube_cri_dockerd_archive_url: str,
+  kube_cri_dockerd_archive_checksum: str, kube_apiserver_extra_args: args, kube_controller_manager_extra_args: args, kube_scheduler_extra_args: args,
+  kube_kubelet_extra_args: args, kube_kubelet_config: dict, kube_proxy_config: dict, kube_cluster_configuration: dict, kube_leader_election: dict,
+  kube_timeouts: dict, kube_ignore_preflight_errors: list, kube_encrypt_secrets: bool, kube_verify_kubelets: bool, kube_audit: bool,
+  kube_audit_policy: dict, kube_oidc: records, kube_hardening: str, kube_hardening_skip: list, kube_hardening_pod_security: str,
+  kube_allow_pod_security_violations: bool, kube_control_plane_files: records, kube_etcd_snapshot_schedule: str, kube_etcd_snapshot_keep: int,
+  kube_etcd_version: str, kube_stacked_etcd_version: str, kube_etcd_archive_url: str, kube_etcd_archive_checksum: str, kube_etcd_data_directory: str,
   kube_etcd_quota_mib: int, kube_etcd_compaction_retention: str, kube_etcd_config: dict, kube_metrics: bool, kube_check_metrics: str,
   kube_drain_timeout: int, kube_drain_empty_dir: bool, kube_drain_unmanaged: bool, kube_drain_ignore_budgets: list, kube_confirm_stranded_data: str,
-  kube_allow_workload_downtime: bool, kube_drain_policy: str, kube_upgrade_batch: str, kube_stop_after: str, kube_upgrade_snapshot: bool,
-  kube_upgrade_trial: bool, kube_upgrade_via: list, kube_upgrade_from: str, kube_confirm_upgrade: str, kube_reboot: str,
-  kube_reboot_timeout: int, kube_hooks: dict, kube_maintenance_hosts: str, kube_remove_hosts: str, kube_renew_days: int,
+  kube_allow_workload_downtime: bool, kube_drain_policy: str, kube_upgrade_batch: str, kube_stop_after: str, kube_allow_removed_apis: bool,
+  kube_upgrade_snapshot: bool, kube_upgrade_trial: bool, kube_upgrade_via: list, kube_upgrade_from: str, kube_confirm_upgrade: str,
+  kube_reboot: str, kube_reboot_timeout: int, kube_hooks: dict, kube_maintenance_hosts: str, kube_remove_hosts: str, kube_renew_days: int,
   kube_renew_schedule: str, kube_check_accept: str, kube_check_strict: bool, kube_check_timeout: int, kube_check_json: str,
   kube_check_service: str, kube_check_page: str, kube_support_bundle: str, kube_break_lock: str, kube_confirm_reset: str,
-  kube_reset_packages: bool, kube_backup_directory: str, kube_backup_from_member: str, kube_backup_keep: int, kube_backup_passphrase: str,
-  kube_backup_fetch_directory: str, kube_backup_repository: str, kube_backup_repository_password: str, kube_backup_repository_environment: dict,
-  kube_backup_repository_ca_cert: str, kube_backup_repository_ssh_key: str, kube_backup_repository_known_hosts: str, kube_backup_repository_keep: dict,
-  kube_backup_repository_max_age_hours: int, kube_restore_from_repository: str, kube_restore_backup: str, kube_restore_snapshot: str,
-  kube_restore_keep_etcd: bool, kube_confirm_restore: str, kube_confirm_lost: str, kube_rotate: str, kube_confirm_rotate: str,
-  kube_rotate_restart_workloads: bool, kube_rotate_jwks_pause: str, kube_rotate_abandon: bool, kube_user: str, kube_user_role: str,
-  kube_user_namespace: str, kube_user_lifetime: str, kube_user_revoke: bool, kube_own_variables: list, kube_own_groups: list,
-  kube_allow_many_control_planes: bool, kube_allow_single_endpoint: bool, kube_allow_resolver_in_ranges: bool, kube_allow_interfaces_in_ranges: bool,
-  kube_allow_vip_outside_subnet: bool, kube_allow_vip_in_use: bool, kube_allow_untested_version: bool, kube_allow_untested_containerd: bool,
-  kube_allow_untested_os: bool, kube_allow_time_difference: bool, kube_allow_ports_in_use: bool, kube_allow_small_disk: bool,
-  kube_allow_local_resolver: bool, kube_allow_closed_ports: bool, kube_allow_not_ready: bool}
+  kube_reset_packages: bool, kube_reset_keep_snapshots: bool, kube_backup_directory: str, kube_backup_from_member: str,
+  kube_backup_keep: int, kube_backup_passphrase: str, kube_backup_fetch_directory: str, kube_backup_repository: str, kube_backup_repository_password: str,
+  kube_backup_repository_environment: dict, kube_backup_repository_ca_cert: str, kube_backup_repository_ssh_key: str, kube_backup_repository_known_hosts: str,
+  kube_backup_repository_keep: dict, kube_backup_repository_max_age_hours: int, kube_restore_from_repository: str, kube_restore_backup: str,
+  kube_restore_snapshot: str, kube_restore_keep_etcd: bool, kube_confirm_restore: str, kube_confirm_lost: str, kube_rotate: str,
+  kube_confirm_rotate: str, kube_rotate_restart_workloads: bool, kube_rotate_jwks_pause: str, kube_rotate_abandon: bool,
+  kube_user: str, kube_user_role: str, kube_user_namespace: str, kube_user_lifetime: str, kube_user_revoke: bool, kube_own_variables: list,
+  kube_own_groups: list, kube_allow_many_control_planes: bool, kube_allow_single_endpoint: bool, kube_allow_resolver_in_ranges: bool,
+  kube_allow_interfaces_in_ranges: bool, kube_allow_vip_outside_subnet: bool, kube_allow_vip_in_use: bool, kube_allow_untested_version: bool,
+  kube_allow_untested_containerd: bool, kube_allow_untested_os: bool, kube_allow_time_difference: bool, kube_allow_ports_in_use: bool,
+  kube_allow_small_disk: bool, kube_allow_local_resolver: bool, kube_allow_closed_ports: bool, kube_allow_not_ready: bool}
 codes: [E0101, E0103, E0110, E0111, E0112, E0113, E0116, E0117, E0118, E0119, E0120, E0124, E0201, E0202, E0203, E0204,
   E0206, E0207, E0208, E0209, E0210, E0211, E0212, E0213, E0214, E0215, E0301, E0302, E0303, E0304, E0306, E0307, E0308,
   E0309, E0310, E0311, E0312, E0313, E0314, E0315, E0316, E0401, E0402, E0403, E0404, E0405, E0406, E0407, E0408, E0409,
@@ -104,36 +104,36 @@ codes: [E0101, E0103, E0110, E0111, E0112, E0113, E0116, E0117, E0118, E0119, E0
   E0856, E0860, E0862, E0892, E0901, E0902, E0903, E0904, E0905, E0906, E0907, E0909, E0910, E0911, E0912, E0913, E0914,
   E0915, E0916, E0917, E0919, E0920, E0922, E0923, E0926, E0941, E0999, E1001, E1002, E1003, E1007, E1008, E1010, E1012,
   E1013, E1014, E1015, E1020, E1021, E1022, E1023, E1024, E1026, E1028, E1029, E1030, E1031, E1032, E1035, E1038, E1041,
-  E1042, E1050, E1052, E1053, E1054, E1055, E1061, E1070, E1072, E1080, E1081, E1090, E1091, E1092, E1094, E1095, E1096,
-  E1098, E1100, E1101, E1102, E1120, E1140, E1141, E1142, E1143, E1150, E1170, E1171, E1172, E1174, E1200, E1201, E1202,
-  E1203, E1204, E1205, E1206, E1208, E1220, E1221, E1222, E1223, E1230, E1231, E1270, E1271, E1320, E1321, E1322, E1323,
-  E1324, E1325, E1340, E1342, E1345, E1346, E1347, E1348, E1350, E1351, E1353, E1360, E1361, E1362, E1390, E1392, E2011,
-  E2012, E2013, E2014, E2015, E2101, E2102, E2103, E2110, E2111, E2112, E2113, E2114, E2115, E2116, E2117, E2118, E2119,
-  E2120, E2121, E2122, E2123, E2124, E2125, E2126, E2150, E2151, E2152, E2153, E2154, E2155, E2156, E2201, E2202, E2210,
-  E2211, E2212, E2213, E2214, E2215, E2221, E2222, E2251, E2252, E2301, E2302, E2303, E2304, E2305, E2306, E2307, E2308,
-  E2310, E2311, E2312, E2313, E2314, E2315, E2316, E2317, E2318, E2320, E2321, E2330, E2331, E2332, E2333, E2334, E2335,
-  E2336, E2337, E2338, E2340, E2341, E2342, E2343, E2344, E2345, E2346, E2347, E2348, E2349, E2350, E2351, E2352, E2353,
-  E2354, E2355, E2356, E2357, E2358, E2359, E2360, E2361, E2362, E2363, E2364, E2365, E2366, E2367, E2368, E2369, E2370,
-  E2371, E2372, E2401, E2402, E2403, E2404, E2405, E2406, E2407, E2408, E2411, E2412, E2413, E2415, E2416, E2417, E2418,
-  E2419, E2420, E2421, E2422, E2423, E2424, E2425, E2426, E2427, E2428, E2430, E2431, E2440, E2441, E2442, E2444, E2445,
-  E2446, E2447, E2448, E2449, E2455, E2456, E2457, E2458, E2459, E2463, E2472, E2501, E2502, E2503, E2504, E2505, E2507,
-  E2508, E2510, E2511, E2512, E2520, E2521, E2522, E2530, E2531, E2532, E2533, E2540, E2541, E2542, E2543, E2544, E2545,
-  E2546, E2547, E2550, E2551, E2560, E2561, E2562, E2563, E2564, E2565, E2566, E2567, E2570, E2571, E2572, E2573, E2574,
-  E2575, E2576, E2577, E2578, E2579, E2580, E2581, E2582, E2590, E2591, E2592, E2593, E2594, E2595, E2650, E2651, E2652,
-  E2653, E2654, E2700, E2701, E2710, E2750, E2751, E2752, E2753, E2754, E2760, E2761, E2762, E2763, E2764, E2765, E2766,
-  E2767, E2768, E2769, E2770, E2800, E2801, E2802, E2803, E2804, E2805, E2806, E2807, E2808, E2810, E2840, E2841, E2842,
-  E2860, E2861, E2862, E2865, E2866, E2870, E2880, E2901, E2902, E2910, E2911, E2912, E2913, E2914, E2915, E2916, E2917,
-  E2918, E2919, E2920, E2921, E2930, E2931, E2932, E2933, E2935, E2941, E2942, E2950, E2951, E2952, E2970, E2971, E2972,
-  E2973, E2981, E2983, E2984, E2985, E2987, E2988, W0102, W0104, W0123, W0125, W0126, W0127, W0216, W0217, W0218, W0317,
-  W0318, W0414, W0417, W0418, W0441, W0442, W0455, W0475, W0477, W0506, W0509, W0514, W0516, W0518, W0523, W0528, W0531,
-  W0532, W0602, W0611, W0616, W0617, W0707, W0711, W0724, W0754, W0755, W0756, W0757, W0758, W0802, W0807, W0819, W0823,
-  W0829, W0838, W0851, W0852, W0855, W0857, W0858, W0859, W0861, W0863, W0890, W0891, W0894, W0895, W0908, W0918, W0921,
-  W0925, W0927, W0940, W0942, W0943, W0944, W0945, W0946, W0947, W1011, W1016, W1025, W1027, W1033, W1034, W1036, W1037,
-  W1039, W1040, W1043, W1051, W1056, W1057, W1058, W1060, W1062, W1071, W1073, W1074, W1075, W1082, W1083, W1093, W1097,
-  W1121, W1122, W1123, W1144, W1145, W1146, W1147, W1148, W1151, W1152, W1173, W1207, W1209, W1232, W1233, W1234, W1250,
-  W1272, W1290, W1291, W1341, W1349, W1352, W1380, W1381, W1391, W1393, W2016, W2373, W2429, W2460, W2461, W2462, W2467,
-  W2468, W2469, W2506, W2509, W2514, W2515, W2568, W2809, W2811, W2812, W2843, W2867, W2881, W2900, W2922, W2923, W2924,
-  W2934, W2940, W2953, W2980, W2982]
+  E1042, E1050, E1052, E1053, E1054, E1055, E1061, E1063, E1070, E1072, E1080, E1081, E1090, E1091, E1092, E1094, E1095,
+  E1096, E1098, E1100, E1101, E1102, E1120, E1140, E1141, E1142, E1143, E1150, E1170, E1171, E1172, E1174, E1175, E1200,
+  E1201, E1202, E1203, E1204, E1205, E1206, E1208, E1220, E1221, E1222, E1223, E1230, E1231, E1270, E1271, E1320, E1321,
+  E1322, E1323, E1324, E1325, E1340, E1342, E1345, E1346, E1347, E1348, E1350, E1351, E1353, E1360, E1361, E1362, E1390,
+  E1392, E2011, E2012, E2013, E2014, E2015, E2101, E2102, E2103, E2110, E2111, E2112, E2113, E2114, E2115, E2116, E2117,
+  E2118, E2119, E2120, E2121, E2122, E2123, E2124, E2125, E2126, E2127, E2150, E2151, E2152, E2153, E2154, E2155, E2156,
+  E2201, E2202, E2210, E2211, E2212, E2213, E2214, E2215, E2221, E2222, E2251, E2252, E2301, E2302, E2303, E2304, E2305,
+  E2306, E2307, E2308, E2310, E2311, E2312, E2313, E2314, E2315, E2316, E2317, E2318, E2320, E2321, E2330, E2331, E2332,
+  E2333, E2334, E2335, E2336, E2337, E2338, E2340, E2341, E2342, E2343, E2344, E2345, E2346, E2347, E2348, E2349, E2350,
+  E2351, E2352, E2353, E2354, E2355, E2356, E2357, E2358, E2359, E2360, E2361, E2362, E2363, E2364, E2365, E2366, E2367,
+  E2368, E2369, E2370, E2371, E2372, E2401, E2402, E2403, E2404, E2405, E2406, E2407, E2408, E2411, E2412, E2413, E2415,
+  E2416, E2417, E2418, E2419, E2420, E2421, E2422, E2423, E2424, E2425, E2426, E2427, E2428, E2430, E2431, E2440, E2441,
+  E2442, E2444, E2445, E2446, E2447, E2448, E2449, E2455, E2456, E2457, E2458, E2459, E2463, E2472, E2501, E2502, E2503,
+  E2504, E2505, E2507, E2508, E2510, E2511, E2512, E2520, E2521, E2522, E2530, E2531, E2532, E2533, E2540, E2541, E2542,
+  E2543, E2544, E2545, E2546, E2547, E2550, E2551, E2560, E2561, E2562, E2563, E2564, E2565, E2566, E2567, E2569, E2570,
+  E2571, E2572, E2573, E2574, E2575, E2576, E2577, E2578, E2579, E2580, E2581, E2582, E2590, E2591, E2592, E2593, E2594,
+  E2595, E2650, E2651, E2652, E2653, E2654, E2700, E2701, E2710, E2750, E2751, E2752, E2753, E2754, E2760, E2761, E2762,
+  E2763, E2764, E2765, E2766, E2767, E2768, E2769, E2770, E2800, E2801, E2802, E2803, E2804, E2805, E2806, E2807, E2808,
+  E2810, E2840, E2841, E2842, E2860, E2861, E2862, E2865, E2866, E2870, E2880, E2901, E2902, E2910, E2911, E2912, E2913,
+  E2914, E2915, E2916, E2917, E2918, E2919, E2920, E2921, E2930, E2931, E2932, E2933, E2935, E2941, E2942, E2950, E2951,
+  E2952, E2970, E2971, E2972, E2973, E2981, E2983, E2984, E2985, E2987, E2988, W0102, W0104, W0123, W0125, W0126, W0127,
+  W0216, W0217, W0317, W0318, W0414, W0417, W0418, W0441, W0442, W0455, W0475, W0477, W0506, W0509, W0514, W0516, W0518,
+  W0523, W0528, W0531, W0532, W0602, W0611, W0616, W0617, W0707, W0711, W0724, W0754, W0755, W0756, W0757, W0758, W0802,
+  W0807, W0819, W0823, W0829, W0838, W0851, W0852, W0855, W0857, W0858, W0859, W0861, W0863, W0890, W0891, W0894, W0895,
+  W0908, W0918, W0921, W0925, W0927, W0940, W0942, W0943, W0944, W0945, W0946, W0947, W1011, W1016, W1025, W1027, W1033,
+  W1034, W1036, W1037, W1039, W1040, W1043, W1051, W1056, W1057, W1058, W1060, W1062, W1064, W1071, W1073, W1074, W1075,
+  W1082, W1083, W1093, W1121, W1122, W1123, W1144, W1145, W1147, W1148, W1151, W1152, W1173, W1176, W1177, W1207, W1209,
+  W1232, W1233, W1234, W1250, W1272, W1290, W1291, W1341, W1349, W1352, W1380, W1381, W1391, W1393, W2016, W2373, W2374,
+  W2429, W2460, W2461, W2462, W2467, W2468, W2469, W2506, W2509, W2514, W2515, W2568, W2809, W2811, W2812, W2843, W2867,
+  W2881, W2900, W2922, W2923, W2924, W2934, W2940, W2953, W2980, W2982]
 conditions: [AddressIsHeld, AdoptionFinished, ApiAnswers, ApiServersAreReady, ApisAreServed, ApisStay, ApplicationsRun,
   BalancersServeAll, CertificatesAreValid, ClocksAgree, CniIsManaged, ComponentsRun, ConnectionsHaveRoom, ContainerdIsCurrent,
   ContainerdRuns, ContainersCanSignal, ControllersWork, DisksHaveRoom, DisksMounted, DnsAnswers, DnsHasNoLoop, EndpointAnswers,
@@ -268,22 +268,25 @@ roles:
   remove_node:
     main: {remove_node_hosts: raw, remove_node_cluster_name: str, remove_node_nodes: list, remove_node_speakers: list, remove_node_load_balancers: list,
       remove_node_local_etcd: bool, remove_node_empty_dir: bool, remove_node_allow_downtime: bool, remove_node_unmanaged: bool,
-      remove_node_drain_timeout: int, remove_node_timeout: int}
+      remove_node_drain_timeout: int, remove_node_keep_snapshots: bool, remove_node_snapshot_directory: str, remove_node_timeout: int}
     check: {remove_node_hosts: raw, remove_node_cluster_name: str, remove_node_nodes: list, remove_node_speakers: list,
       remove_node_load_balancers: list, remove_node_local_etcd: bool, remove_node_empty_dir: bool, remove_node_allow_downtime: bool,
-      remove_node_unmanaged: bool, remove_node_drain_timeout: int, remove_node_timeout: int}
+      remove_node_unmanaged: bool, remove_node_drain_timeout: int, remove_node_keep_snapshots: bool, remove_node_snapshot_directory: str,
+      remove_node_timeout: int}
     plan: {remove_node_hosts: raw, remove_node_cluster_name: str, remove_node_nodes: list, remove_node_speakers: list, remove_node_load_balancers: list,
       remove_node_local_etcd: bool, remove_node_empty_dir: bool, remove_node_allow_downtime: bool, remove_node_unmanaged: bool,
-      remove_node_drain_timeout: int, remove_node_timeout: int}
+      remove_node_drain_timeout: int, remove_node_keep_snapshots: bool, remove_node_snapshot_directory: str, remove_node_timeout: int}
     sort: {remove_node_hosts: raw, remove_node_cluster_name: str, remove_node_nodes: list, remove_node_speakers: list, remove_node_load_balancers: list,
       remove_node_local_etcd: bool, remove_node_empty_dir: bool, remove_node_allow_downtime: bool, remove_node_unmanaged: bool,
-      remove_node_drain_timeout: int, remove_node_timeout: int}
+      remove_node_drain_timeout: int, remove_node_keep_snapshots: bool, remove_node_snapshot_directory: str, remove_node_timeout: int}
     speaker: {remove_node_hosts: raw, remove_node_cluster_name: str, remove_node_nodes: list, remove_node_speakers: list,
       remove_node_load_balancers: list, remove_node_local_etcd: bool, remove_node_empty_dir: bool, remove_node_allow_downtime: bool,
-      remove_node_unmanaged: bool, remove_node_drain_timeout: int, remove_node_timeout: int}
+      remove_node_unmanaged: bool, remove_node_drain_timeout: int, remove_node_keep_snapshots: bool, remove_node_snapshot_directory: str,
+      remove_node_timeout: int}
     report: {remove_node_hosts: raw, remove_node_cluster_name: str, remove_node_nodes: list, remove_node_speakers: list,
       remove_node_load_balancers: list, remove_node_local_etcd: bool, remove_node_empty_dir: bool, remove_node_allow_downtime: bool,
-      remove_node_unmanaged: bool, remove_node_drain_timeout: int, remove_node_timeout: int}
+      remove_node_unmanaged: bool, remove_node_drain_timeout: int, remove_node_keep_snapshots: bool, remove_node_snapshot_directory: str,
+      remove_node_timeout: int}
   renew_certs:
     main: {renew_certs_node_name: str, renew_certs_load_balancers: list, renew_certs_local_etcd: bool, renew_certs_documents: list,
       renew_certs_days: int, renew_certs_timeout: int}
@@ -293,8 +296,8 @@ roles:
     main: {repair_control_plane: str, repair_documents: list, repair_unmanaged_network: bool, repair_joins: bool}
   reset:
     main: {reset_cluster_name: str, reset_confirm: str, reset_node: bool, reset_leave_cluster: bool, reset_load_balancer: bool,
-      reset_vip: str, reset_packages: bool, reset_etcd: bool, reset_etcd_member: bool, reset_kubeconfig: bool, reset_kubeconfig_path: path,
-      reset_timeout: int}
+      reset_vip: str, reset_packages: bool, reset_keep_snapshots: bool, reset_snapshot_directory: str, reset_etcd: bool,
+      reset_etcd_member: bool, reset_kubeconfig: bool, reset_kubeconfig_path: path, reset_timeout: int}
   restore:
     main: {restore_backup: str, restore_from_repository: str, restore_snapshot: str, restore_keep_etcd: bool, restore_can_keep_etcd: bool,
       restore_confirm: str, restore_cluster: str, restore_passphrase: str, restore_directory: str, restore_ca_cert_hash: str,
@@ -494,8 +497,8 @@ modules:
     options: {purpose: str build upgrade maintain restore}
     returns: [allowed, bundle, findings, plan, restore]
   cluster_restore:
-    options: {backup: path required, snapshot: path, cluster: str required, ca_cert_hash: str, related_ca_hashes: list,
-      etcd_ca: path, passphrase: str required, directory: path required, paths: list, from_host_archive: bool, encryption_config: str  replace
+    options: {backup: path, snapshot: path, keys_since: str, cluster: str required, ca_cert_hash: str, related_ca_hashes: list,
+      etcd_ca: path, passphrase: str, directory: path required, paths: list, from_host_archive: bool, encryption_config: str  replace
         if_missing, managed_files: bool, data_directory: path, kubernetes_version: str, etcdutl: path}
     returns: [bump_revision, encryption_config, managed_files, manifest, snapshot, written]
   container_images:
@@ -542,15 +545,18 @@ modules:
     options: {cluster: str required, directory: path required, keep: int, etcdutl: path, api_server_manifest: path, ca_cert: path,
       client_cert: path, client_key: path, request_timeout: float, control_planes: list, endpoints: list}
     returns: [path, removed, snapshot]
+  etcd_snapshot_info:
+    options: {host: str required, cluster: str required, directory: path required}
+    returns: [etcd_cas, has_etcd_ca_key, keys_since, snapshots]
   etcd_snapshot_timer:
     options: {state: str present absent, schedule: str, directory: path, cluster: str, keep: int, etcd_version: str, external_etcd: bool,
-      etcd_ca: str, initialize: bool, service: str, timer: str, repository: str}
+      etcd_ca: str, initialize: bool, delete: dict, service: str, timer: str, repository: str}
     returns: [changes]
   guarded:
     options: {}
     returns: [code]
   host_baseline:
-    options: {steps: list required inotify time_sync, proxy: dict}
+    options: {steps: list required dbus inotify time_sync, proxy: dict}
     returns: [changes]
   host_bundle:
     options: {needs: dict required, packages: list, offer: str, uploader: int}
@@ -560,7 +566,7 @@ modules:
       sysctls: dict, swap_off: bool, services: list}
     returns: [changes, services]
   host_firewall:
-    options: {state: str present pruned absent, ports: list, sources: dict, pod_cidrs: list, interfaces: list}
+    options: {state: str present pruned absent, ports: list, sources: dict, pod_cidrs: list, interfaces: list, tunnel: dict}
     returns: [changes]
   host_packages:
     options: {repositories: list, packages: list, fetch: list, hold: list, absent: list, absent_repositories: list, lock_timeout: int,
@@ -645,8 +651,8 @@ modules:
     returns: [applied, deleted]
   kube_upgrade_plan:
     options: {version: str required, images: list, hosts: dict required, control_planes: list, batch: str, disabled_addons: list
-        dns proxy, ignore_preflight_errors: list, trial: bool, emulated: str, downgrade: bool, route: dict, kubeconfig: path,
-      empty_dir: bool, unmanaged: bool, allow_downtime: bool, ignore_budgets: list}
+        dns proxy, ignore_preflight_errors: list, trial: bool, refuse_removed_apis: bool, emulated: str, downgrade: bool,
+      route: dict, kubeconfig: path, empty_dir: bool, unmanaged: bool, allow_downtime: bool, ignore_budgets: list}
     returns: [batches, control_planes, disabled_addons, hosts, lines]
   kube_upgrade_sources:
     options: {steps: list required, repositories: list required, etcd_archive: dict, proxy: dict}
@@ -655,7 +661,7 @@ modules:
     options: {kubeconfig: path}
     returns: [certificate_key]
   kubeadm_certs:
-    options: {state: str reported renewed, days: int, documents: list, timeout: int}
+    options: {state: str reported renewed, days: int, only_signable: bool, documents: list, timeout: int}
     returns: [certificates, expired, expired_kubelet_certificate, renew, report, restart]
   kubeadm_certs_timer:
     options: {schedule: str required, days: int, validity: str, algorithm: str}
