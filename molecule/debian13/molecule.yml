@@ -23,6 +23,7 @@ scenario:
     - idempotence
     - verify
     - verify ../../tests/clusters/debian13
+    - verify ../../tests/clusters/network_policies
     - verify ../../tests/clusters/private_mirror
     - side_effect ../../playbooks/reset.yml
     - verify ../../tests/clusters/clean

@@ -55,12 +55,7 @@ def test_every_pod_resolves_a_service_and_reaches_it(inventory: Inventory, pods:
     figure(f"service by name and address from a pod on each of {len(pods.pods)} nodes in {seconds:.1f} s")
 
 
-def test_network_policies_deny_and_allow_traffic_from_every_node(
-    inventory: Inventory, pods: NetworkPods, figure: Figure
-) -> None:
-    if inventory.variable("kube_network_plugin", "flannel") == "flannel":
-        # Nothing can be asserted: pods accept what a policy forbids, and W1060 says so.
-        pytest.skip("flannel ignores NetworkPolicies")
+def test_network_policies_deny_and_allow_traffic_from_every_node(pods: NetworkPods, figure: Figure) -> None:
     ring = list(zip(pods.pods, [*pods.pods[1:], pods.pods[0]], strict=True))
 
     def wait_for(is_open: bool, what: str) -> float:
