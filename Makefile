@@ -86,6 +86,7 @@ sanity: venv  ## Run ansible-test sanity on the built collection
 
 bench: venv  ## Compare cluster.yml with a hand-written parallel script, on identical fresh nodes; measure later runs
 	@.venv/bin/python -m bench
+	@.venv/bin/python -m bench.defaults
 	@.venv/bin/python -m bench.unchanged
 
 bench-upgrade: venv  ## Compare API availability during upgrade.yml and during kubeadm's documented procedure

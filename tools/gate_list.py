@@ -97,7 +97,7 @@ LONG = {
 
 #: Scenarios on virtual machines. The first field is the group.
 MACHINES = {
-    "vagrant_single": ("vm", "a virtual machine becomes a cluster, which survives a reboot", 75),
+    "vagrant_single": ("vm", "a virtual machine becomes a cluster, which survives a reboot and memory pressure", 75),
     "vagrant_ipvs": ("vm", "a virtual machine runs kube-proxy in ipvs mode, and migrates to nftables", 45),
     "vagrant_worker": ("vm", "patch.yml drains a virtual machine and reboots it into a new kernel", 60),
     "vagrant_lab": ("vm", "make lab works on a machine with cgroup v2 and swap, and without Go", 75),

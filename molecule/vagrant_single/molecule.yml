@@ -1,4 +1,5 @@
-# One virtual machine that is control plane and worker. It is tested again after a reboot.
+# One virtual machine that is control plane and worker. It is tested again after a reboot, under memory pressure,
+# and in a poweroff.
 ---
 ansible:
   env:
@@ -20,6 +21,7 @@ scenario:
     - verify
     - side_effect ../shared/restart_machine.yml
     - verify ../../tests/clusters/machine
+    - verify ../../tests/clusters/memory_pressure
     - destroy
 verifier:
   name: testinfra

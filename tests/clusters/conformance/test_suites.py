@@ -18,7 +18,7 @@ import pytest
 
 from lab import cluster, e2e
 from lab.sources import release_of
-from tests.support.clients.conformance import PARTS, Part, Suites
+from tests.support.clients.conformance import NETPOL, PARTS, Part, Suites
 from tests.support.clients.kube_api import KubeApi
 from tests.support.figures import Figure
 from tests.support.hosts import air_gap, remote
@@ -58,3 +58,12 @@ def test_upstream_tests_pass(selection: str, suites: Suites, inventory: Inventor
         problems += report.problems() + ([] if FOCUS else report.differences(suites.listed(part)))
     assert not problems, "\n".join(problems)
     assert started, "no test matches the focus"
+
+
+@pytest.mark.skipif(bool(FOCUS), reason="a focus selects among the conformance tests")
+def test_upstream_network_policy_tests_pass(suites: Suites, figure: Figure) -> None:
+    report = suites.run(NETPOL, "--focus= Netpol ")
+    for line in report.summary():
+        figure(f"{NETPOL.name}: {line}")
+    assert not report.problems(), "\n".join(report.problems())
+    assert report.results

@@ -66,7 +66,7 @@ def assert_delays_shutdown(site: Site, host: str) -> None:
 
 def assert_changed_settings(site: Site) -> None:
     assert in_effect(site, "maxPods") == [80, 70]
-    assert in_effect(site, "systemReserved") == [None, None]
+    assert [int(one["memory"].removesuffix("Mi")) > 300 for one in in_effect(site, "systemReserved")] == [True, True]
     assert "maxPods" not in site.api.get("/api/v1/namespaces/kube-system/configmaps/kubelet-config")["data"]["kubelet"]
     assert runtimes(site) == {"crun": ["w1"]}
     for host in ("cp1", "w1"):
@@ -78,10 +78,10 @@ def test_init_and_join_apply_the_settings_of_each_node(site: Site) -> None:
     configure(site, "w1", {**SHUTDOWN, "systemReserved": {"memory": "300Mi"}}, {})
     site.succeed("cluster.yml")
     assert in_effect(site, "maxPods") == [50, 110]
-    assert in_effect(site, "systemReserved") == [None, {"memory": "300Mi"}]
+    assert in_effect(site, "systemReserved")[1] == {"memory": "300Mi"}
     assert runtimes(site) == {"other": ["cp1"]}
     assert_delays_shutdown(site, "w1")
-    assert "kubelet" not in on(site, "cp1", "systemd-inhibit --list")
+    assert on(site, "cp1", DELAY) == "t 60000000"
 
 
 def test_containers_get_no_time_daemon_and_no_inotify_limits(site: Site) -> None:

@@ -5,7 +5,10 @@
 The tests run in order on one cluster.
 """
 
+import itertools
 import json
+import time
+from contextlib import contextmanager
 from dataclasses import replace
 from functools import partial
 
@@ -15,9 +18,12 @@ from lab import images, mirror, sources, system
 from lab.debian import architecture
 from lab.oci import Registry
 from tests.support.clients.kube_api import is_ready
-from tests.support.clients.watch import Watch
+from tests.support.clients.probe import ApiProbe, Request
+from tests.support.clients.watch import MAY_FAIL, STEADY, Watch
+from tests.support.clients.workload import Workload
 from tests.support.hosts import remote
 from tests.support.hosts.cpu_priority import prioritize_servers
+from tests.support.hosts.inventory import node_ip
 from tests.support.sites import stacked_etcd
 from tests.support.sites.released import ReleasedSite
 from tests.support.sites.restoring import RestoreSite, passphrase
@@ -27,7 +33,13 @@ RELEASE = sources.release_of(sources.DEFAULT_KUBERNETES)
 #: The default tags of that commit. The mirror serves today's binaries under them.
 FLANNEL_TAGS = {"flannel-io/flannel": "v0.28.10", "flannel-io/flannel-cni-plugin": "v1.9.1-flannel3"}
 #: These features install the collection's own code on the hosts.
-FEATURES = {"kube_hardening": "cis", "kube_etcd_snapshot_schedule": "daily", "kube_renew_schedule": "weekly"}
+FEATURES = {"kube_etcd_snapshot_schedule": "daily", "kube_renew_schedule": "weekly"}
+POLICY = {
+    "apiVersion": "networking.k8s.io/v1",
+    "kind": "NetworkPolicy",
+    "metadata": {"name": "never-held"},
+    "spec": {"podSelector": {}, "policyTypes": ["Egress"]},
+}
 INSTANCES = """
 if command -v crictl >/dev/null; then crictl ps | awk 'NR > 1 && !/{ignored}/ {{print $1}}' | sort; fi
 systemctl show --value --property=InvocationID kubelet containerd haproxy keepalived
@@ -39,6 +51,24 @@ def instances(site, ignored="nothing"):
     printed = remote.on_all(list(site.inventory.hosts.values()), INSTANCES.format(ignored=ignored))
     assert all(len(printed[host.name].split()) > 3 for host in site.inventory.control_planes)
     return {name: text.split() for name, text in printed.items()}
+
+
+@contextmanager
+def under_load(site, lab, figure):
+    """No request to an application may fail in the `with` block, and the API may lose no write."""
+    service = node_ip(site.inventory.control_planes[0]), Workload(site.api).serve()
+    with (
+        prioritize_servers(lab.containers(), partial(is_ready, site.config)),
+        ApiProbe(service, None, itertools.repeat(Request("/hostname"))) as client,
+        Watch(site.config) as watch,
+    ):
+        client.wait_stable(STEADY, timeout=60)
+        begin = time.monotonic()
+        yield
+        served, seen = client.report(begin), watch.seen()
+    figure(f"{time.monotonic() - begin:.0f} s; the application: {served}; the API: {seen}")
+    assert (served.failed, seen.lost) == (0, ())
+    assert seen.failed_of_4000 <= MAY_FAIL
 
 
 def flannel_tags(site):
@@ -78,13 +108,19 @@ def site(released, old_backup, scenario_directory):
     return found
 
 
-def test_with_its_bundle_no_container_and_no_service_restarts(site, figure):
-    before = instances(site)
-    first = site.succeed("cluster.yml")
+def test_with_its_bundle_it_gets_all_defaults_but_network_policies(site, lab, figure):
+    with under_load(site, lab, figure):
+        site.succeed("cluster.yml")
     assert "W2469 " in site.last_log()
+    assert "W1064 " in site.last_log()
     assert site.succeed("cluster.yml").changed == {}
-    assert (instances(site), flannel_tags(site)) == (before, {FLANNEL_TAGS["flannel-io/flannel"]})
-    figure(f"none of {sum(map(len, before.values()))} containers and services restarted; changed: {first.changed}")
+    assert flannel_tags(site) == {FLANNEL_TAGS["flannel-io/flannel"]}
+    for manifest in remote.on_all(site.inventory.control_planes, "cat /etc/kubernetes/manifests/kube-api*").values():
+        flags = ("--audit-log-path", "--encryption-provider-config", "--kubelet-certificate-authority")
+        assert [flag for flag in flags if flag not in manifest] == []
+    for node in site.api.items("/api/v1/nodes"):
+        config = site.api.get(f"/api/v1/nodes/{node['metadata']['name']}/proxy/configz")["kubeletconfig"]
+        assert (config["shutdownGracePeriod"], list(config["systemReserved"])) == ("1m0s", ["memory"])
 
 
 def test_the_reinstalled_timers_work(site):
@@ -107,17 +143,22 @@ def test_a_blank_worker_joins_from_its_bundle(site, lab):
     assert "quorum-bundle" in remote.output(worker, "ls /var/lib").split()
 
 
-def test_a_new_bundle_brings_the_new_defaults_and_restarts_only_flannel(site, lab, figure):
+def test_a_policy_that_never_held_stops_the_run_before_its_first_change(site):
     assert site.run("bundle.yml")[1] == ""
-    before = instances(site, ignored="kube-flannel")
-    with prioritize_servers(lab.containers(), partial(is_ready, site.config)), Watch(site.config) as watch:
-        outcome = site.succeed("cluster.yml")
-        seen = watch.seen()
-    figure(f"the new defaults took {outcome.seconds:.0f} s: {seen}")
+    site.api.apply("/apis/networking.k8s.io/v1/namespaces/default/networkpolicies/never-held", POLICY)
+    outcome, errors = site.run("cluster.yml")
+    assert (outcome.rc, outcome.changed, "E1063 " in errors) == (2, {}, True), errors
+    site.succeed("backup.yml")
+
+
+def test_a_new_bundle_and_one_line_enforce_it_and_restart_only_flannel(site, lab, figure):
+    (site.inventory.path.parent / "group_vars/all/policies.yml").write_text("kube_network_policies: true\n")
+    with under_load(site, lab, figure):
+        before = instances(site, ignored="kube-flannel")
+        site.succeed("cluster.yml")
+    remote.on_all(site.inventory.kubernetes_hosts, "iptables -S KUBE-NEW-PODS | grep DROP")
     assert "W246" not in site.last_log()
-    assert (seen.lost, seen.failed) == ((), 0)
     assert (instances(site, ignored="kube-flannel"), flannel_tags(site)) == (before, {f"v{sources.FLANNEL}"})
-    remote.on_all(site.inventory.kubernetes_hosts, "iptables --version")
     assert site.succeed("cluster.yml").changed == {}
 
 

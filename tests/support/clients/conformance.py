@@ -65,6 +65,7 @@ KUBEADM = Part("kubeadm", "e2e_kubeadm.test")
 PARALLEL = Part("parallel", "e2e.test", "Conformance && !Serial", processes=8)
 SERIAL = Part("serial", "e2e.test", "Conformance && Serial")
 PARTS = (KUBEADM, PARALLEL, SERIAL)
+NETPOL = Part("netpol", "e2e.test", processes=3)
 
 
 @dataclass(frozen=True)

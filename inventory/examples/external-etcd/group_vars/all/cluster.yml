@@ -7,6 +7,3 @@ kube_etcd_data_directory: /var/lib/etcd
 kube_etcd_quota_mib: 4096
 # Every etcd host saves a snapshot every four hours.
 kube_etcd_snapshot_schedule: "*-*-* 00/4:00"
-
-kube_encrypt_secrets: true
-kube_audit: true

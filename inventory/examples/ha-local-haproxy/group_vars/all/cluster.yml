@@ -1,5 +1,2 @@
 ---
 kube_version: 1.37.3
-
-kube_encrypt_secrets: true
-kube_audit: true

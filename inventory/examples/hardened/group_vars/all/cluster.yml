@@ -5,7 +5,6 @@ kube_api_vip: 192.0.2.10
 
 kube_hardening: cis
 
-# flannel, the default, ignores NetworkPolicies.
 kube_network_plugin: cilium
 
 # People log in through your identity provider instead of sharing the admin kubeconfig (docs/oidc.md).

@@ -5,6 +5,3 @@ kube_version: 1.37.3
 kube_api_endpoint: api.example.com:6443
 
 kube_addons: [metrics-server, local-storage]
-
-kube_encrypt_secrets: true
-kube_audit: true
