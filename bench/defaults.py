@@ -27,7 +27,7 @@ IDLE_SECONDS = 20
 IMAGES = {"kube_flannel_image": FLANNEL_IMAGE, "kube_flannel_cni_plugin_image": FLANNEL_CNI_PLUGIN_IMAGE}
 # CoreDNS is left out, because the scheduler decides whether a worker has it.
 MEMORY = """
-for pid in $(ps -eo pid,comm | awk 'NR > 1 && $2 != "coredns" {print $1}'); do cat /proc/$pid/smaps_rollup; done 2>/dev/null |
+ps -eo pid,comm | awk 'NR > 1 && $2 != "coredns" {print "/proc/" $1 "/smaps_rollup"}' | xargs cat 2>/dev/null |
   awk '/^Pss:/ {sum += $2} END {print int(sum / 1024)}'
 """
 
