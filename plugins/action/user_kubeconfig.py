@@ -13,7 +13,7 @@ from ..module_utils._api import users
 from ..module_utils._core.errors import QuorumError
 from ..module_utils._core.module import Result, require
 from ..module_utils._pki import kubeconfigs, x509
-from ..plugin_utils._actions import kubeconfig_files, output_paths
+from ..plugin_utils._actions import git, kubeconfig_files, output_paths
 from ..plugin_utils._actions.remote_action import RemoteAction
 from ..plugin_utils._sources.ansible_types import TaskVars
 
@@ -48,16 +48,24 @@ class ActionModule(RemoteAction):
             )
         if output_paths.obstacle(path.resolve().parent):
             raise QuorumError("E2654", f"{path} cannot be written", FILE_FIX)
+        if git.is_tracked(path):
+            fix = (
+                "untrack it with git rm --cached; if it was committed, then delete it, and run again to revoke its key"
+            )
+            raise QuorumError("E0924", f"{path} is tracked by git", fix)
+        listing, parts = self._call(task_vars, state="listed") if current else ({}, {})
+        if listing.get("failed"):
+            return listing
+        if self._is_foreign(current, parts):
+            problem = f"{path} belongs to another cluster, at {kubeconfigs.server(current)}"
+            raise QuorumError(
+                "E2654", problem, "move the file, or give each cluster a directory in kube_kubeconfig_path"
+            )
         username = f"{users.PREFIX}{user}:{secrets.token_hex(5)}"
         key, request = kubeconfig_files.key_and_request(username)
+        if current and _signer(parts["ca"]) != _signer(kubeconfigs.ca_data(current)):
+            current_username = ""  # so that a new certificate is issued
         result, parts = self._call(task_vars, request=request, username=username, current_username=current_username)
-        if (
-            current
-            and parts
-            and not parts["certificate"]
-            and _signer(parts["ca"]) != _signer(kubeconfigs.ca_data(current))
-        ):
-            result, parts = self._call(task_vars, request=request, username=username, current_username="")
         if result.get("failed"):
             return result
         if server := self._option("server"):
@@ -71,18 +79,26 @@ class ActionModule(RemoteAction):
                 kubeconfigs.with_server(current, parts["server"]), {"certificate-authority-data": _decode(parts["ca"])}
             )
         if desired == current and kubeconfig_files.is_private(path):
+            if not self._task.check_mode:
+                git.ignore(path)
             return result
         if not self._task.check_mode:
             kubeconfig_files.write(path, desired)
         return {**result, "changed": True}
 
     def _revoke(self, user: str, path: Path, task_vars: TaskVars) -> Result:
-        result = self._call(task_vars)[0]
-        if result.get("failed") or not _username(kubeconfig_files.read(path), user):
+        (result, parts), current = self._call(task_vars), kubeconfig_files.read(path)
+        if result.get("failed") or not _username(current, user) or self._is_foreign(current, parts):
             return result
         if not self._task.check_mode:
             path.unlink()
         return {**result, "changed": True}
+
+    def _is_foreign(self, kubeconfig: str, parts: dict[str, str]) -> bool:
+        """Whether both CA and endpoint differ. A rotation changes only the first, and an endpoint move the second."""
+        if not parts or kubeconfigs.server(kubeconfig) in (parts["server"], f"https://{self._option('server')}"):
+            return False
+        return _signer(parts["ca"]) != _signer(kubeconfigs.ca_data(kubeconfig))
 
     def _call(self, task_vars: TaskVars, **more: str) -> tuple[Result, dict[str, str]]:
         with self.watched(task_vars):

@@ -6,6 +6,7 @@
 import base64
 import json
 import os
+import re
 import tempfile
 from pathlib import Path
 
@@ -15,6 +16,11 @@ import yaml
 lazy from cryptography import x509
 lazy from cryptography.hazmat.primitives import hashes, serialization
 lazy from cryptography.hazmat.primitives.asymmetric import ec
+
+from ...module_utils._pki import kubeconfigs
+from ...module_utils._pki.x509 import ca_cert_hashes
+from .._inventory.model import SavedKubeconfig
+from . import git
 
 PRIVATE_MODE = 0o600
 
@@ -28,10 +34,26 @@ def is_private(path: Path) -> bool:
     return path.is_file() and path.stat().st_mode & 0o777 == PRIVATE_MODE
 
 
+def inspect(path: Path) -> SavedKubeconfig:
+    text = read(path)
+    servers = re.findall(r"""\bserver"?:\s*["']?([^\s"',}]+)""", text)  # also in JSON
+    # Further certificates may be shared with other clusters. A merged file belongs to no cluster.
+    ca = next(iter(cas(text)), "") if len(servers) == 1 else ""
+    return {"path": str(path), "server": ", ".join(servers), "ca": ca, "is_tracked": git.is_tracked(path)}
+
+
+def cas(text: str) -> list[str]:
+    """The hashes of the CAs that a kubeconfig embeds."""
+    try:
+        return ca_cert_hashes(base64.b64decode(kubeconfigs.ca_data(text)).decode())
+    except ValueError:
+        return []
+
+
 def write(path: Path, text: str) -> None:
-    """Replace the file atomically. It is never readable by other users."""
+    """Replace the file atomically. It is never readable by other users, and git ignores it."""
     path = path.resolve()  # preserve a symlink
-    path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
+    git.ignore(path)
     descriptor, name = tempfile.mkstemp(dir=path.parent, prefix=f".{path.name}.")
     try:
         with os.fdopen(descriptor, "w", encoding="utf-8") as stream:

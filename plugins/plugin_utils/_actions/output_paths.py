@@ -14,9 +14,10 @@ from ansible.template import Templar
 
 from .._checks import scope
 from .._checks.context import BUILD, RESTORE, UPGRADE
-from .._inventory.model import Output, RawInventory
+from .._inventory.model import Deferred, Output, RawInventory
 from .._sources.inventory_reader import DEFAULTS
 from .._sources.play_variables import COLLECTION, VariablesOf
+from . import kubeconfig_files
 
 
 class _Target(NamedTuple):
@@ -51,6 +52,17 @@ def find(
         for output in _outputs(raw.values[host], operation, variables_of(host), templar, loader)
         if not raw.occupied.get(output.path)  # reported as E0914
     )
+
+
+def deferred(outputs: tuple[Output, ...], operation: str) -> Deferred:
+    """What later tasks need to know about the outputs."""
+    result = Deferred()
+    for output in outputs:
+        if output.variable == _ADMIN.setting and output.path and operation in (BUILD, scope.ROTATE):
+            result["kubeconfig"] = kubeconfig_files.inspect(Path(os.path.expanduser(output.path)))
+        elif output.variable == _BACKUPS.setting and operation == "backup":
+            result["backup_deleted_with"] = output.deleted_with
+    return result
 
 
 def _outputs(

@@ -2,15 +2,16 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Guards against data loss: unrelated files are not overwritten, and destructive operations are confirmed per run."""
 
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 
 from ...module_utils._core import paths
 from ...module_utils._etcd import data_directory as etcd_data_directory
 from ...module_utils._lifecycle import cleanup
 from .._inventory.codes import OVERWRITE
-from .._inventory.model import Inventory, RawInventory
+from .._inventory.model import Inventory, RawInventory, SavedKubeconfig
 from .._inventory.values import show
 from .common import Rule, about
+from .context import BUILD, Context, HostRule
 from .findings import Finding
 
 _DATA = "kube_etcd_data_directory"
@@ -37,6 +38,31 @@ def check_kubeconfig_path(raw: RawInventory) -> Iterator[Finding]:
             fix = "use a dedicated file for this cluster, such as {{ inventory_dir }}/kubernetes.kubeconfig"
             file = raw.origins.get(host, {}).get(_KUBECONFIG, "")
             yield Finding("E0914", _KUBECONFIG, show(path), problem, fix, host, file)
+
+
+def kubeconfig_conflicts(saved: SavedKubeconfig, own_cas: Collection[str], url: str) -> Iterator[Finding]:
+    """Why the admin kubeconfig of the cluster with these CAs and this endpoint must not be written.
+
+    A file with another CA but the same endpoint is that of an earlier cluster. The writer keeps a copy of it.
+    """
+    if saved["server"] not in ("", url) and saved["ca"] not in own_cas:
+        problem = f"belongs to another cluster, at {saved['server']}"
+        fix = (
+            f"set {_KUBECONFIG} for each inventory, such as '{{{{ inventory_file }}}}.kubeconfig'; "
+            "if that cluster no longer exists, delete the file"
+        )
+        yield Finding("E0914", _KUBECONFIG, show(saved["path"]), problem, fix)
+    if saved["is_tracked"]:
+        problem = "is tracked by git, so whoever can read the repository has its cluster-admin key"
+        fix = "untrack it with git rm --cached; if it was committed, then rotate the CA with rotate.yml"
+        yield Finding("E0924", _KUBECONFIG, show(saved["path"]), problem, fix)
+
+
+def check_saved_kubeconfig(context: Context) -> Iterator[Finding]:
+    """Check before the first change that the admin kubeconfig can be saved."""
+    if (saved := context.inventory.deferred.get("kubeconfig")) and not context.adopts:
+        plan = context.plan
+        yield from kubeconfig_conflicts(saved, plan["related_ca_hashes"], f"https://{plan['admin_endpoint']}")
 
 
 def check_outputs(raw: RawInventory) -> Iterator[Finding]:
@@ -89,3 +115,4 @@ RAW_RULES = (
     Rule("E0917", check_outputs),
 )
 INVENTORY_RULES = (Rule("E0614", check_data_directory), Rule("E0615", check_backup_directory))
+HOST_RULES = (HostRule("E0914", check_saved_kubeconfig, runs_for={BUILD, "rotate"}, in_repair=False),)

@@ -8,6 +8,7 @@
     path: "{{ handover_kubeconfig_path }}"
     server: "{{ handover_admin_endpoint }}"
     identity: "{{ __handover_remaining.admin | default('') }}"
+    related_ca_hashes: "{{ quorum_plan.related_ca_hashes | default([]) }}"
   delegate_to: "{{ handover_admin_host }}"
   register: __handover_kubeconfig
 

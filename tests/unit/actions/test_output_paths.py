@@ -14,7 +14,8 @@ from ansible.parsing.dataloader import DataLoader
 from ansible.template import Templar
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._actions import output_paths
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks import report
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import world
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.model import Output
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import deployed, world
 
 from tools.collection_link import ROOT
 from tools.plugin_loader import load_plugins
@@ -92,3 +93,10 @@ def test_only_a_volume_outlives_an_execution_environment(
     monkeypatch.setattr(os, "access", lambda _path, _mode: True)
     monkeypatch.setattr(os.path, "ismount", lambda path: str(path) in ("/", "/mnt", "/runner"))
     assert codes("backup", kube_backup_fetch_directory=path) == expected
+
+
+@pytest.mark.parametrize(("operation", "expected"), [("backup", "this AWX job"), ("rotate", "")])
+def test_only_backup_yml_fails_for_a_backup_that_is_not_kept(operation: str, expected: str) -> None:
+    made, outputs = deployed(), (Output("kube_backup_fetch_directory", "/b", deleted_with="this AWX job"),)
+    made.raw.deferred = output_paths.deferred(outputs, operation)
+    assert made.plan()["backup_deleted_with"] == expected

@@ -11,6 +11,7 @@ import os
 import subprocess
 import sys
 from contextlib import nullcontext
+from datetime import UTC, datetime
 from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
@@ -18,13 +19,27 @@ from typing import Any
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.action import admin_kubeconfig as action
 from ansible_collections.quorum.kubernetes.plugins.module_utils._pki import kubeconfigs
+from ansible_collections.quorum.kubernetes.plugins.module_utils._pki.x509 import ca_cert_hash
+from cryptography import x509
+from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
+from cryptography.hazmat.primitives.serialization import Encoding
 
 from tools.collection_link import ROOT
 
-HOST_KUBECONFIG = """\
+
+def authority() -> tuple[str, str]:
+    """A new CA certificate in base64, and its hash."""
+    key, name, now = Ed25519PrivateKey.generate(), x509.Name.from_rfc4514_string("CN=kubernetes"), datetime.now(UTC)
+    certificate = x509.CertificateBuilder(name, name, key.public_key(), 1, now, now).sign(key, None)
+    pem = certificate.public_bytes(Encoding.PEM)
+    return base64.b64encode(pem).decode(), ca_cert_hash(pem.decode())
+
+
+(CA, CA_HASH), (OTHER_CA, OTHER_HASH) = authority(), authority()
+HOST_KUBECONFIG = f"""\
 clusters:
 - cluster:
-    certificate-authority-data: Y2E=
+    certificate-authority-data: {CA}
     server: https://10.0.0.11:6443
 users:
 - user:
@@ -32,6 +47,7 @@ users:
     client-key-data: a2V5
 """
 LOCAL_KUBECONFIG = HOST_KUBECONFIG.replace("10.0.0.11", "10.0.0.100")
+FOREIGN = HOST_KUBECONFIG.replace(CA, OTHER_CA)
 
 
 class Fetch(action.ActionModule):  # type: ignore[misc]  # Ansible has no types
@@ -43,8 +59,9 @@ class Fetch(action.ActionModule):  # type: ignore[misc]  # Ansible has no types
         self._arguments, self._content = arguments, content
         self.fetches = 0
 
-    def validate_argument_spec(self, _spec: dict[str, Any]) -> tuple[None, dict[str, Any]]:
-        return None, {"server": "10.0.0.100:6443", "identity": "", **self._arguments}
+    def validate_argument_spec(self, spec: dict[str, Any], **_rules: Any) -> tuple[None, dict[str, Any]]:
+        defaults = {name: option.get("default") for name, option in spec.items()}
+        return None, {**defaults, "server": "10.0.0.100:6443", **self._arguments}
 
     def _execute_module(self, *_arguments: Any, **_unused: Any) -> dict[str, Any]:
         assert self._connection._play_context.no_log, "-vvv would show the key"
@@ -118,3 +135,62 @@ def test_check_mode_writes_nothing_and_needs_no_cluster(tmp_path: Path) -> None:
     assert Fetch({"path": str(path)}, None, check=True).perform({}) == {"changed": True, "exists": False}
     assert not path.exists()
     assert Fetch({"path": str(path)}, None).perform({})["failed"] is True
+
+
+@pytest.mark.parametrize("text", [FOREIGN, LOCAL_KUBECONFIG + FOREIGN, '{"clusters": [{"server": "https://a"}]}'])
+def test_the_kubeconfig_of_another_cluster_is_neither_replaced_nor_deleted(tmp_path: Path, text: str) -> None:
+    path = tmp_path / "config"
+    path.write_text(text)
+    arguments = {"path": str(path), "related_ca_hashes": [CA_HASH]}
+    result = Fetch(arguments).perform({})
+    assert (result["exists"], result["warnings"][0][:5]) == (False, "W0918")
+    assert Fetch({**arguments, "state": "absent"}).perform({})["changed"] is False
+    assert path.read_text() == text
+
+
+def test_a_kubeconfig_with_a_retired_ca_is_replaced_and_deleted(tmp_path: Path) -> None:
+    path = tmp_path / "config"
+    arguments = {"path": str(path), "related_ca_hashes": [CA_HASH, OTHER_HASH]}
+    path.write_text(FOREIGN)
+    Fetch(arguments).perform({})
+    assert [one.read_text() for one in tmp_path.glob("config*")] == [LOCAL_KUBECONFIG]
+    for check in (True, False):
+        assert Fetch({**arguments, "state": "absent"}, check=check).perform({})["changed"] is True
+        assert path.exists() == check
+
+
+def test_the_kubeconfig_of_an_earlier_cluster_at_this_endpoint_is_kept(tmp_path: Path) -> None:
+    path, earlier = tmp_path / "config", LOCAL_KUBECONFIG.replace(CA, OTHER_CA)
+    path.write_text(earlier)
+    Fetch({"path": str(path)}).perform({})
+    assert [one.read_text() for one in sorted(tmp_path.glob("config*"))] == [LOCAL_KUBECONFIG, earlier]
+
+
+def git(directory: Path, *arguments: str) -> list[str]:
+    return subprocess.run(["git", *arguments], cwd=directory, capture_output=True, text=True, check=True).stdout.split()
+
+
+@pytest.mark.parametrize("exists", [False, True])
+def test_git_ignores_the_kubeconfig(tmp_path: Path, exists: bool) -> None:
+    path = tmp_path / "a [b].kubeconfig"
+    (tmp_path / ".gitignore").write_text("own")
+    (tmp_path / "own").touch()
+    if exists:
+        path.write_text(LOCAL_KUBECONFIG)
+        path.chmod(0o600)
+    for _run in range(2):
+        Fetch({"path": str(path), "identity": kubeconfigs.identity(HOST_KUBECONFIG)}).perform({})
+    git(tmp_path, "init")
+    git(tmp_path, "add", "-A")
+    assert git(tmp_path, "ls-files") == [".gitignore"]
+    assert len((tmp_path / ".gitignore").read_text().splitlines()) == 2
+
+
+def test_no_key_is_written_to_a_tracked_file(tmp_path: Path) -> None:
+    path = tmp_path / "config"
+    path.touch()
+    git(tmp_path, "init")
+    git(tmp_path, "add", "-A")
+    assert (Fetch({"path": str(path)}).perform({})["exists"], path.read_text()) == (False, "")
+    git(tmp_path, "rm", "--cached", "config")
+    assert Fetch({"path": str(path)}).perform({}) == {"changed": True, "exists": True}

@@ -26,7 +26,20 @@ def written(code: str, output: Output) -> Case:
     )
 
 
+def saved(code: str, text: str, **fields: object) -> Case:
+    kubeconfig = {"path": "/srv/kubernetes.kubeconfig", "server": "", "ca": "", "is_tracked": False, **fields}
+    return Case(
+        code,
+        lambda w: w.raw.deferred.update(kubeconfig=kubeconfig),
+        "kube_kubeconfig_path",
+        text,
+        fix=lambda w: w.raw.deferred.clear(),
+    )
+
+
 WRONG = [
+    saved("E0914", "another cluster", server="https://192.0.2.10:6443"),
+    saved("E0924", "rotate.yml", is_tracked=True),
     written("E0917", Output("kube_kubeconfig_path", "/srv/kubernetes.kubeconfig", READ_ONLY, is_required=True)),
     written("W0918", Output("kube_backup_fetch_directory", "/srv/backups", READ_ONLY)),
     written("W0921", Output("kube_backup_fetch_directory", "/builds/site/backups", deleted_with="this CI job")),
