@@ -33,6 +33,13 @@ class Unusable(AnsibleConnectionFailure):  # type: ignore[misc]  # its base is u
         return utr
 
 
+def default_to_pipelining(action: ActionBase) -> None:
+    """Without pipelining, a module's arguments are written to the SSH user's home. An explicit setting is kept."""
+    connection = action._connection
+    if connection.has_option("pipelining") and connection.get_option_and_origin("pipelining")[1] == "default":
+        connection.set_option("pipelining", True)
+
+
 def timeout(action: ActionBase) -> int:
     """ansible_timeout, wherever it is set."""
     return int(action._connection.get_option("timeout")) if action._connection.transport == "ssh" else DEFAULT_TIMEOUT

@@ -44,6 +44,7 @@ class RemoteAction(normal.ActionModule):  # type: ignore[misc]  # its base is un
     def run(self, tmp: str | None = None, task_vars: TaskVars | None = None) -> Result:
         if self._task.async_val and not self._supports_async:
             raise AnsibleActionFail(f"{self.module} does not support async")
+        connections.default_to_pipelining(self)
         variables = task_vars or {}
         try:
             return self._guarded(variables) if run_record.applies_to(self._task) else self.perform(variables)
