@@ -6,12 +6,14 @@ import re
 from collections.abc import Iterator
 
 from ...module_utils._core.paths import ETCD_DATA
-from .._inventory.model import Inventory, parse_networks
+from .._inventory.model import IF_CLUSTER_IS_NEW, Inventory, parse_networks
 from .._inventory.other_tools import (
+    SWITCHES,
     UNAMBIGUOUS_IMMUTABLE,
     Setting,
     asks_for_change,
     chooses_runtime,
+    is_essential,
     replacement,
     settings,
 )
@@ -22,12 +24,14 @@ from .._plan.endpoint import is_loopback, split_host_port
 from .common import Rule
 from .findings import Finding
 
+_CNI = "kube_network_plugin"
+
 
 def check_foreign_settings(inventory: Inventory) -> Iterator[Finding]:
     """Check that no setting is ignored because it uses another tool's variable name.
 
-    This is an error if the setting is immutable, or if the name starts with kube_. Nothing is reported if the inventory
-    also sets this collection's variable, or if the value equals the default.
+    This is an error if the setting is immutable or essential, or if the name starts with kube_. Nothing is reported if
+    the inventory also sets this collection's variable, or if the value equals the default.
     """
     for host, variables in _foreign_variables(inventory):
         for setting in settings(variables):
@@ -40,13 +44,16 @@ def check_foreign_features(inventory: Inventory) -> Iterator[Finding]:
     for host, variables in _foreign_variables(inventory):
         found: dict[tuple[str, str], list[str]] = {}
         for name, value in variables.items():
-            advice = replacement(name)
+            advice = "" if name in SWITCHES and inventory.value(SWITCHES[name]) else replacement(name)
             if advice and asks_for_change(name, value) and not _is_used(inventory, host, value, advice):
                 found.setdefault((advice, inventory.origin(name, host)), []).append(name)
         for (advice, file), names in found.items():
             problem = f"{'have' if names[1:] else 'has'} no effect in this collection"
             fix = f"{advice}; then delete the variable, or list it in kube_own_variables"
-            yield Finding("W0925", ", ".join(names), "", problem, fix, host, file)
+            if any(is_essential(name, inventory.text(_CNI)) for name in names):
+                yield Finding("E0907", ", ".join(names), "", problem, fix, host, file, IF_CLUSTER_IS_NEW)
+            else:
+                yield Finding("W0925", ", ".join(names), "", problem, fix, host, file)
 
 
 def _is_used(inventory: Inventory, host: str, value: object, advice: str) -> bool:
@@ -111,7 +118,8 @@ def _finding(inventory: Inventory, host: str, setting: Setting) -> Finding:
         fix += ", or kube_api_vip if it is a virtual IP for the hosts in load_balancer"
     if not has_kube_prefix:
         fix += "; if it has another purpose, list it in kube_own_variables"
-    code = "E0907" if has_kube_prefix or variable in UNAMBIGUOUS_IMMUTABLE else "W0925"
+    is_needed = variable in UNAMBIGUOUS_IMMUTABLE or is_essential(variable, inventory.text(_CNI))
+    code = "E0907" if has_kube_prefix or is_needed else "W0925"
     observed = (
         f"{setting.inside} {show(setting.value)}".strip() if setting.inside or variable == "kube_api_endpoint" else ""
     )

@@ -11,11 +11,11 @@ from functools import cache
 from ...module_utils._core.versions import DEFAULT
 from .._inventory import own_variables, role_variables
 from .._inventory.model import ALWAYS, IF_CLUSTER_IS_NEW, UNLESS_CLUSTER_EXISTS, Inventory, RawInventory
-from .._inventory.other_tools import IMMUTABLE, UNAMBIGUOUS_IMMUTABLE, equivalents, replacement
+from .._inventory.other_tools import IMMUTABLE, UNAMBIGUOUS_IMMUTABLE, equivalents, is_essential, replacement
 from .._inventory.reading import own_groups, strings
 from .._inventory.spelling import closest, is_about_kubernetes
 from .._inventory.values import WrongType, invalid_choice, misread, show, typed
-from .._inventory.variables import CIDR_VARIABLES, CLUSTER, GROUPS, VARIABLES, VERSIONS, Variable
+from .._inventory.variables import CIDR_VARIABLES, CLUSTER, GROUPS, VARIABLES, VERSIONS, Variable, default_of
 from .._plan import deadline, endpoint
 from .common import Rule, about
 from .etcd import for_stacked
@@ -106,6 +106,9 @@ def check_unused_vars_files(raw: RawInventory) -> Iterator[Finding]:
     """Report variables files that match no group or host. It is an error if a new cluster would lose settings."""
     user_defined, unmatched = own_groups(raw), []
     defined = {name for values in raw.values.values() for name in values}
+    plugins = {
+        str(values.get("kube_network_plugin", default_of("kube_network_plugin"))) for values in raw.values.values()
+    }
     for one in raw.orphans:
         important = {name for name in one.variables if name in IMMUTABLE or name == "kube_version"}
         important |= {
@@ -114,14 +117,18 @@ def check_unused_vars_files(raw: RawInventory) -> Iterator[Finding]:
         if one.owner in user_defined:
             continue
         # A group_vars file for an optional group of this collection may exist although the group is unused.
-        if important <= defined or one.is_shared or one.owner in GROUPS or one.file.startswith("host_vars"):
+        is_harmless = important <= defined or one.owner in GROUPS or one.file.startswith("host_vars")
+        has_essential = any(is_essential(name, plugin) for name in one.variables for plugin in plugins)
+        if one.is_shared or (is_harmless and not has_essential):
             unmatched.append(one.file)
             continue
-        problem = f"applies to no host because no group is named {one.owner}, but sets {', '.join(one.variables)}"
-        fix = (
-            f"move the file into group_vars/all, or add [{one.owner}:children] with kube_control_plane and kube_node; "
-            f"or add {one.owner} to kube_own_groups if the file is not meant for this cluster"
+        problem = (
+            f"applies to no host because no group or host is named {one.owner}, but sets {', '.join(one.variables)}"
         )
+        fix = "move the file into group_vars/all"
+        if one.file.startswith("group_vars") and one.owner not in GROUPS:
+            fix += f", or add [{one.owner}:children] with kube_control_plane and kube_node"
+        fix += f"; or add {one.owner} to kube_own_groups if the file is not meant for this cluster"
         blocks = UNLESS_CLUSTER_EXISTS if is_about_kubernetes(one.owner) else IF_CLUSTER_IS_NEW
         yield Finding("E0926", one.file, "", problem, fix, blocks=blocks)
     if unmatched:

@@ -255,6 +255,19 @@ _EMBEDDABLE = UNAMBIGUOUS_IMMUTABLE | {"kube_http_proxy", "kube_https_proxy", "k
 IMMUTABLE = UNAMBIGUOUS_IMMUTABLE | {"kube_api_vip", "kube_api_port", "kube_cluster_name", "kube_node_name"}
 """All settings that are immutable in an existing cluster."""
 
+_ESSENTIAL = (
+    "kube_encrypt* kube_audit* kube_oidc* kube_hardening* kube_certificate_authorities kube_firewall* "
+    "kube_renew_schedule kube_backup_* kube_etcd_snapshot_* kube_network_p* kube_network_manifests "
+    "kubernetes_audit* audit_policy_* audit_webhook_* kube_apiserver_*admission_* kube_pod_security_* "
+    "authorization_modes tls_min_version tls_cipher_suites remove_anonymous_access auto_renew_certificates"
+)
+
+SWITCHES = {
+    "kube_encrypt_secret_data": "kube_encrypt_secrets",
+    "auto_renew_certificates": "kube_renew_schedule",
+}
+"""Variables in `FEATURES` that only ask for this setting to be on."""
+
 DUAL_STACK = ("ipv6_stack", "enable_dual_stack_networks")
 """kubespray ignores its *_ipv6 variables unless one of these is true."""
 
@@ -341,6 +354,12 @@ def asks_for_change(name: str, value: object) -> bool:
     """Whether a variable in `FEATURES` requests something that this collection does not do by default."""
     text = str(value).lower()
     return text not in BUILT_IN[name] if name in BUILT_IN else bool(value) and text not in ("false", "no")
+
+
+def is_essential(name: str, network_plugin: str) -> bool:
+    """Whether this is a security, backup or CNI setting, ours or kubespray's, that a new cluster must not lack."""
+    patterns = (*_ESSENTIAL.split(), f"{network_plugin}_*", f"kube_{network_plugin}_*")
+    return any(fnmatchcase(one, pattern) for one in (name, *equivalents(name)) for pattern in patterns)
 
 
 def chooses_runtime(name: str) -> bool:

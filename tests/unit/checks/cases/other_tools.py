@@ -46,14 +46,20 @@ WRONG = [
     *(
         Case("W0925", value(name, setting), name, text)
         for name, setting, text in (
-            ("kubernetes_audit", True, "kube_audit"),
             ("containerd_registry_auth", [{"registry": "r.example.com", "password": "hunter2"}], "kube_registries"),
             ("containerd_max_container_log_line_size", 16384, "kube_containerd_config"),
-            ("kube_encrypt_secret_data", True, "kube_encrypt_secrets"),
-            ("kube_oidc_url", "https://id.example.com", "in kube_oidc"),
             ("kubelet_rotate_server_certificates", True, "serverTLSBootstrap"),
             ("cilium_kube_proxy_replacement", True, "proxy.disabled"),
             ("lb_vip", "10.0.0.100", "kube_api_vip"),
+        )
+    ),
+    *(
+        Case("E0907", value(name, given), name, text)
+        for name, given, text in (
+            ("kubernetes_audit_webhook", True, "kube_audit"),
+            ("kube_oidc_url", "https://id.example.com", "in kube_oidc"),
+            ("remove_anonymous_access", True, "kube_hardening"),
+            ("flannel_backend_type", "wireguard", "VXLAN"),
         )
     ),
     Case("W0925", value("cluster_name", "prod"), "cluster_name", "kube_cluster_name"),
@@ -71,8 +77,6 @@ WRONG = [
             ("drain_pod_selector", "app!=csi-attacher", "DaemonSet"),
             ("drain_nodes", False, "DaemonSet"),
             ("upgrade_node_fail_if_drain_fails", "false", "kube_drain_policy"),
-            ("remove_anonymous_access", True, "kube_hardening"),
-            ("flannel_backend_type", "wireguard", "VXLAN"),
             ("ntp_servers", ["ntp.example.com"], "chrony"),
             ("containerd_download_url", "https://m.example.com/c.tar.gz", "kube_containerd_repository"),
             ("runc_download_url", "https://m.example.com/runc", "kube_containerd_repository"),
