@@ -5,6 +5,7 @@
 import re
 import ssl
 from collections.abc import Iterator, Mapping
+from itertools import combinations
 
 from ...module_utils._kubeadm.control_plane_files import AUTHENTICATION_FLAG, ENCRYPTION_FLAG
 from ...module_utils._kubeadm.drift import mappings_at
@@ -15,6 +16,7 @@ from .._plan import addons, api_server_files, encryption, hardening
 from .._plan.api_server_files import ADMISSION_FLAG, AUDIT_FLAG
 from . import records, settings
 from .common import Rule, about, duplicates
+from .context import BUILD, Context, HostRule
 from .findings import Finding
 from .records import BOOLEAN, DICT, STRINGS, Field, list_of, matching, one_of
 
@@ -112,11 +114,28 @@ def check_issuers(inventory: Inventory) -> Iterator[Finding]:
     for item, other, _url in duplicates([*urls, *((item, str(one.get("url", ""))) for item, one in issuers.items())]):
         fix = "list each issuer once, with all its audiences"
         yield about(inventory, "E0751", OIDC, f"has the same url as {other}", fix, observed=item)
-    prefixes = ((item, repr(api_server_files.oidc_prefix(one, "username"))) for item, one in issuers.items())
-    for item, other, _prefix in duplicates(prefixes):
-        problem = f"has the same username_prefix as {other}, so either issuer can impersonate the other's users"
-        fix = "give each issuer its own username_prefix and groups_prefix"
-        yield about(inventory, "W0755", OIDC, problem, fix, observed=item)
+
+
+def check_shared_prefixes(context: Context) -> Iterator[Finding]:
+    """Check that no issuer can yield the names of another. Only a new issuer with the default prefix is refused."""
+    inventory = context.inventory
+    files = (one for _host, facts in context.found(context.existing()) for one in (facts.files or {}).values())
+    running = {url for one in files for url in one.issuers}
+    for pair in combinations(enumerate(inventory.records(OIDC), 1), 2):
+        for name in ("username", "groups") if all(one.get("groups_claim") for _number, one in pair) else ("username",):
+            shorter, longer = sorted(str(api_server_files.oidc_prefix(one, name)) for _number, one in pair)
+            if not longer.startswith(shorter):
+                continue
+            new = [number for number, one in pair if f"{name}_prefix" not in one and one.get("url") not in running]
+            is_refused = new and not (inventory.is_for_restore or context.adopts)
+            code, number = ("E0759", new[-1]) if is_refused else ("W0755", pair[1][0])
+            other = next(one for one, _entry in pair if one != number)
+            problem = f"shares the {name}_prefix {show(shorter)} with item {other}, so one can claim the other's roles"
+            fix = f"give it its own {name}_prefix"
+            fix += (
+                "; to share the names, write the prefix out" if is_refused else ", and bind its roles to the new names"
+            )
+            yield about(inventory, code, OIDC, problem, fix, observed=f"item {number}")
 
 
 def check_group_mappings(inventory: Inventory) -> Iterator[Finding]:
@@ -235,3 +254,4 @@ INVENTORY_RULES = (
     Rule("E0753", check_conflicts),
     Rule("W0754", check_unused_settings),
 )
+HOST_RULES = (HostRule("E0759", check_shared_prefixes, runs_for={BUILD}, in_repair=False),)

@@ -76,17 +76,24 @@ WRONG = [
     Case("W0754", value(POLICY, RULES), POLICY, "kube_audit"),
     Case("W0754", value(SKIP, ["seccomp"]), SKIP, "kube_hardening: cis"),
     Case(
-        "W0755",
+        "E0759",
         value(OIDC, [ISSUER, OTHER]),
         OIDC,
         "item 2",
         fix=value(OIDC, [ISSUER, {**OTHER, "username_prefix": "b:"}]),
     ),
     Case(
+        "E0759",
+        value(OIDC, [{**ISSUER, "groups_claim": "g"}, {**OTHER, "groups_claim": "g", "username_prefix": "b:"}]),
+        OIDC,
+        "groups_prefix",
+        fix=unset(OIDC),
+    ),
+    Case(
         "W0755",
         value(OIDC, [{**ISSUER, "username_prefix": ""}, {**OTHER, "username_prefix": "-"}]),
         OIDC,
-        "same",
+        "shares",
         fix=unset(OIDC),
     ),
     Case(
