@@ -73,6 +73,7 @@ __addons_local_storage:
           #!/bin/sh
           set -eu
           mkdir -m 0777 -p "$VOL_DIR"
+          chmod 0700 "$VOL_DIR/.."
         teardown: |
           #!/bin/sh
           set -eu
