@@ -15,7 +15,7 @@ from ..module_utils._core.errors import QuorumError
 from ..module_utils._core.module import Result
 from ..module_utils._distro.package_manager import Repository
 from ..plugin_utils._actions.controller_action import ControllerAction, read_inventory
-from ..plugin_utils._bundle import build, systems
+from ..plugin_utils._bundle import build, checksums, systems
 from ..plugin_utils._bundle.manifest import step_path
 from ..plugin_utils._inventory.model import Inventory
 from ..plugin_utils._plan import route
@@ -72,6 +72,14 @@ class ActionModule(ControllerAction):
             digests = write(request._replace(steps=steps), path)
         checksum = f"sha256:{digests.file}"
         _display.display(f"Carry this checksum separately from the bundle:\nkube_bundle_checksum: {checksum}")
+        if directory := str(task_vars.get("inventory_dir") or ""):
+            try:
+                for version, one in {**steps, inventory.text("kube_version"): checksum}.items():
+                    checksums.record(directory, version, one)
+                _display.display(f"Runs find it in {directory}/{checksums.FILE}. Copy that file with the inventory.")
+            except OSError as error:
+                problem = f"the checksum cannot be recorded in {directory}: {error.strerror}"
+                _display.warning(str(QuorumError("W0918", problem, "set kube_bundle_checksum in the inventory")))
         return {"changed": True, "checksum": checksum, "sha256": digests.manifest}
 
     def _request(self, inventory: Inventory, task_vars: TaskVars) -> build.Request:

@@ -89,6 +89,7 @@ def test_the_bundle_has_everything_but_secrets_and_installs_a_controller(site, t
     checksum = offline_controller.printed_checksum(log)
     bundle = Bundle("cluster.tar", checksum)
     bundle.verify()
+    assert (site / "bundle-checksums.txt").read_text() == f"1.37.3 {checksum}\n"
     assert "W2467" in log
     assert PASSWORD not in log + (site / "cluster.tar").read_text("latin-1")
     assert not list(tmp_path.rglob("*quorum-bundle-*"))

@@ -43,6 +43,7 @@ class Demand:
     hosts: Collection[str]
     manifests: Collection[str] = ()  # the contents of the user's
     after_restore: bool = False
+    recorded: Collection[str] = ()  # the checksums that apply without kube_bundle_checksum
 
     def check(self, later_steps: Collection[str] = ()) -> tuple[dict[str, Needs], list[str]]:
         """The needs of each host, and warnings. Raises QuorumError if the run depends on an unusable bundle."""
@@ -64,7 +65,8 @@ class Demand:
             fix = "set it to the value that bundle.yml printed"
             raise QuorumError("E2463", "kube_bundle_checksum is invalid, so the bundle cannot be verified", fix)
         path = os.path.abspath(os.path.expanduser(self.inventory.text("kube_bundle")))
-        bundle = Bundle(path, self.inventory.text("kube_bundle_checksum"))
+        pinned = self.inventory.text("kube_bundle_checksum")
+        bundle = Bundle(path, pinned) if pinned else Bundle(path, *self.recorded)
         bundle.verify()
         return bundle
 

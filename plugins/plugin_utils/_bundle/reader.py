@@ -36,12 +36,12 @@ class _Extent(NamedTuple):
 class Bundle:
     """A bundle whose manifest and tar headers are verified. Contents are verified as they are read.
 
-    `checksum` is the `sha256:HEX` that `verify` requires of the whole file. `sha256` is the manifest's digest.
+    `verify` requires that the whole file has one of the `checksums` (`sha256:HEX`). `sha256` is the manifest's digest.
     It keeps no file open, so threads and forked workers can share it.
     """
 
-    def __init__(self, path: str, checksum: str = "") -> None:
-        self.path, self._checksum = path, checksum.lower()
+    def __init__(self, path: str, *checksums: str) -> None:
+        self.path, self._checksums = path, [one.lower() for one in checksums if one]
         with self._open() as stream:
             headers = self._headers(stream)
             self._manifest_extent, self.sha256, self.manifest = self._read_manifest(stream, headers)
@@ -74,7 +74,7 @@ class Bundle:
                 part = hashlib.sha256()
                 for chunk in _read_until(stream, end):
                     part.update(chunk)
-                    if self._checksum:
+                    if self._checksums:
                         whole.update(chunk)
                 return part.hexdigest()
 
@@ -83,15 +83,15 @@ class Bundle:
                 if digest_until(extent.offset + extent.size) != sha256:
                     damaged.append(name)
             digest_until(os.fstat(stream.fileno()).st_size)
-        if self._checksum:
+        if self._checksums:
             self._require_checksum(whole.hexdigest())
         if damaged:
             raise self._damaged(f"wrong SHA-256 of {_listed(damaged)}")
 
     def _require_checksum(self, sha256: str) -> None:
-        if f"sha256:{sha256}" != self._checksum:
-            problem = f"the bundle {self.path} has sha256:{sha256}, but kube_bundle_checksum is {self._checksum}"
-            fix = "copy it again; if it is a new bundle, set kube_bundle_checksum to the value that bundle.yml printed"
+        if f"sha256:{sha256}" not in self._checksums:
+            problem = f"the bundle {self.path} has sha256:{sha256}, but {self._checksums[-1]} is expected"
+            fix = "copy it again; if it is another build, set kube_bundle_checksum to the value that bundle.yml printed"
             raise QuorumError("E2463", problem, fix)
 
     @contextmanager
@@ -162,7 +162,7 @@ class Bundle:
         except (ValueError, RecursionError) as error:
             raise self._damaged(f"{MANIFEST} is not JSON") from error
         if manifest.format > FORMAT:
-            if self._checksum:  # the advice is to run code from this file
+            if self._checksums:  # the advice is to run code from this file
                 self._require_checksum(sha256_of(self.path))
             raise QuorumError(
                 "E2447",

@@ -11,6 +11,7 @@ from types import SimpleNamespace
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.action import cluster_plan, host_bundle
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._bundle import checksums
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._bundle.manifest import Image, Manifest
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._bundle.needs import Demand
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks import report
@@ -106,6 +107,24 @@ def test_a_pinned_bundle_must_have_the_checksum(path):
             check(deployed().set("kube_bundle_checksum", pin), path, playbook)
     needs, (warning,) = check(deployed().set("kube_bundle_checksum", pin), path, "backup")
     assert (needs, warning[:5]) == ({}, "W2461")
+
+
+def test_the_checksums_beside_the_inventory_apply_to_their_version(path):
+    def run(made):
+        context, recorded = made.set("kube_bundle", str(path)).context, checksums.recorded(str(path.parent), "1.37.1")
+        return Demand(
+            context.inventory, context.facts, made.plan(), "cluster", context.facts, recorded=recorded
+        ).check()
+
+    checksums.record(str(path.parent), "1.38.0", "sha256:0")
+    assert run(deployed())[0]  # an older bundle has no record
+    for one in (checksum(path), "sha256:1"):
+        checksums.record(str(path.parent), "1.37.1", one)
+    assert run(deployed())[0]
+    rebuild(path)
+    with pytest.raises(QuorumError, match="E2463"):
+        run(deployed())
+    assert run(deployed().set("kube_bundle_checksum", checksum(path)))[0]
 
 
 @pytest.mark.parametrize("value", ["abc", 5, ["sha256:" + "0" * 64]])
