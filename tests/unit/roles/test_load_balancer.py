@@ -96,6 +96,11 @@ def test_peers_share_the_virtual_ip() -> None:
     assert 'script "/etc/keepalived/check-haproxy 8404"' in lines
 
 
+def test_keepalived_accepts_advertisements_only_from_its_peers() -> None:
+    assert "check_unicast_src" in _lines("keepalived.conf", **VIP)
+    assert "check_unicast_src" not in _lines("keepalived.conf", **VIP | {"load_balancer_peers": []})
+
+
 def test_keepalived_is_installed_only_with_a_virtual_ip() -> None:
     services = render("load_balancer", "__load_balancer_services", **VIP)
     assert [service["name"] for service in services] == ["haproxy", "keepalived"]
