@@ -12,11 +12,12 @@
     expected_cluster: "{{ __kubeconfig_expected_cluster | default('') }}"
     server: "{{ kubeconfig_user_endpoint if __kubeconfig_state == 'present' else '' }}"
     kubeconfig: "{{ kubeconfig_admin_conf }}"
-  delegate_to: "{{ item }}"
+  delegate_to: "{{ __kubeconfig_host }}"
   loop: "{{ kubeconfig_control_planes }}"
+  loop_control: {loop_var: __kubeconfig_host}
   register: __kubeconfig_attempt
   when: >-
-    item == kubeconfig_control_planes[0] or __kubeconfig_attempt is not defined or __kubeconfig_attempt is unreachable
+    __kubeconfig_host == kubeconfig_control_planes[0] or __kubeconfig_attempt is not defined or __kubeconfig_attempt is unreachable
     or __kubeconfig_attempt.code | default('') in __kubeconfig_host_errors
   failed_when: false  # the next tasks report the last attempt
   ignore_unreachable: true
@@ -24,7 +25,7 @@
 - name: Fail if no control plane is available
   ansible.builtin.fail:
     msg: >-
-      E2650 no control plane is available; the last one tried is {{ __kubeconfig_result.item }}:
+      E2650 no control plane is available; the last one tried is {{ __kubeconfig_result.__kubeconfig_host }}:
       {{ __kubeconfig_result.msg | regex_replace('^Task failed: ') if 'cause' in __kubeconfig_result
          else 'it is unreachable. Fix: run check.yml' }}
   when: __kubeconfig_result is unreachable

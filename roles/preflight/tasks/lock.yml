@@ -3,10 +3,11 @@
 - name: Acquire the cluster lock
   quorum.kubernetes.kube_lock:
     keep_alive: true
-    required: "{{ item in __preflight_lock_required | default([]) }}"
-  delegate_to: "{{ item }}"
+    required: "{{ __preflight_lock_host in __preflight_lock_required | default([]) }}"
+  delegate_to: "{{ __preflight_lock_host }}"
   loop: "{{ __preflight_lock_hosts | default(preflight_control_planes) | sort }}"
   loop_control:
+    loop_var: __preflight_lock_host
     break_when: __preflight_lock is failed or __preflight_lock is unreachable
   register: __preflight_lock
   run_once: true  # a refusal fails the task for all hosts

@@ -4,13 +4,16 @@
 
 - name: Gather facts from the servers that --limit excludes
   quorum.kubernetes.kubeadm_info:
-    resolve: "{{ ([item, hostvars[item].ansible_host | default(item)] + __preflight_endpoint_name) | unique }}"
+    resolve: >-
+      {{ ([__preflight_delegate, hostvars[__preflight_delegate].ansible_host | default(__preflight_delegate)]
+          + __preflight_endpoint_name) | unique }}
     resolver_file: "{{ preflight_resolver_file }}"
     ports: "{{ __preflight_ports | map('int') | unique }}"
     paths: "{{ preflight_paths }}"
     controller_time: "{{ now().timestamp() }}"
-  delegate_to: "{{ item }}"
+  delegate_to: "{{ __preflight_delegate }}"
   loop: "{{ __preflight_delegates | default([]) if inventory_hostname == ansible_play_hosts[0] else [] }}"
+  loop_control: {loop_var: __preflight_delegate}
   register: __preflight_delegated
   # With run_once or any_errors_fatal, an unreachable delegate would end the play despite ignore_unreachable.
   run_once: "{{ __preflight_delegates | default([]) | length == 0 }}"
@@ -33,11 +36,13 @@
 # so that roles need not template the whole plan for every host.
 - name: Group the hosts by their next step
   ansible.builtin.add_host:
-    name: "{{ item }}"
+    name: "{{ __preflight_host }}"
     groups: >-
-      {{ ['quorum_unreachable'] if item in quorum_plan.unreachable | mandatory(__preflight_no_plan) else quorum_plan.hosts[item].groups }}
-    quorum_host: "{{ quorum_plan.hosts[item] }}"
+      {{ ['quorum_unreachable'] if __preflight_host in quorum_plan.unreachable | mandatory(__preflight_no_plan)
+         else quorum_plan.hosts[__preflight_host].groups }}
+    quorum_host: "{{ quorum_plan.hosts[__preflight_host] }}"
   loop: "{{ ansible_play_hosts }}"
+  loop_control: {loop_var: __preflight_host}
   changed_when: false
 
 # Control planes that --limit excludes are locked too, or two runs with different limits would not exclude each other.

@@ -48,7 +48,12 @@ def fail(collections: Path, directory: Path, tasks: list[dict[str, Any]], *optio
     variables = {"ansible_connection": "local", "quorum_plan": plan, "kube_break_lock": OTHER.name}
     lock = {"import_role": {"name": "quorum.kubernetes.preflight", "rolespec_validate": False}}
     plays = [
-        {"hosts": "all", "gather_facts": False, "tasks": [lock], "environment": {"RUN": f"{directory}/{{{{ item }}}}"}},
+        {
+            "hosts": "all",
+            "gather_facts": False,
+            "tasks": [lock],
+            "environment": {"RUN": f"{directory}/{{{{ __preflight_lock_host }}}}"},
+        },
         {"hosts": "w1", "gather_facts": False, "tasks": tasks},
     ]
     files = write_plays(plays, {"all": {"hosts": hosts, "vars": variables}}, directory)
