@@ -314,6 +314,9 @@ CNI plugins and add-ons:
     explanation: >-
       With `manage_etc_hosts`, cloud-init rewrites the file at each boot, and the node may lose the API server. If you have
       turned that off, delete cloud-init's comment from the file.
+  E0478:
+    title: A load balancer would not know its new peer
+    explanation: keepalived exchanges VRRP advertisements only with the peers that it lists. Two hosts could hold the virtual IP.
 
 Versions:
   E0502:
@@ -560,7 +563,7 @@ Control plane files, OIDC, audit and hardening:
     explanation: >-
       Turn the feature on, or remove the setting.
   W0755:
-    title: Two OIDC issuers share a username prefix
+    title: Two OIDC issuers share a prefix
     explanation: >-
       RBAC sees only user and group names, so a user of one issuer gets the roles of a namesake at the other.
   W0756:
@@ -575,6 +578,9 @@ Control plane files, OIDC, audit and hardening:
     title: A control plane file denies access that probes or nodes need
     explanation: >-
       Probes request /livez and /readyz anonymously, and joining nodes `cluster-info`. Nodes also need the Node and RBAC authorizers.
+  E0759:
+    title: A new OIDC issuer would share the default prefix
+    explanation: RBAC sees only user and group names, so a user of one issuer would get the roles of a namesake at the other.
 
 Networking, components and operating system:
   E0801:
@@ -827,7 +833,7 @@ Variables and their values:
     explanation: The run would fail at its end. Missing directories are created, if their parent is writable.
   W0918:
     title: A path on the controller cannot be written
-    explanation: The run continues, but it can fail when it saves the kubeconfig or fetches the backup.
+    explanation: The run continues, but may not save the kubeconfig, the backup or the bundle's checksum.
   E0919:
     title: A value is not parsed as it is written
     explanation: YAML and INI convert some unquoted values. For example, 06443 is read as the octal number 3363.
@@ -845,12 +851,19 @@ Variables and their values:
     explanation: >-
       It would skip a safeguard, or let the run succeed without doing its work.
       See [the supported options](safety.md#options-of-ansible-playbook).
+  E0924:
+    title: git tracks a kubeconfig
+    explanation: >-
+      The file has a private key, which stays in the history of the repository. Only [rotating the CA](rotation.md) revokes the
+      admin kubeconfig.
   W0925:
     title: A setting has its name from another tool
     explanation: It has no effect here. The message names the equivalent variable.
   E0926:
     title: Essential settings are in the group_vars of a missing group
-    explanation: No host gets them, so the cluster would be built with defaults that cannot be changed later.
+    explanation: >-
+      No host gets them, so the cluster would be built without a security or backup setting, or with defaults
+      that cannot be changed later.
   W0927:
     title: A group_vars or host_vars file matches no group or host
     explanation: Ansible never loads it.
@@ -1844,6 +1857,11 @@ Snapshots, backups and restores:
     title: No etcd snapshot could be taken
     explanation: >-
       The run continues without it. The timer tries again at its next time, and a removed host keeps its own snapshots.
+  E2398:
+    title: The fetched backup will not be kept
+    explanation: >-
+      The backup is on a control plane, but would be lost with the cluster. See
+      [AWX and CI](controller.md#keep-backups-and-kubeconfigs-in-awx-and-ci).
 
 Files, kernel and services:
   E2401:
@@ -2012,8 +2030,8 @@ Rollouts of host settings:
   E2463:
     title: The bundle is not the expected one
     explanation: >-
-      Its SHA-256 differs from `kube_bundle_checksum`, or the file was replaced during the run. Take the checksum only from the
-      output of `bundle.yml`, never from the file that arrived. Each build has a new one.
+      Its SHA-256 differs from `kube_bundle_checksum` or from those in `bundle-checksums.txt`, or the file was replaced during
+      the run. Take the checksum only from the output of `bundle.yml`, never from the file that arrived. Each build has a new one.
   W2467:
     title: An image that a manifest names outside a pod spec is unavailable
     explanation: >-

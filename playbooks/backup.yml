@@ -28,6 +28,15 @@
 - name: Release the cluster lock
   ansible.builtin.import_playbook: steps/unlock.yml
 
+- name: Verify that the backup is kept
+  hosts: "{{ (groups['quorum_planned'] | default([]))[:1] }}"
+  gather_facts: false
+  tasks:
+    - name: Fail if no copy outside the cluster outlives the run
+      ansible.builtin.import_role:
+        name: quorum.kubernetes.preflight
+        tasks_from: backup_kept
+
 - name: Report the skipped hosts
   ansible.builtin.import_playbook: steps/exit_status.yml
   vars:

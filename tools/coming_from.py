@@ -22,7 +22,8 @@ Keep your inventory, and validate it to see what to rename. This command connect
     ansible-playbook -i inventory.ini quorum.kubernetes.cluster --tags inventory
 
 A setting with another tool's name has no effect here. The run stops if the setting must be decided before the
-installation (E0907); otherwise there is a warning (W0925). If you need the same variables or groups for other
+installation, or concerns security, backups or the CNI plugin (E0907);
+otherwise there is a warning (W0925). If you need the same variables or groups for other
 playbooks, name them in `kube_own_variables` and `kube_own_groups`.
 
 - **CNI plugins** other than flannel, Calico and Cilium come from their own manifests. Set

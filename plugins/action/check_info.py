@@ -26,6 +26,7 @@ class ActionModule(ActionBase):
     """Runs the module, and records the controller's clock before and after it."""
 
     def run(self, tmp: str | None = None, task_vars: TaskVars | None = None) -> Result:
+        connections.default_to_pipelining(self)
         super().run(tmp, task_vars)
         # Without this limit, a persistent SSH connection would take a minute to detect that the host is down.
         timeout = max(1, check_type_int(self._task.args.get("timeout", TIMEOUT_SECONDS)))

@@ -20,12 +20,14 @@ from ..plugin_utils._output import output
 from ..plugin_utils._plan import cluster, deadline, identity, new_defaults, restore
 from ..plugin_utils._sources import manifest_files
 from ..plugin_utils._sources.ansible_types import HostVars, TaskVars
-lazy from ..plugin_utils._bundle import defaults, needs  # runs without a bundle need not load them
+lazy from ..plugin_utils._bundle import checksums, defaults, needs  # runs without a bundle need not load them
 
 INFO_VARIABLE = "__preflight_info"
 """The registered result of `kubeadm_info` on each host."""
 DELEGATED_VARIABLE = "__preflight_delegated"
 """The registered result of the loop over the hosts that --limit excludes."""
+DELEGATE = "__preflight_delegate"
+"""The variable of that loop."""
 
 
 class ActionModule(ControllerAction):
@@ -49,7 +51,7 @@ class ActionModule(ControllerAction):
             if isinstance(info.get("host"), dict) and info["host"] and host not in dropped
         }
         items = cast("Json", task_vars.get(DELEGATED_VARIABLE) or {}).get("results") or []
-        delegated = {str(info["item"]): HostFacts.from_json(dict(info["host"])) for info in items if info.get("host")}
+        delegated = {str(info[DELEGATE]): HostFacts.from_json(dict(info["host"])) for info in items if info.get("host")}
         # Facts from hosts that --limit excludes are only usable if a cluster exists.
         if not cluster.existing_control_planes(inventory, gathered | delegated):
             delegated = {}
@@ -66,7 +68,7 @@ class ActionModule(ControllerAction):
         # Hosts that are missing from the play count as skipped, unless --limit may have excluded them.
         skipped = frozenset(() if task_vars.get("ansible_limit") else inventory.hosts) - in_play
         context = Context(inventory, facts, purpose, time.time(), skipped, failure_reasons, frozenset(delegated))
-        unusable = {str(info["item"]): failure for info in items if (failure := access.of_result(info))}
+        unusable = {str(info[DELEGATE]): failure for info in items if (failure := access.of_result(info))}
         context = replace(context, unusable=unusable_hosts(task_vars, INFO_VARIABLE, failure_reasons) | unusable)
         number = cast(int, task_vars.get(upgrade_route.ROUND, 0))
         if upgrade_route.is_wanted(inventory, task_vars):
@@ -90,7 +92,7 @@ class ActionModule(ControllerAction):
                 raise QuorumError(
                     "E2650", problem, "include one that is reachable; or, to see their state, run check.yml"
                 )
-            unreachable = [*context.lost, *(str(info["item"]) for info in items if not info.get("host"))]
+            unreachable = [*context.lost, *(str(info[DELEGATE]) for info in items if not info.get("host"))]
             result["plan"] = plan = report.plan(context, check_report)
             plan["unreachable"] = unreachable
             earlier = cast("Json", task_vars.get("quorum_plan") or {}).get("stop", {})
@@ -102,18 +104,25 @@ class ActionModule(ControllerAction):
                 result["route"] = upgrade_route.describe(inventory, decision, task_vars)
             if inventory.text("kube_bundle"):
                 later_steps = [str(step.version) for step in decision.steps[1:] if not number]
-                return _with_bundle(context, result, later_steps, outdated)
+                recorded = checksums.recorded(str(task_vars.get("inventory_dir") or ""), inventory.text("kube_version"))
+                return _with_bundle(context, result, later_steps, outdated, recorded)
         return result
 
 
 def _with_bundle(
-    context: Context, result: Json, later_steps: Sequence[str] = (), outdated: Sequence[str] = ()
+    context: Context,
+    result: Json,
+    later_steps: Sequence[str] = (),
+    outdated: Sequence[str] = (),
+    recorded: Sequence[str] = (),
 ) -> Result:
     plan, hosts = result["plan"], [host for host in context.facts if host not in context.delegates]
     is_restored = context.operation == scope.AFTER_RESTORE
     # Other playbooks run although a manifest file is missing.
     manifests = [] if context.maintains or is_restored else manifest_files.contents(context.inventory)
-    demand = needs.Demand(context.inventory, context.facts, plan, context.playbook, hosts, manifests, is_restored)
+    demand = needs.Demand(
+        context.inventory, context.facts, plan, context.playbook, hosts, manifests, is_restored, recorded
+    )
     found, warnings = demand.check(later_steps)
     for host in found:
         plan["hosts"][host]["groups"].append(needs.GROUP)

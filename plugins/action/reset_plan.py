@@ -12,10 +12,12 @@ from ..plugin_utils._checks import reachability, report, reset
 from ..plugin_utils._checks.context import MAINTAIN, Context
 from ..plugin_utils._checks.findings import in_order
 from ..plugin_utils._output import output
+from ..plugin_utils._plan import authorities
 from ..plugin_utils._sources.ansible_types import TaskVars
 
 INFO_VARIABLE = "__reset_info"
 DELEGATED_VARIABLE = "__reset_delegated"
+DELEGATE = "__reset_delegate"  # the variable of that loop
 
 
 class ActionModule(ControllerAction):
@@ -23,7 +25,7 @@ class ActionModule(ControllerAction):
 
     def execute(self, task_vars: TaskVars) -> Result:
         items: list[Json] = cast("Json", task_vars.get(DELEGATED_VARIABLE) or {}).get("results") or []
-        gathered = {str(info["item"]): info["host"] for info in items if info.get("host")}
+        gathered = {str(info[DELEGATE]): info["host"] for info in items if info.get("host")}
         gathered.update(registered(task_vars, INFO_VARIABLE, "host"))
         facts = {host: HostFacts.from_json(dict(one)) for host, one in gathered.items()}
         unreachable = dict(registered(task_vars, INFO_VARIABLE, "unreachable"))
@@ -37,4 +39,6 @@ class ActionModule(ControllerAction):
         result = output.report_findings(report.Report(tuple(in_order(findings)), ()), "the preflight checks")
         if result["failed"]:
             return result
-        return {"changed": False, "hosts": hosts, "summary": reset.summary(context, hosts)}
+        own = {host: facts[host] for host in context.membership.nodes}
+        cas = authorities.of_cluster(own, next(iter(context.membership.control_planes), ""))
+        return {"changed": False, "hosts": hosts, "summary": reset.summary(context, hosts), "related_ca_hashes": cas}

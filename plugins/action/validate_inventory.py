@@ -47,7 +47,8 @@ class ActionModule(ControllerAction):
             check_report = report.postpone_removed_settings(check_report)
         result = output.report_findings(check_report, "the inventory", warnings=self.arguments["warnings"])
         if not result["failed"]:
-            result["deferred"] = {**check_report.deferred, "time": time.monotonic()}
+            outputs = output_paths.deferred(raw.outputs, self.arguments["operation"])
+            result["deferred"] = {**check_report.deferred, **outputs, "time": time.monotonic()}
             result["control_plane_files"] = list(check_report.control_plane_files)
             result["vip"] = check_report.vip
             if run_record.applies_to(self._task):

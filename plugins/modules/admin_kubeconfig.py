@@ -12,6 +12,8 @@ author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Copies C(/etc/kubernetes/admin.conf) from a control plane to a file on the controller, with mode 0600.
   - The task result never contains the file's content.
+  - The file is added to the C(.gitignore) in its directory. If git tracks it, or if it belongs to another cluster, it
+    is left alone with a warning. That of an earlier cluster at the same endpoint is kept under another name.
 extends_documentation_fragment:
   - quorum.kubernetes.on_controller
 options:
@@ -19,10 +21,19 @@ options:
     description: The file on the controller. A missing directory is created.
     type: path
     required: true
-  server:
-    description: The API endpoint to write into the copy, as C(host:port).
+  state:
+    description: V(absent) deletes the file if its CA is in O(related_ca_hashes), and does not connect to the host.
     type: str
-    required: true
+    choices: [present, absent]
+    default: present
+  server:
+    description: The API endpoint to write into the copy, as C(host:port). Required with O(state=present).
+    type: str
+  related_ca_hashes:
+    description: Hashes of the cluster's current and retired CAs.
+    type: list
+    elements: str
+    default: []
   identity:
     description:
       - Identifies the host's kubeconfig. Pass the C(cluster.admin) value from M(quorum.kubernetes.kubeadm_info).
@@ -40,7 +51,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 exists:
-  description: Whether the host has C(admin.conf). Outside check mode, a missing file fails the task.
+  description: Whether the file gives access to this cluster. Outside check mode, the host must have C(admin.conf).
   returned: success
   type: bool
 """

@@ -181,6 +181,8 @@ plan:
     has_pod_network: {type: bool, description: "Whether a CNI plugin runs as a DaemonSet."}
     cni_daemon_set: {type: str, description: "Its namespace/name, whoever installed it."}
     backup_name: {type: str, description: "The cluster's own name, if backup.yml runs without C(kube_cluster_name)."}
+    backup_deleted_with: {type: str, description: "What the only copy of backup.yml's backup outside the cluster does
+      not outlive."}
     kubespray:
       type: dict
       description: "Empty unless kubespray manages the first control plane."

@@ -9,7 +9,7 @@ module: host_baseline
 short_description: Install a time daemon and raise the inotify limits where a host needs it
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
-  - Changes nothing in a container.
+  - In a container, it leaves the clock and the limits alone.
   - A step that fails is reported as a warning, because a cluster also works without it.
 options:
   steps:
@@ -18,9 +18,10 @@ options:
       - V(dbus) installs and starts D-Bus, through which the kubelet delays a shutdown.
       - V(inotify) raises C(fs.inotify.max_user_instances) to 8192 and C(fs.inotify.max_user_watches) to 1048576. It
         leaves a limit alone that is higher, or that another sysctl file sets.
+      - V(local_volumes) gives C(/opt/local-path-provisioner) mode 0700, if it exists.
     type: list
     elements: str
-    choices: [dbus, inotify, time_sync]
+    choices: [dbus, inotify, local_volumes, time_sync]
     required: true
   proxy:
     description: HTTP proxy for packages, with the keys C(http_proxy), C(https_proxy) and C(no_proxy).
@@ -68,6 +69,10 @@ from ..module_utils._host.services import DesiredService
 LOCK_SECONDS = 300
 PROBLEMS = {
     baseline.INOTIFY: ("the inotify limits could not be raised", "set them in node_sysctls"),
+    baseline.LOCAL_VOLUMES: (
+        f"all users can write to the volumes in {baseline.VOLUME_DIRECTORY}",
+        "set its mode to 0700",
+    ),
     baseline.TIME_SYNC: (
         f"this host has no time daemon, and {baseline.TIME_PACKAGE} could not be set up",
         "add the package to your mirror, install another time daemon, or set kube_time_sync: false",
@@ -83,6 +88,10 @@ def converge(steps: Collection[str], check_mode: bool, runner: Runner, kernel: K
         try:
             if step == baseline.INOTIFY:
                 inotify.raise_limits(host, kernel)
+            elif step == baseline.LOCAL_VOLUMES:
+                if not check_mode:
+                    os.chmod(kernel.disk.path(baseline.VOLUME_DIRECTORY), 0o700)
+                host.changes.append(f"set the mode of {baseline.VOLUME_DIRECTORY} to 0700")
             else:
                 packages = package_backends.of_host(runner, kernel, check_mode, LOCK_SECONDS)
                 time_daemon = (baseline.TIME_PACKAGE, os_family.of_host(kernel.disk).time_service)

@@ -328,6 +328,7 @@ host:
         The API load balancer on this host. C(binds) has HAProxy's addresses and ports, C(addresses) keepalived's
         virtual IPs, and C(drained) the API servers that are drained. With a virtual IP, C(keepalived_active) says
         whether that service is running, and C(interface), C(source) and C(peers) are its VRRP settings.
+        C(running_peers) are the peers whose HAProxy accepts connections.
       type: dict
     vip_neighbor:
       description: The MAC address of the machine that responded to the probe for O(vip), empty if none did.

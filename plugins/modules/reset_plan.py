@@ -34,6 +34,11 @@ hosts:
   returned: success
   type: list
   elements: str
+related_ca_hashes:
+  description: Hashes of the cluster's current and retired CAs.
+  returned: success
+  type: list
+  elements: str
 summary:
   description: Lines that describe the cluster and these hosts.
   returned: success

@@ -291,7 +291,16 @@ def _load_balancer(runner: Runner, disk: Disk) -> LoadBalancer:
     drained = haproxy.drained(haproxy.connect_local(disk))
     listeners = balancer_files.read(disk)
     is_active = bool(listeners["addresses"]) and runner.run(["systemctl", "is-active", "keepalived"], timeout=10).ok
-    return {**listeners, "drained": drained, "keepalived_active": is_active}
+    return {**listeners, "drained": drained, "keepalived_active": is_active, "running_peers": _running_peers(listeners)}
+
+
+def _running_peers(listeners: balancer_files.Listeners) -> list[str]:
+    if not (listeners.get("peers") and listeners["binds"]):
+        return []
+    from .._host import tcp  # only load balancers need to compile it
+
+    port = int(listeners["binds"][0].rpartition(":")[2])
+    return [peer for peer in listeners["peers"] if not tcp.connect(peer, port, timeout=1)]
 
 
 def kubernetes_facts(runner: Runner, disk: Disk, options: Options) -> tuple[KubeadmState, ClusterFacts | None]:

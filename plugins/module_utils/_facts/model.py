@@ -72,6 +72,7 @@ class LoadBalancer(Listeners):
 
     drained: list[str]
     keepalived_active: bool  # false without a virtual IP
+    running_peers: list[str]  # the VRRP peers whose haproxy accepts connections
 
 
 @dataclass

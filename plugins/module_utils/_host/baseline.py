@@ -4,11 +4,14 @@
 
 from __future__ import annotations
 
+import os
+
 from .._core.disk import Disk
 from . import inotify
 from .kernel import KernelView
 
-TIME_SYNC, INOTIFY, DBUS = "time_sync", "inotify", "dbus"
+TIME_SYNC, INOTIFY, DBUS, LOCAL_VOLUMES = "time_sync", "inotify", "dbus", "local_volumes"
+VOLUME_DIRECTORY = "/opt/local-path-provisioner"  # each volume in it is world-writable
 # Not systemd-timesyncd: it depends on one exact version of systemd, so installing it can upgrade systemd.
 TIME_PACKAGE = "chrony"
 _TIME_DAEMONS = (
@@ -27,14 +30,12 @@ _PROCESS_NAME_LENGTH = 15
 
 
 def missing(kernel: KernelView) -> list[str]:
-    """What this host lacks. A container lacks nothing, because its clock and its limits belong to its own host."""
-    if kernel.disk.exists("/run/systemd/container"):
-        return []
-    needed = {
-        INOTIFY: bool(inotify.pending(kernel)),
-        TIME_SYNC: not _has_time_daemon(kernel.disk),
-        DBUS: not kernel.disk.exists("/run/dbus/system_bus_socket"),  # through it, the kubelet delays a shutdown
-    }
+    """What this host lacks. A container's clock and limits belong to its own host."""
+    volumes = kernel.disk.path(VOLUME_DIRECTORY)
+    needed = {LOCAL_VOLUMES: os.path.isdir(volumes) and bool(os.stat(volumes).st_mode & 0o077)}
+    if not kernel.disk.exists("/run/systemd/container"):
+        needed.update({INOTIFY: bool(inotify.pending(kernel)), TIME_SYNC: not _has_time_daemon(kernel.disk)})
+        needed[DBUS] = not kernel.disk.exists("/run/dbus/system_bus_socket")  # the kubelet delays a shutdown by it
     return [name for name, is_needed in needed.items() if is_needed]
 
 

@@ -59,6 +59,7 @@ class FileState:
     mode: int = 0
     recorded: str = ""  # the fingerprint in the index
     anonymous: str = ""  # see `_anonymous_section`
+    issuers: Sequence[str] = ()  # the URLs in the generated AuthenticationConfiguration
 
 
 @cache
@@ -127,7 +128,9 @@ def _state(file: File | None, recorded: str) -> FileState:
     content = file["content"]
     if _matches_scrypt(file, recorded):
         recorded = fingerprint(file["path"], content)
-    return FileState(fingerprint(file["path"], content), int(file["mode"], 8), recorded, _anonymous_section(content))
+    issuers = tuple(re.findall(r'"url": "(.*)"', content)) if file["path"] == paths.AUTHENTICATION_CONFIG else ()
+    mode = int(file["mode"], 8)
+    return FileState(fingerprint(file["path"], content), mode, recorded, _anonymous_section(content), issuers)
 
 
 def has_manual_change(file: File, state: FileState) -> bool:

@@ -179,6 +179,8 @@ HOST_RULES: tuple[HostRule, ...] = (
     *bootstrap.HOST_RULES,
     *unapplied.HOST_RULES,
     *control_plane_files.HOST_RULES,
+    *ownership.HOST_RULES,
+    *security.HOST_RULES,
 )
 
 

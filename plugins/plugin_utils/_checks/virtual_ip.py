@@ -46,6 +46,24 @@ def check_unused(context: Context) -> Iterator[Finding]:
             )
 
 
+def check_new_peers(context: Context) -> Iterator[Finding]:
+    """Check that all load balancers learn of a new one. One that does not list it would also claim the virtual IP."""
+    inventory = context.inventory
+    if inventory.is_for_restore or not (planned := context.plan["load_balancer"]["vip_hosts"]):
+        return
+    running = [facts.load_balancer for _host, facts in context.found(planned) if facts.load_balancer]
+    members = {one for config in running if "source" in config for one in (config["source"], *config.get("peers", ()))}
+    reached = [host for host in planned if host in context.facts and host not in context.delegates]
+    skipped = [host for host in planned if host not in reached and planned[host]["address"] in members]
+    former = load_balancer.former_peers(inventory, context.facts, {host: planned[host]["address"] for host in planned})
+    for host in (host for host in reached if members and planned[host]["address"] not in members):
+        if skipped or former:
+            problem = f"would be unknown to keepalived on {', '.join(skipped or former)}, so both could hold the VIP"
+            fix = "include all load balancers in the run, and remove lost ones from the inventory"
+            fix = fix if skipped else "stop haproxy and keepalived on the former load balancer first"
+            yield Finding("E0478", "load_balancer", "", problem, fix, host)
+
+
 def _serves(facts: HostFacts, vip: IPAddress, is_load_balancer: bool) -> bool:
     """Whether the host has the address as a virtual IP that this collection manages, or is about to."""
     addresses = [line.partition("/")[0] for line in load_balancer.listeners(facts)["addresses"]]
@@ -63,4 +81,7 @@ def _is_endpoint(facts: HostFacts, vip: IPAddress) -> bool:
     return any(vip == parse_address(one) for name in names for one in (facts.resolved or {}).get(name, [name]))
 
 
-HOST_RULES = (HostRule("E0476", check_unused, runs_for={BUILD, UPGRADE, RESTORE}),)
+HOST_RULES = (
+    HostRule("E0476", check_unused, runs_for={BUILD, UPGRADE, RESTORE}),
+    HostRule("E0478", check_new_peers, runs_for={BUILD}, in_repair=False),
+)

@@ -107,6 +107,15 @@ class Output(NamedTuple):
     deleted_with: str = ""  # what it does not outlive, such as "this CI job"
 
 
+class SavedKubeconfig(TypedDict):
+    """What is at the path of a kubeconfig on the controller."""
+
+    path: str
+    server: str  # "" if there is no kubeconfig
+    ca: str  # the hash of its CA, "" if it is unknown
+    is_tracked: bool  # by git
+
+
 class Joined(NamedTuple):
     """What the cluster says about the inventory's nodes. It takes precedence over the inventory."""
 
@@ -121,6 +130,8 @@ class Deferred(TypedDict, total=False):
     findings: list[Json]  # each Finding that did not stop the run, as a dict
     postponed: list[Json]  # the unprinted findings about a kubespray inventory
     invalid: dict[str, list[str]]  # the hosts on which each variable is invalid
+    kubeconfig: SavedKubeconfig  # the admin kubeconfig, if a conflict with it stops the operation
+    backup_deleted_with: str  # see `Output.deleted_with`
     time: float  # when the inventory was validated
 
 

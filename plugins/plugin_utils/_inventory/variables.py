@@ -454,7 +454,8 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "kube_bundle_checksum",
             "str",
             "",
-            "`sha256:HEX` of the whole bundle, as bundle.yml prints it. If set, no other bundle is used.",
+            "`sha256:HEX` of the whole bundle, as bundle.yml prints it. If empty, the sums in `bundle-checksums.txt` "
+            "beside the inventory apply.",
         ),
         Variable(
             "kube_bundle_systems",

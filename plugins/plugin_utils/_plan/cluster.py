@@ -390,6 +390,7 @@ class _Planner:
             "has_pod_network": bool(first and first.pod_network.daemon_set),
             "cni_daemon_set": first.pod_network.daemon_set if first else "",
             "backup_name": "",
+            "backup_deleted_with": inventory.deferred.get("backup_deleted_with", ""),
             "kubespray": kubespray.backup(inventory, first, self.etcd["version"]),
             "dns": self.dns,
             "manifests": inventory.strings("kube_manifests"),

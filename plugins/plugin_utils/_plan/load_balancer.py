@@ -123,7 +123,7 @@ def _vip_hosts(
 ) -> dict[str, VipHost]:
     """The keepalived settings of each load balancer. The first in the group has the highest priority."""
     result: dict[str, VipHost] = {}
-    sources = vrrp_addresses(inventory, facts, addresses)
+    sources, former = vrrp_addresses(inventory, facts, addresses), former_peers(inventory, facts, addresses)
     for index, host in enumerate(inventory.load_balancers):
         interface, prefix = vip_interface(inventory, host, addresses.get(host, ""), facts.get(host))
         result[host] = {
@@ -131,9 +131,21 @@ def _vip_hosts(
             "vip_prefix": prefix,
             "priority": _HIGHEST_PRIORITY - index,
             "address": sources[host][0],
-            "peers": [one for peer in inventory.load_balancers if peer != host for one in sources[peer]],
+            "peers": [one for peer in inventory.load_balancers if peer != host for one in sources[peer]] + former,
         }
     return result
+
+
+def former_peers(inventory: Inventory, facts: Mapping[str, HostFacts], node_ips: Mapping[str, str]) -> list[str]:
+    """The load balancers that have left the group, but still run. As strangers they would also claim the virtual IP."""
+    known = {one for sources in vrrp_addresses(inventory, facts, node_ips).values() for one in sources}
+    running: set[str] = set()
+    for host, one in facts.items():
+        if one.load_balancer and host in inventory.load_balancers:
+            running.update(one.load_balancer.get("running_peers", ()))
+        if host in inventory.load_balancers or not (one.load_balancer and one.load_balancer.get("keepalived_active")):
+            known.update(address.address for address in one.addresses or ())
+    return sorted(running - known)
 
 
 def vrrp_addresses(

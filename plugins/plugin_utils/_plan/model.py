@@ -335,6 +335,7 @@ class Plan(TypedDict):
     has_pod_network: bool  # Whether a CNI plugin runs as a DaemonSet.
     cni_daemon_set: str  # Its namespace/name, whoever installed it.
     backup_name: str  # The cluster's own name, if backup.yml runs without C(kube_cluster_name).
+    backup_deleted_with: str  # What the only copy of backup.yml's backup outside the cluster does not outlive.
     kubespray: Kubespray  # Empty unless kubespray manages the first control plane.
     dns: Dns  # CoreDNS settings.
     manifests: list[str]  # Paths of the user's manifests on the controller.

@@ -111,5 +111,6 @@ def baseline_steps(inventory: Inventory, host: str, facts: HostFacts | None) -> 
         baseline.INOTIFY: host in inventory.nodes,
         baseline.TIME_SYNC: inventory.flag("kube_time_sync", host),
         baseline.DBUS: host in inventory.nodes and grace_period(inventory, host, facts) > 0,
+        baseline.LOCAL_VOLUMES: host in inventory.nodes and "local-storage" in inventory.strings("kube_addons"),
     }
     return [step for step in (facts and facts.missing_baseline) or () if desired.get(step)]

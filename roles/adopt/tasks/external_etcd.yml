@@ -8,7 +8,8 @@
 - name: External etcd | Issue certificates, and write the configuration beside kubespray's
   ansible.builtin.include_role:
     name: quorum.kubernetes.etcd
-    tasks_from: "{{ item }}"
+    tasks_from: "{{ __adopt_step }}"
   loop: [certificates, configure]
+  loop_control: {loop_var: __adopt_step}
   vars:
     __etcd_unit_path: /var/lib/quorum/adoption/etcd.service

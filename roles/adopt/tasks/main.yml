@@ -35,22 +35,24 @@
 
 - name: Group the hosts by their steps
   ansible.builtin.add_host:
-    name: "{{ item.1 }}"
+    name: "{{ __adopt_assignment.1 }}"
     # quorum_adopt_backup, quorum_adopt_control_planes, quorum_adopt_etcd, quorum_adopt_hosts,
     # quorum_adopt_in_batches, quorum_adopt_one_by_one, quorum_adopt_proxy, quorum_adopt_second_backup,
     # quorum_adopt_unfinished
-    groups: "quorum_adopt_{{ item.0.key }}"
+    groups: "quorum_adopt_{{ __adopt_assignment.0.key }}"
   loop: "{{ [] if ansible_check_mode else __adopt_plan.plan.steps | default({}) | dict2items | subelements('value') }}"
   loop_control:
-    label: "{{ item.1 }}"
+    loop_var: __adopt_assignment
+    label: "{{ __adopt_assignment.1 }}"
   changed_when: false  # only changes the in-memory inventory
 
 - name: Group the hosts for the checks of check mode
   ansible.builtin.add_host:
-    name: "{{ item.key }}"
+    name: "{{ __adopt_probed.key }}"
     groups: quorum_adopt_checked
-    __adopt_probes: "{{ item.value }}"
+    __adopt_probes: "{{ __adopt_probed.value }}"
   loop: "{{ __adopt_plan.probes | default({}) | dict2items }}"
   loop_control:
-    label: "{{ item.key }}"
+    loop_var: __adopt_probed
+    label: "{{ __adopt_probed.key }}"
   changed_when: false  # only changes the in-memory inventory

@@ -2,11 +2,12 @@
 - name: From member | Read the revisions of all surviving members and snapshots
   quorum.kubernetes.member_backup:
     step: inspect
-    name: "{{ item }}"
+    name: "{{ __backup_server }}"
     cluster: "{{ backup_cluster }}"
     directory: "{{ backup_directory }}"
-  delegate_to: "{{ item }}"
+  delegate_to: "{{ __backup_server }}"
   loop: "{{ __backup_servers | default([inventory_hostname]) }}"
+  loop_control: {loop_var: __backup_server}
   register: __backup_inspected
 
 - name: From member | Encrypt the keys of a control plane

@@ -10,8 +10,9 @@
       quorum.kubernetes.sealed_files:
         paths: ["{{ __backup_etcd_ca }}.crt", "{{ __backup_etcd_ca }}.key"]
         passphrase: "{{ (quorum_backup_repository | from_json).password }}"
-      delegate_to: "{{ item }}"
+      delegate_to: "{{ __backup_etcd_host }}"
       loop: "{{ __backup_etcd_hosts | reject('in', quorum_plan.unreachable | default([])) }}"
+      loop_control: {loop_var: __backup_etcd_host}
       register: __backup_etcd_files
       any_errors_fatal: false  # it would override ignore_unreachable
       ignore_unreachable: true  # one host with the key is enough

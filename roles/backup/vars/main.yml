@@ -17,7 +17,8 @@ __backup_other_servers: >-
   {{ quorum_plan.restart_order | reject('eq', inventory_hostname) if quorum_plan.file_sources | default([]) else [] }}
 __backup_exports: >-
   {{ dict.fromkeys(__backup_other_servers, '')
-     | combine(__control_plane_exports.results | items2dict(key_name='item', value_name='export')) if __backup_other_servers else {} }}
+     | combine(__control_plane_exports.results | items2dict(key_name='__control_plane_source', value_name='export'))
+     if __backup_other_servers else {} }}
 
 __backup_binaries: /usr/local/lib/quorum-etcd-recovery
 

@@ -6,7 +6,8 @@
     state: ready
     skip_unavailable: true
     timeout: "{{ control_plane_return_timeout }}"
-  delegate_to: "{{ item }}"
+  delegate_to: "{{ __control_plane_balancer }}"
   loop: "{{ control_plane_load_balancers }}"
+  loop_control: {loop_var: __control_plane_balancer}
   changed_when: false  # only reverts leave.yml
   vars: {__quorum_cleanup: true}

@@ -5,8 +5,9 @@
     - name: Export | Read the user's static pods and files on the other control planes
       quorum.kubernetes.unmanaged_pods:
         step: export
-      delegate_to: "{{ item }}"
+      delegate_to: "{{ __control_plane_source }}"
       loop: "{{ quorum_plan.file_sources | reject('eq', inventory_hostname) }}"
+      loop_control: {loop_var: __control_plane_source}
       no_log: true
       register: __control_plane_exports
   rescue:

@@ -8,12 +8,11 @@
 - name: Join secrets | Write the join configuration without logging it
   block:
     - name: Join secrets | Write the JoinConfiguration
-      ansible.builtin.copy:
-        dest: "{{ control_plane_join_file }}"
-        content: "{{ __control_plane_manual_join | to_json }}\n"
-        owner: root
-        group: root
-        mode: "0600"
+      quorum.kubernetes.host_config:  # copy would pass the file through the SSH user's home
+        files:
+          - path: "{{ control_plane_join_file }}"
+            content: "{{ __control_plane_manual_join | to_json }}\n"
+            mode: "0600"
       no_log: true
   rescue:
     - name: Join secrets | Report the failure

@@ -31,8 +31,9 @@
         skip_unavailable: true
         exclusive: true
         close_connections: false  # the API server closes its connections itself when it stops
-      delegate_to: "{{ item }}"
+      delegate_to: "{{ __control_plane_balancer }}"
       loop: "{{ control_plane_load_balancers }}"
+      loop_control: {loop_var: __control_plane_balancer}
       changed_when: false  # come_back.yml reverts this
 
     - name: Out of service | Transfer etcd leadership to another member

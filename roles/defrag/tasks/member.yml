@@ -8,8 +8,9 @@
         skip_unavailable: true
         exclusive: true
         close_connections: "{{ __defrag_member.db_size_in_use >= defrag_disconnect_mib | int * 1024 * 1024 }}"
-      delegate_to: "{{ item }}"
+      delegate_to: "{{ __defrag_balancer }}"
       loop: "{{ __defrag_drain_from }}"
+      loop_control: {loop_var: __defrag_balancer}
       changed_when: false  # reverted below
 
     - name: Member | Defragment {{ __defrag_member.name }}
@@ -24,7 +25,8 @@
         state: ready
         skip_unavailable: true
         timeout: "{{ defrag_timeout }}"
-      delegate_to: "{{ item }}"
+      delegate_to: "{{ __defrag_balancer }}"
       loop: "{{ __defrag_drain_from }}"
+      loop_control: {loop_var: __defrag_balancer}
       changed_when: false  # only reverts the drain
       vars: {__quorum_cleanup: true}

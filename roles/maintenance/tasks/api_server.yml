@@ -7,5 +7,6 @@
     exclusive: true
     grace: 1
     timeout: 0  # haproxy's health checks decide when it gets connections again
-  delegate_to: "{{ item }}"
+  delegate_to: "{{ __maintenance_balancer }}"
   loop: "{{ quorum_plan.load_balancer.hosts if 'control_plane' in quorum_host.roles | default([]) else [] }}"
+  loop_control: {loop_var: __maintenance_balancer}

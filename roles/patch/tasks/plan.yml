@@ -54,7 +54,8 @@
 
 - name: Plan | Group the hosts to patch
   ansible.builtin.add_host:
-    name: "{{ item.host }}"
+    name: "{{ __patch_entry.host }}"
     groups: quorum_patch_one_by_one
   loop: "{{ __patch_plan.steps | rejectattr('in_batch') }}"
+  loop_control: {loop_var: __patch_entry}
   changed_when: false  # only changes the in-memory inventory

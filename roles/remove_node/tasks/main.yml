@@ -59,9 +59,10 @@
     state: drained
     skip_unavailable: true
     exclusive: true
-  delegate_to: "{{ item }}"
+  delegate_to: "{{ __remove_node_balancer }}"
   # The other hosts to remove may have been reset already.
   loop: "{{ remove_node_load_balancers | reject('in', __remove_node_hosts | reject('eq', inventory_hostname) | list) }}"
+  loop_control: {loop_var: __remove_node_balancer}
   when: __remove_node_steps.kind == 'control_plane'
 
 - name: Remove the etcd member

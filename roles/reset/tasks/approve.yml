@@ -39,7 +39,8 @@
 
 - name: Approve | Group the hosts
   ansible.builtin.add_host:
-    name: "{{ item }}"
-    groups: "{{ 'quorum_reset' if item in __reset_hosts else 'quorum_unreachable' }}"
+    name: "{{ __reset_host }}"
+    groups: "{{ 'quorum_reset' if __reset_host in __reset_hosts else 'quorum_unreachable' }}"
   loop: "{{ ansible_play_hosts_all }}"
+  loop_control: {loop_var: __reset_host}
   changed_when: false  # only changes the in-memory inventory

@@ -3,6 +3,13 @@
   ansible.builtin.include_tasks: confirm.yml
   when: not __reset_is_confirmed | default(false)
 
+- name: Read the CA, which identifies the cluster's files on the controller
+  quorum.kubernetes.kubeadm_info: {api_timeout: 0, running_timeout: 0}
+  register: __reset_own_info
+  failed_when: false  # a damaged host can be reset
+  run_once: true
+  when: reset_kubeconfig | bool and __reset_plan is not defined
+
 - name: Check that no other package depends on those to remove
   ansible.builtin.include_role:
     name: quorum.kubernetes.kube_packages
@@ -80,13 +87,10 @@
   when: reset_etcd_member | bool or 'etcd' not in quorum_host.roles | default([])
 
 - name: Remove the administrator's kubeconfig
-  ansible.builtin.file:
+  quorum.kubernetes.admin_kubeconfig:
     path: "{{ reset_kubeconfig_path }}"
     state: absent
-  delegate_to: localhost
-  vars:
-    ansible_become: false  # an inventory that sets this overrides the keyword `become`
+    related_ca_hashes: "{{ __reset_plan.related_ca_hashes | default(__reset_own_info.host.authorities.related) | default([]) }}"
+  vars: {__quorum_cleanup: true}
   run_once: true
-  when:
-    - reset_kubeconfig | bool
-    - reset_kubeconfig_path | expanduser is ansible.builtin.file  # never delete a directory
+  when: reset_kubeconfig | bool

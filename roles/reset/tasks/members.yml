@@ -12,8 +12,9 @@
     client_cert: "{{ '/etc/etcd/pki/client.crt' if __reset_is_external else omit }}"
     client_key: "{{ '/etc/etcd/pki/client.key' if __reset_is_external else omit }}"
     list_nodes: "{{ ansible_limit is not defined }}"
-  delegate_to: "{{ item }}"
+  delegate_to: "{{ __reset_member }}"
   loop: "{{ __reset_members_to_query if inventory_hostname == ansible_play_hosts[0] else [] }}"
+  loop_control: {loop_var: __reset_member}
   register: __reset_etcd
   when: __reset_etcd.members | default([]) | selectattr('healthy') | length == 0
   failed_when: false  # a broken cluster can be reset

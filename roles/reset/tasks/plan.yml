@@ -12,8 +12,9 @@
 
 - name: Plan | Gather facts from the control planes that --limit excludes
   quorum.kubernetes.kubeadm_info: *without_waiting
-  delegate_to: "{{ item }}"
+  delegate_to: "{{ __reset_delegate }}"
   loop: "{{ __reset_control_planes | reject('in', ansible_play_hosts_all) if inventory_hostname == ansible_play_hosts[0] else [] }}"
+  loop_control: {loop_var: __reset_delegate}
   register: __reset_delegated
   failed_when: false  # a reinstalled host may lack Python
   ignore_unreachable: true

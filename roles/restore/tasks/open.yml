@@ -26,10 +26,11 @@
     - name: Unpack | Copy the backup to the host
       quorum.kubernetes.builtin_copy:
         # Resolve a relative path against the current directory. Ansible would look for it next to the playbook.
-        src: "{{ item | expanduser | realpath }}"
-        dest: "{{ __restore_work_directory }}/{{ item | basename }}"
+        src: "{{ __restore_upload | expanduser | realpath }}"
+        dest: "{{ __restore_work_directory }}/{{ __restore_upload | basename }}"
         mode: "0600"
       loop: "{{ [restore_backup, __restore_snapshot_source] | select }}"
+      loop_control: {loop_var: __restore_upload}
 
     - name: Unpack | Download the backup
       quorum.kubernetes.backup_repository:

@@ -4,6 +4,7 @@
   quorum.kubernetes.admin_kubeconfig:
     path: "{{ rotate_kubeconfig_path }}"
     server: "{{ quorum_plan.admin_endpoint }}"
+    related_ca_hashes: "{{ quorum_plan.related_ca_hashes }}"
   delegate_to: "{{ quorum_plan.admin_host }}"
   when: "'ca' in __rotate_names and __rotate_stage != 'distrust'"
 

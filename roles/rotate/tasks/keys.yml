@@ -6,22 +6,23 @@
     - name: Keys | Read the keys that other hosts have stored
       quorum.kubernetes.kube_rotation:
         step: export
-      delegate_to: "{{ item }}"
+      delegate_to: "{{ __rotate_source }}"
       loop: "{{ __rotate_sources }}"
+      loop_control: {loop_var: __rotate_source}
       no_log: true
       register: __rotate_exports
 
     - name: Keys | Provide the keys and certificates of each host
       quorum.kubernetes.kube_rotation_keys:
         step: "{{ __rotate_step }}"
-        exports: "{{ __rotate_exports.results | items2dict(key_name='item', value_name='shared') }}"
+        exports: "{{ __rotate_exports.results | items2dict(key_name='__rotate_source', value_name='shared') }}"
       no_log: true
       register: __rotate_keys
   rescue:
     - name: Keys | Report the failure
       ansible.builtin.fail:
         msg: >-
-          {{ __rotate_failures[0].msg ~ ' (' ~ __rotate_failures[0].item ~ ')' if __rotate_failures
+          {{ __rotate_failures[0].msg ~ ' (' ~ __rotate_failures[0].__rotate_source ~ ')' if __rotate_failures
              else ansible_failed_result.msg | default('another host has failed') }}
       vars:
         __rotate_failures: "{{ ansible_failed_result.results | default([]) | select('failed') }}"

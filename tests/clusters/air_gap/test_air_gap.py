@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import hashlib
 import re
 import shutil
 import sys
@@ -35,13 +36,8 @@ DEFAULT = "/api/v1/namespaces/default"
 CONNECT = "import socket; socket.setdefaulttimeout(3); print(socket.socket().connect_ex(('{}', {})) == 0)"
 
 
-def not_the_pinned_one(source: Path, target: Path) -> None:
-    bad_bundles.other_builder(source, target)
-    shutil.copyfile(source.with_suffix(CHECKSUM), target.with_suffix(CHECKSUM))
-
-
 BAD_BUNDLES = [
-    (not_the_pinned_one, "E2463", "kube_bundle_checksum"),
+    (bad_bundles.other_builder, "E2463", "kube_bundle_checksum"),  # by the record beside the inventory
     (bad_bundles.truncated, "E2446", "is truncated"),
     (bad_bundles.changed_byte, "E2446", "SHA-256"),
     (bad_bundles.outside_path, "E2446", bad_bundles.ESCAPE),
@@ -123,6 +119,8 @@ def test_04_a_bad_bundle_gets_one_error_and_changes_nothing(
 ) -> None:
     site.bundle = tmp_path / "bad.tar"
     damage(site.archive, site.bundle)
+    if code != "E2463":  # it would fail the recorded checksum first
+        site.bundle.with_suffix(CHECKSUM).write_text(f"sha256:{hashlib.sha256(site.bundle.read_bytes()).hexdigest()}")
     before = traces.take_with_packages(site.inventory.kubernetes_hosts)
     outcome, errors = site.run("cluster.yml")
     assert set(re.findall(r"\bE\d{4}\b", errors)) == {code}, errors

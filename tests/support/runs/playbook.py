@@ -121,6 +121,7 @@ class PlaybookRun:
             ANSIBLE_CONFIG=str(ROOT / "ansible.cfg"),
             ANSIBLE_STDOUT_CALLBACK="default",  # the recap is read from the log
             ANSIBLE_NOCOLOR="1",
+            CI="",  # backup.yml would fail, because a job's files are not kept
             ANSIBLE_FORCE_COLOR="0",
             **more,
         )

@@ -27,3 +27,11 @@ def test_check_mode_changes_nothing(tmp_path):
     result = host_baseline.converge(["inotify", "time_sync"], True, FakeRunner().on("systemctl show"), kernel)
     assert {"install chrony", f"set {INSTANCES} to 8192"} <= set(result["changes"])
     assert (result["warnings"], kernel.sysctl(INSTANCES)) == ([], "128")
+
+
+def test_only_root_reaches_existing_local_volumes(tmp_path):
+    kernel, directory = kernel_with(tmp_path), tmp_path / "opt/local-path-provisioner"
+    directory.mkdir(0o755, parents=True)
+    for check_mode, is_changed, mode in ((True, True, 0o755), (False, True, 0o700), (False, False, 0o700)):
+        result = host_baseline.converge(["local_volumes"], check_mode, FakeRunner(), kernel)
+        assert (result["changed"], directory.stat().st_mode & 0o777) == (is_changed, mode)

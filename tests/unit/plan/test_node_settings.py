@@ -79,3 +79,10 @@ def test_without_a_default_route_the_gateway_of_calicos_pods_is_routed(plugin, f
     made.facts["w1"]["default_routes"] = [{"interface": "eth0", "family": family} for family in families]
     route = "ip route replace 169.254.1.1/32 dev kube-services table default"
     assert (route in made.plan()["hosts"]["w1"]["service_route"]) == is_routed
+
+
+@pytest.mark.parametrize(("addons", "expected"), [([], []), (["local-storage"], ["local_volumes"])])
+def test_the_directory_of_local_volumes_is_protected_only_with_the_add_on(addons, expected):
+    made = world().set("kube_addons", addons)
+    made.facts["w1"]["missing_baseline"] = ["local_volumes"]
+    assert made.plan()["hosts"]["w1"]["baseline"] == expected

@@ -193,8 +193,10 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
     ),
     "The admin kubeconfig that the inventory names, or a file with the user's personal kubeconfig.": (
         "plugin_utils/_actions/kubeconfig_files.py write: os.replace, os.unlink",
+        "action/admin_kubeconfig.py ActionModule._remove: unlink",
         "action/user_kubeconfig.py ActionModule._revoke: unlink",
     ),
+    "The fixed directory of the add-on local-storage, if that is on.": ("modules/host_baseline.py converge: os.chmod",),
     "The CertificateSigningRequest that this call created.": ("module_utils/_api/users.py sign: delete",),
     "Files whose names carry the cluster's and a time, and directories whose names begin with .quorum-.": (
         "module_utils/_backup/backups.py bundle: open",
@@ -334,7 +336,7 @@ IN_TASKS: dict[str, tuple[str, ...]] = {
     "Only old revisions, and never in an unmanaged etcd.": (
         "security/main.yml: Make sure that etcd stores all Secrets with that provider",
     ),
-    "On the controller: the check of the inventory refuses a folder, and a file that holds anything else.": (
+    "On the controller, and only a kubeconfig with a CA of this cluster.": (
         "reset/main.yml: Remove the administrator's kubeconfig",
     ),
     "On the controller: a folder that is there keeps its mode, and backups have names of their own.": (

@@ -105,4 +105,19 @@ def test_no_task_reaches_a_host_without_the_guard():
         for key in task
         if re.fullmatch(rf"ansible\.builtin\.(?!({on_controller})$)\w+", key) and task.get("delegate_to") != "localhost"
     }
-    assert plain == {"Join secrets | Write the JoinConfiguration"}  # only users' playbooks call it
+    assert plain == set()
+
+
+@roles
+def test_a_role_leaves_item_to_its_caller(role: Path) -> None:
+    """Role parameters are evaluated late, so in a user's loop over the role, `item` would be that of the inner loop."""
+    loops = [
+        task
+        for path in role.glob("[th]a*/*.yml")
+        for task in tasks_in(load(path))
+        if any(key == "loop" or key.startswith("with_") for key in task)
+    ]
+    names = {task["name"]: task.get("loop_control", {}).get("loop_var", "item") for task in loops}
+    assert {task: name for task, name in names.items() if not name.startswith(f"__{role.name}_")} == {}
+    texts = {path.name: path.read_text(encoding="utf-8") for path in role.glob("[thvd][ae]*/*.*")}
+    assert [name for name, text in texts.items() if re.search(r"(?m)^[^#\n]*\bitem\b", text)] == []

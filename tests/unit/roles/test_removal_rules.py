@@ -129,15 +129,11 @@ def test_load_balancer_services_are_removed_individually_unless_they_have_other_
         )
 
 
-def test_the_kubeconfig_is_removed_only_with_the_whole_cluster_and_never_a_directory(tmp_path: Path) -> None:
+def test_the_kubeconfig_is_removed_only_with_the_whole_cluster() -> None:
     assert render("reset", "reset_kubeconfig", reset_leave_cluster=False) is True
     assert render("reset", "reset_kubeconfig", reset_leave_cluster=True) is False
     (task,) = [task for task in load(ROOT / "roles/reset/tasks/main.yml") if "kubeconfig" in task["name"]]
-    asked, is_file = task["when"]
-    assert asked == "reset_kubeconfig | bool"
-    (tmp_path / "config").touch()
-    assert render("reset", is_file, reset_kubeconfig_path=str(tmp_path / "config")) is True
-    assert render("reset", is_file, reset_kubeconfig_path=str(tmp_path)) is False
+    assert task["when"] == "reset_kubeconfig | bool"
     removal = [
         task
         for task in tasks_in(load(ROOT / "roles/remove_node/tasks/main.yml"))

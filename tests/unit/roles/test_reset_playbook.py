@@ -6,9 +6,15 @@ import json
 
 import pytest
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import OTHER_CA, deployed, world
+from ansible_collections.quorum.kubernetes.tests.unit.modules.test_admin_kubeconfig import (
+    CA_HASH,
+    FOREIGN,
+    HOST_KUBECONFIG,
+)
 from ansible_collections.quorum.kubernetes.tests.unit.roles.playing import run_plays
 
 from bench.simulation import PLUGINS
+from tools.collection_link import ROOT
 
 MODULES = "kube_lock etcd_info etcd_reset kubeadm_reset host_config etcd_snapshot_timer kubeadm_certs_timer host_reset"
 CONFIRMED = "--extra-vars=kube_confirm_reset=kubernetes"
@@ -81,3 +87,20 @@ def test_kubeconfig_yml_stops_at_a_cluster_of_another_name(reset):
     refusal = {"failed": True, "code": "E1023", "msg": "E1023"}
     status, _wiped, output = reset(playbook="kubeconfig", cp1={"user_kubeconfig": refusal})
     assert (status, "E1023" in output) == (2, True)
+
+
+@pytest.mark.parametrize(("text", "is_kept"), [(HOST_KUBECONFIG, False), (FOREIGN, True)], ids=["own", "foreign"])
+def test_only_the_clusters_own_kubeconfig_is_deleted(reset, made, tmp_path, text, is_kept):
+    made.facts["cp1"]["authorities"] = {"related": [made.facts["cp1"]["kubeadm"]["ca_sha256"], CA_HASH]}
+    (tmp_path / "kubernetes.kubeconfig").write_text(text)
+    assert (reset(CONFIRMED)[0], (tmp_path / "kubernetes.kubeconfig").exists()) == (0, is_kept)
+
+
+@pytest.mark.parametrize(("directory", "status"), [(ROOT / "playbooks/backups", 2), ("/var/tmp", 0)])
+def test_backup_yml_fails_after_a_backup_that_is_not_kept(reset, directory, status):
+    # Only the validation sees the directory, because the simulation cannot transfer files.
+    fetch = f"{{{{ '' if quorum_plan is defined else '{directory}' }}}}"
+    variables = json.dumps({"backup_fetch_directory": fetch, "kube_backup_passphrase": "twelve-letters"})
+    answers = {"etcd_release": {"changed": False}, "cluster_backup": {"path": "/b.tar"}}
+    found, _wiped, output = reset(f"--extra-vars={variables}", playbook="backup", cp1=answers)
+    assert (found, "Backup: " in output, "E2398" in output) == (status, True, bool(status))

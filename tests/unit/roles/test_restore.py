@@ -87,8 +87,8 @@ def test_a_backup_path_is_relative_to_the_working_directory(tmp_path: Path, monk
     ]
     monkeypatch.chdir(tmp_path)
     expression = copy["quorum.kubernetes.builtin_copy"]["src"].strip("{} ")
-    assert render("restore", expression, item="backups/a.tar") == str(tmp_path / "backups/a.tar")
-    assert render("restore", expression, item="/backups/a.tar") == "/backups/a.tar"
+    assert render("restore", expression, __restore_upload="backups/a.tar") == str(tmp_path / "backups/a.tar")
+    assert render("restore", expression, __restore_upload="/backups/a.tar") == "/backups/a.tar"
 
 
 def test_a_failed_start_names_the_rollback_only_in_a_trial(tmp_path: Path) -> None:
