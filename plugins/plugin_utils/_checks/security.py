@@ -214,8 +214,8 @@ def check_conflicts(inventory: Inventory) -> Iterator[Finding]:
             yield flag.finding(inventory, "E0753", "keeps API servers from loading the generated key", "remove it")
     field = addons.SERVER_TLS_BOOTSTRAP
     if field in hardening.kubelet_config(inventory) and inventory.mapping(settings.KUBELET_CONFIG).get(field) is False:
-        problem = "conflicts with kube_hardening, which makes API servers reject self-signed kubelet certificates"
-        fix = f"remove the setting, or list kubelet-certificates in {SKIP}"
+        problem = "makes kubelets serve self-signed certificates, which the API servers would reject"
+        fix = "remove the setting, or set kube_verify_kubelets: false"
         yield about(inventory, "E0753", settings.KUBELET_CONFIG, problem, fix, observed=f"{field}: false")
 
 

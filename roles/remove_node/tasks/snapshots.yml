@@ -2,11 +2,12 @@
 # The reset deletes this host's snapshots, because their Secrets stay valid. A remaining host needs a newer one first.
 - name: Snapshots | Find the etcd snapshots on this host and on a remaining one
   quorum.kubernetes.etcd_snapshot_info:
-    host: "{{ item }}"
+    host: "{{ __remove_node_member }}"
     cluster: "{{ remove_node_cluster_name }}"
-    directory: "{{ hostvars[item].__remove_node_directory | default(remove_node_snapshot_directory) }}"
-  delegate_to: "{{ item }}"
+    directory: "{{ hostvars[__remove_node_member].__remove_node_directory | default(remove_node_snapshot_directory) }}"
+  delegate_to: "{{ __remove_node_member }}"
   loop: ["{{ inventory_hostname }}", "{{ __remove_node_delegate }}"]
+  loop_control: {loop_var: __remove_node_member}
   register: __remove_node_found
 
 - name: Snapshots | Take a newer snapshot on the remaining host
