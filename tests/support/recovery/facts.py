@@ -61,7 +61,8 @@ def world_of(layout: str, inventory: Inventory) -> world.World:
 def _deployed(layout: str, version: str, encrypts: bool, moved: frozenset[str], has_flag: bool) -> dict[str, HostFacts]:
     """The facts of all machines in a healthy cluster."""
     machines = frozenset(one.name for one in initial(layout).hosts)
-    made = world.deployed(world_of(layout, Inventory(machines, version, encrypts, moved, has_flag=has_flag)), version)
+    made = world_of(layout, Inventory(machines, version, encrypts, moved, has_flag=has_flag))
+    world.deployed(made.set("kube_encrypt_secrets", encrypts), version)  # the inventory leaves it to the default
     return {name: HostFacts.from_json(facts) for name, facts in made.facts.items()}
 
 

@@ -11,11 +11,12 @@ from typing import NamedTuple
 
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.advice import routes_of
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks import report, route, scope, unfinished
-from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks.context import Context
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks.context import BUILD, Context
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks.findings import Finding
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._plan.cluster import correct_states
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._plan.identity import as_joined
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._plan.model import Plan
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._plan.new_defaults import settle
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._plan.route import Step
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import NOW
 
@@ -52,10 +53,11 @@ def check(
     validation = _validate(cluster.layout, cluster.inventory, operation)
     inventory, hosts = _inventory(cluster.layout, cluster.inventory, operation, variables), cluster.listed(*roles)
     found = correct_states(inventory, {one.name: facts.gather(cluster, one) for one in hosts if one.is_up})
-    inventory = as_joined(inventory, found)
+    purpose = scope.SCOPES[operation].purpose
+    inventory = settle(as_joined(inventory, found), found, purpose == BUILD)
     lost = {one.name: "is unreachable" for one in hosts if not one.is_up}
     skipped = cluster.inventory.hosts - {one.name for one in hosts}
-    context = unfinished.restrict(Context(inventory, found, scope.SCOPES[operation].purpose, NOW, skipped, lost))
+    context = unfinished.restrict(Context(inventory, found, purpose, NOW, skipped, lost))
     if operation == "upgrade" and "kube_confirm_upgrade" in dict(variables) and not validation.errors:
         context, result, steps, obstacles, _pause, _stops = route.decide(context, is_first)
         result = replace(result, findings=(*result.findings, *obstacles))

@@ -14,18 +14,26 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils._api.nodes impor
 )
 from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd import data_guard
 from ansible_collections.quorum.kubernetes.plugins.module_utils._facts.model import HostFacts
-from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm import drift
+from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm import control_plane_files, drift
+from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm.documents import merge
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks import report as checks_report
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks.context import BUILD, Context
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory import reading
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.model import Inventory, RawInventory
-from ansible_collections.quorum.kubernetes.plugins.plugin_utils._plan import cluster, identity, stacked_etcd
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._plan import (
+    cluster,
+    control_plane,
+    identity,
+    new_defaults,
+    stacked_etcd,
+)
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._sources import addons
 
 TODAY = date(2026, 11, 29)
 NOW = 1_800_000_000.0
 CA = "sha256:" + "ab12" * 16
 OTHER_CA = "sha256:" + "cd34" * 16
+KEY = "key-1"
 FILE = "group_vars/all/cluster.yml"
 
 ADDRESSES = {
@@ -125,6 +133,7 @@ class World:
         found = {host: HostFacts.from_json(facts) for host, facts in self.facts.items()}
         facts, lost = cluster.correct_states(self.inventory, found), dict.fromkeys(self.unreachable, "is unreachable")
         inventory = identity.as_joined(self.inventory, facts)
+        inventory = new_defaults.settle(inventory, facts, self.purpose == BUILD and not self.delegates)
         return Context(inventory, facts, self.purpose, self.now, lost=lost, delegates=self.delegates)
 
     def check(self) -> checks_report.Report:
@@ -237,7 +246,7 @@ def deployed(made: World | None = None, version: str = "1.37.1", etcd: str = "3.
     ]
     members = [{"name": inventory.node_name(host), "version": etcd} for host in inventory.control_planes]
     server = f"https://{plan_before['endpoint']}"
-    balancer = plan_before["load_balancer"]
+    balancer, has_flannel = plan_before["load_balancer"], inventory.text("kube_network_plugin") == "flannel"
     for host in balancer["hosts"]:
         shared = [f"{balancer['vip']}/24 dev eth0"] if host in balancer["vip_hosts"] else []
         binds = [f"{balancer['bind_address'] or '*'}:{balancer['bind_port']}"]
@@ -250,6 +259,9 @@ def deployed(made: World | None = None, version: str = "1.37.1", etcd: str = "3.
         facts["ports"] = {"10250": {"process": "kubelet", "pid": 1, "unit": "kubelet.service"}}
         facts["theirs"] = {"managed": True, "containerd_managed": True, "networks": ["10-flannel.conflist"]}
         facts["configuration"] = running(written, role, facts["addresses"][0]["address"])
+        facts["configuration"]["kubelet_patch"] = patch = plan_before["hosts"][host]["kubelet_patch"]
+        facts["configuration"]["kubelet"] = merge(written.kubelet, patch)
+        facts["spare_memory_mib"] = 4000
         facts["configuration"]["servers"] = {"admin.conf" if role == "control_plane" else "kubelet.conf": server}
         facts["addresses"].append({"interface": "cni0", "address": "10.244.1.1", "prefix": 24, "mtu": 1450})
         if role == "control_plane":
@@ -268,8 +280,19 @@ def deployed(made: World | None = None, version: str = "1.37.1", etcd: str = "3.
                     "has_budget": len(made.inventory.nodes) > 1,
                 },
                 "admin": "6f",
+                "flannel": {"policies": inventory.flag("kube_network_policies")} if has_flannel else {},
+                "encryption": KEY if plan_before["encryption"]["encrypt"] else "",
             }
+            facts["encryption"] = {"key_name": KEY, "encrypts": True} if plan_before["encryption"]["encrypt"] else None
+            facts["files"] = {file["path"]: written_file(file) for file in control_plane.files(inventory)}
+            facts["kubelet_certificates"] = bool(plan_before["kubelets"])
     return made
+
+
+def written_file(file: control_plane_files.File) -> dict[str, Any]:
+    """The state of a file that the collection has written."""
+    fingerprint = control_plane_files.fingerprint(file["path"], file["content"])
+    return {"fingerprint": fingerprint, "recorded": fingerprint, "mode": int(file["mode"], 8)}
 
 
 def running(written: drift.Configuration, role: str, address: str) -> dict[str, Any]:
