@@ -3,6 +3,7 @@
 """What kube_host_protections sets on a host. Each protection gives way to the user's own settings for the same."""
 
 import math
+from collections.abc import Mapping
 
 from ...module_utils._core import paths
 from ...module_utils._facts.model import HostFacts
@@ -41,10 +42,10 @@ def kubelet_config(inventory: Inventory, host: str, facts: HostFacts | None) -> 
     user_config = merge(inventory.mapping("kube_kubelet_config"), inventory.mapping("kube_node_kubelet_config", host))
     taken = {path for path, value in drift.leaves(user_config) if value is not None}
     taken.update(str(flag.get("name")) for flag in inventory.records("kube_kubelet_extra_args", host))
-    taken.update(name for name, _value in kubelet_environment.flags((facts and facts.kubelet_extra_args) or ()))
+    taken.update(name for name, _value in kubelet_environment.flags(tuple((facts and facts.kubelet_extra_args) or ())))
     memory = reserved_mib(inventory, host, facts)
-    configs = {MEMORY: {"systemReserved": {"memory": f"{memory}Mi"}} if memory else {}, IMAGE_GC: _IMAGE_GC}
-    configs[SHUTDOWN] = _SHUTDOWN
+    reserved = {"systemReserved": {"memory": f"{memory}Mi"}} if memory else {}
+    configs: dict[str, Mapping[str, object]] = {MEMORY: reserved, IMAGE_GC: _IMAGE_GC, SHUTDOWN: _SHUTDOWN}
     enabled = (name for name in inventory.strings(VARIABLE, host) if name in configs)
     return {key: value for name in enabled if taken.isdisjoint(_SETTINGS[name]) for key, value in configs[name].items()}
 

@@ -18,8 +18,7 @@
     verify_traffic: "{{ network_verify_traffic }}"
     objects: "{{ __network_flannel_objects }}"
     new: "{{ quorum_plan.is_new | default(false) }}"
-  loop: >-
-    {{ __network_policy_rollouts[-1 if ansible_check_mode else 0:] or [__network_info.host.cluster.flannel.policies | default(false) is true] }}
+  loop: "{{ (__network_policy_rollouts[-1:] if ansible_check_mode else __network_policy_rollouts) or [__network_was_enforcing] }}"
   loop_control:
     loop_var: __network_enforces
     label: "{{ 'with' if __network_enforces else 'without' }} NetworkPolicies"

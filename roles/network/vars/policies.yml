@@ -2,6 +2,7 @@
 # What flannel's pods need to enforce NetworkPolicies, with the firewall of kube-router (https://www.kube-router.io).
 # kube-router is a sidecar, so that after a reboot flanneld gives no pod a network before the rules exist.
 __network_policy_rollouts: "{{ quorum_plan.network_policies | default([quorum_settings.kube_network_policies | bool]) }}"
+__network_was_enforcing: "{{ __network_info.host.cluster.flannel.policies | default(false) is true }}"
 __network_policy_rules: "sh /etc/kube-flannel/policy-rules.sh ACTION {{ __network_cidrs | join(' ') }}"
 __network_policy_container: &container
   securityContext:
