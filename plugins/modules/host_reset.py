@@ -40,8 +40,9 @@ from ansible.module_utils.basic import AnsibleModule
 from ..module_utils._core.disk import Disk
 from ..module_utils._core.errors import QuorumError
 from ..module_utils._core.module import Result, changed, finish, warn
-from ..module_utils._core.paths import BUNDLE_STORE, UPDATE_EXCLUSIONS
+from ..module_utils._core.paths import BUNDLE_STORE
 from ..module_utils._core.runner import Runner, SubprocessRunner
+from ..module_utils._distro import os_family
 from ..module_utils._host.bundle_store import Store
 from ..module_utils._host.runtime import CONTAINERD
 from ..module_utils._network import firewall, service_route, tunnel_filter
@@ -68,7 +69,7 @@ def run(runner: Runner, disk: Disk, check_mode: bool) -> Result:
     changes += firewall.prune(firewall.firewalls(runner, disk), disk, None, check_mode)
     changes += tunnel_filter.remove(runner, disk, check_mode)
     changes += service_route.remove(runner, disk, check_mode)
-    for path in filter(disk.exists, UPDATE_EXCLUSIONS):
+    for path in filter(disk.exists, os_family.of_host(disk).update_exclusions):
         changes.append(f"remove {path}")
         if not check_mode:
             disk.remove(path)

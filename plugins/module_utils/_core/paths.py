@@ -41,7 +41,6 @@ FILE_INDEX = f"{MANAGED_FILES}/files.json"
 
 SNAPSHOT_TIMER = "/etc/systemd/system/quorum-etcd-snapshot.timer"
 KUBELET_PERMISSIONS = "/etc/systemd/system/kubelet.service.d/file-permissions.conf"
-UPDATE_EXCLUSIONS = ("/etc/needrestart/conf.d/kubernetes-services.conf", "/etc/apt/apt.conf.d/52kubernetes-services")
 KUBELET_MOUNTS = "/etc/systemd/system/kubelet.service.d/data-disks.conf"
 CONTAINERD_SWAP = "/var/lib/quorum/containerd-swap"  # exists while an unmanaged containerd is being replaced
 CONTAINERD_MOUNTS = "/etc/systemd/system/containerd.service.d/data-disks.conf"

@@ -13,6 +13,15 @@ from .._core.runner import Runner
 from . import apt, dnf
 from .package_manager import Installed, Repository
 
+_NEEDRESTART = """\
+# Ansible managed (quorum.kubernetes): patch.yml restarts these services, one host at a time.
+$nrconf{override_rc}{qr(^(containerd|docker|haproxy|keepalived|kubelet)\\.service$)} = 0;
+"""
+_UNATTENDED_UPGRADES = """\
+// Ansible managed (quorum.kubernetes): patch.yml updates these packages, one host at a time.
+Unattended-Upgrade::Package-Blacklist { "containerd"; "docker.io$"; "haproxy$"; "keepalived$"; };
+"""
+
 
 class Family(NamedTuple):
     """Distributions with the same package manager and paths. The commands are advice for the administrator."""
@@ -38,6 +47,7 @@ class Family(NamedTuple):
     trust_command: tuple[str, ...]  # rebuilds the trust store
     owner_command: tuple[str, ...]  # prints the package of a file
     verify_command: tuple[str, ...]  # lists the modified files of a package
+    update_exclusions: Mapping[str, str]  # the content of the files that restrain automatic updates, by path
 
     def supports(self, os_id: str, version_id: str) -> bool:
         return self.release(version_id) in self.versions.get(os_id, ())
@@ -68,6 +78,10 @@ DEBIAN = Family(
     trust_command=("/usr/sbin/update-ca-certificates", "--fresh"),
     owner_command=("dpkg-query", "--search"),
     verify_command=("dpkg", "--verify"),
+    update_exclusions={
+        "/etc/needrestart/conf.d/kubernetes-services.conf": _NEEDRESTART,
+        "/etc/apt/apt.conf.d/52kubernetes-services": _UNATTENDED_UPGRADES,
+    },
 )
 RED_HAT = Family(
     name="redhat",
@@ -92,6 +106,7 @@ RED_HAT = Family(
     trust_command=("/usr/bin/update-ca-trust", "extract"),
     owner_command=("rpm", "--query", "--file"),
     verify_command=("rpm", "--verify"),
+    update_exclusions={},
 )
 FAMILIES = {family.name: family for family in (DEBIAN, RED_HAT)}
 

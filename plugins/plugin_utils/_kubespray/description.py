@@ -113,7 +113,7 @@ def defaults_left_off(cluster: Cluster) -> dict[str, tuple[object, str]]:
     found: dict[str, tuple[object, str]] = {
         name: (False, benefit) for name, (flag, benefit) in controls.items() if not first.flag(paths.API_SERVER, flag)
     }
-    benefit = "nodes reserve memory, collect images early, shut down gracefully, and updates restart no service"
+    benefit = "nodes are protected against memory pressure, full disks, shutdowns and updates"
     return {**found, "kube_host_protections": ([], benefit)}
 
 

@@ -24,6 +24,7 @@ _POSTPONED_FLAGS = "encryption-provider-config.*|etcd-(servers|prefix|cafile|cer
 # The flags that need a file, or that it replaces. They wait as long as it does.
 _FLAGS_OF_FILE = {
     "admission-control-config-file": "enable-admission-plugins",
+    "audit-policy-file": "audit-.*",
     "authentication-config": "oidc-.*|anonymous-auth",
     **dict.fromkeys(("authorization-config", "authorization-webhook-config-file"), "authorization-.*"),
     "authorization-policy-file": "authorization-mode",
@@ -77,7 +78,7 @@ def _corrected_kubelet(current: Json, desired: Json) -> Json:
 def _postponed(old: Sequence[Mapping[str, object]], new: Sequence[Mapping[str, object]]) -> set[str]:
     """Only cluster.yml writes and mounts the file that a new path names."""
     files = {str(one["name"]) for one in new if str(one.get("value")).startswith("/")}
-    added = files.difference(one.get("name") for one in old)
+    added = files.intersection(str(one["name"]) for one in new if one not in old)
     pattern = "|".join([_POSTPONED_FLAGS, *(flags for name, flags in _FLAGS_OF_FILE.items() if name in added)])
     return files | {name for one in (*old, *new) if re.fullmatch(pattern, name := str(one.get("name")))}
 

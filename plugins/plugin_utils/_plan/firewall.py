@@ -47,7 +47,7 @@ class Firewalls:
         self._knows_nodes = bool(first.cluster_nodes) if first else is_new
         self._knows_all = self._knows_nodes and all(host in facts and facts[host].addresses for host in inventory.hosts)
         self._tunnels = TunnelFilters(inventory, facts, first, node_ips, self._knows_all)
-        self.sources = {SENDERS: self._tunnels.senders}
+        self.sources = {SENDERS: self._tunnels.senders} if self._tunnels.lists_senders() else {}
         if is_used:
             members = list(self._members())
             for name in self._hosts:

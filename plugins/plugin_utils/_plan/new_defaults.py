@@ -6,6 +6,7 @@ cluster.yml applies them as an ordinary rollout. In any other run, and wherever 
 variable takes the value that the cluster runs with, so that a default never delays a repair, a restore or an upgrade.
 """
 
+from ...module_utils._api.nodes import CONTROL_PLANE_ROLE
 from ...module_utils._encryption import secret_encryption
 from ...module_utils._facts.model import HostFacts
 from ...module_utils._kubeadm import drift
@@ -56,8 +57,8 @@ def lacking_protections(inventory: Inventory, facts: Facts) -> list[str]:
         host
         for host in inventory.nodes
         if host in facts and facts[host].running_config.kubelet and not inventory.has(host, protections.VARIABLE)
-        if protections.kubelet_config(inventory, host, facts[host]).keys()
-        - facts[host].running_config.kubelet_patch.keys()
+        if dict(drift.leaves(protections.kubelet_config(inventory, host, facts[host]))).keys()
+        - dict(drift.leaves(facts[host].running_config.kubelet_patch)).keys()
     ]
 
 
@@ -97,13 +98,17 @@ def _obstacle(item: str, inventory: Inventory, servers: list[HostFacts]) -> str 
     """Why a control cannot be turned on. None if it can."""
     if item == cis.ENCRYPTION:
         in_use = {path for server in servers for path in encryption.files_in_use(server)}
-        return REPLACED if in_use - {secret_encryption.PATH} else None
-    if item != cis.KUBELET_CERTIFICATES or not servers:
+        if in_use - {secret_encryption.PATH}:
+            return REPLACED
+    if item == cis.AUDIT or not servers:
         return None
-    if any(server.authorities and "ca" in server.authorities.without_key for server in servers):
+    nodes = servers[0].cluster_nodes
+    if item == cis.ENCRYPTION:  # an API server without the key could not read the Secrets
+        nodes = [node for node in nodes if CONTROL_PLANE_ROLE in node["roles"]]
+    elif any(server.authorities and "ca" in server.authorities.without_key for server in servers):
         return "the cluster CA has no key on the control planes"
     listed = set(map(inventory.node_name, inventory.nodes))
-    others = [node["name"] for node in servers[0].cluster_nodes if node["name"] not in listed]
+    others = [node["name"] for node in nodes if node["name"] not in listed]
     return f"the node {others[0]} is not in the inventory" if others else None
 
 

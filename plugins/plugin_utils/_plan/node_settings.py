@@ -4,7 +4,6 @@
 
 from collections.abc import Mapping
 
-from ...module_utils._core import paths
 from ...module_utils._facts.model import HostFacts
 from ...module_utils._facts.records import Unknown
 from ...module_utils._host import baseline
@@ -69,7 +68,8 @@ def grace_period(inventory: Inventory, host: str, facts: HostFacts | None) -> fl
 
 def files(inventory: Inventory, host: str, facts: HostFacts | None) -> HostFiles:
     """The files for automatic updates and for the kubelet. On a running node, kubeadm_config manages the patch."""
-    desired, managed = protections.update_files(inventory, host, facts), list(paths.UPDATE_EXCLUSIONS)
+    desired = protections.update_files(inventory, host, facts)
+    managed = list(facts.family.update_exclusions) if facts else []
     if host in inventory.nodes:
         managed.append(kubelet_shutdown.MASK)
         if grace_period(inventory, host, facts) > kubelet_shutdown.VENDOR_SECONDS:

@@ -5,7 +5,6 @@
 import math
 from collections.abc import Mapping
 
-from ...module_utils._core import paths
 from ...module_utils._facts.model import HostFacts
 from ...module_utils._kubeadm import drift, kubelet_environment
 from ...module_utils._kubeadm.documents import merge
@@ -27,14 +26,6 @@ _SETTINGS = {
     IMAGE_GC: (*_IMAGE_GC, "image-gc-high-threshold", "image-gc-low-threshold"),
     SHUTDOWN: (*_SHUTDOWN, "shutdownGracePeriodByPodPriority", "featureGates.GracefulNodeShutdown"),
 }
-_NEEDRESTART = """\
-# Ansible managed (quorum.kubernetes): patch.yml restarts these services, one host at a time.
-$nrconf{override_rc}{qr(^(containerd|docker|haproxy|keepalived|kubelet)\\.service$)} = 0;
-"""
-_UNATTENDED_UPGRADES = """\
-// Ansible managed (quorum.kubernetes): patch.yml updates these packages, one host at a time.
-Unattended-Upgrade::Package-Blacklist { "containerd"; "docker.io$"; "haproxy$"; "keepalived$"; };
-"""
 
 
 def kubelet_config(inventory: Inventory, host: str, facts: HostFacts | None) -> dict[str, object]:
@@ -68,8 +59,7 @@ def in_effect(facts: HostFacts) -> list[str]:
 
 
 def update_files(inventory: Inventory, host: str, facts: HostFacts | None) -> list[dict[str, str]]:
-    """The files that keep Debian's automatic updates from restarting the cluster's services."""
-    if not (facts and facts.family.name == "debian" and NO_RESTARTS in inventory.strings(VARIABLE, host)):
+    """The files that keep automatic updates from restarting the cluster's services."""
+    if not (facts and NO_RESTARTS in inventory.strings(VARIABLE, host)):
         return []
-    contents = zip(paths.UPDATE_EXCLUSIONS, (_NEEDRESTART, _UNATTENDED_UPGRADES), strict=True)
-    return [{"path": path, "content": content} for path, content in contents]
+    return [{"path": path, "content": content} for path, content in facts.family.update_exclusions.items()]

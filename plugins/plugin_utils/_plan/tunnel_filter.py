@@ -61,6 +61,10 @@ class TunnelFilters:
         port, sources, destinations = self._desired(host)
         return {"port": port, "clients": [SENDERS] if sources else [], "destinations": destinations}
 
+    def lists_senders(self) -> bool:
+        """Whether any node's filter refers to `senders`."""
+        return any(self._desired(host)[1] for host in self._endpoints)
+
     def differs(self, host: str) -> bool:
         state, desired = self._facts[host].tunnel_filter, self._desired(host)
         text = tunnel_filter.rules(*desired) if desired[0] else ""

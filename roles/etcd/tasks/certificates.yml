@@ -5,7 +5,8 @@
     directory: "{{ __etcd_pki }}"
     certificates: "{{ __etcd_member_certificates if etcd_is_member | bool else __etcd_client_certificates }}"
     # A value above the default can force a renewal.
-    renew_days: "{{ etcd_renew_days if etcd_renew_days | int > 90 else [etcd_renew_days | int, etcd_certificate_days | int // 2] | min }}"
+    renew_days: >-
+      {{ etcd_renew_days | int if etcd_renew_days | int > 90 else [etcd_renew_days | int, etcd_certificate_days | int // 2] | min }}
   register: __etcd_report
 
 - name: Certificates | Sign the requests of all hosts

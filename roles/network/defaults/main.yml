@@ -3,6 +3,7 @@
 network_plugin: "{{ kube_network_plugin }}"
 network_manifests: "{{ kube_network_manifests }}"
 network_pod_subnet: "{{ kube_pod_subnet }}"
+network_service_subnet: "{{ kube_service_subnet }}"
 network_dns_domain: "{{ kube_dns_domain }}"
 network_mtu: "{{ kube_network_mtu }}"
 network_verify_traffic: true
@@ -10,6 +11,8 @@ network_flannel_version: "{{ quorum_plan.versions.flannel | default(kube_flannel
 network_flannel_image: "{{ kube_flannel_image }}"
 network_flannel_interface: "{{ quorum_plan.flannel_interface | default(kube_flannel_interface) }}"
 network_flannel_cni_plugin_image: "{{ quorum_plan.versions.flannel_cni_plugin_image | default(kube_flannel_cni_plugin_image) }}"
+network_policies: "{{ quorum_settings.kube_network_policies }}"
+network_policies_image: "{{ quorum_settings.kube_network_policies_image }}"
 network_calico_version: "{{ quorum_plan.versions.calico | default(quorum_settings.kube_calico_version) }}"
 network_calico_vxlan: "{{ quorum_settings.kube_calico_vxlan }}"
 network_calico_ip_autodetection: >-

@@ -14,6 +14,9 @@ argument_specs:
       network_pod_subnet:
         type: str
         description: Pod CIDR. For dual-stack, two CIDRs separated by a comma.
+      network_service_subnet:
+        type: str
+        description: Service CIDR, or both with dual stack.
       network_dns_domain:
         type: str
         description: DNS domain of the cluster.
@@ -38,6 +41,12 @@ argument_specs:
       network_flannel_interface:
         type: str
         description: Interface or address that flannel uses between nodes. By default it is the one with the default route.
+      network_policies:
+        type: bool
+        description: Whether flannel's pods enforce NetworkPolicies.
+      network_policies_image:
+        type: str
+        description: Image of kube-router, which enforces them.
       network_calico_version:
         type: str
         description: Version of Calico.

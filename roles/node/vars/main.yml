@@ -27,14 +27,12 @@ __node_network_services: >-
 __node_network_manager_service: {name: NetworkManager, reload_on: [*network_manager]}
 __node_pod_interfaces: [cni0, flannel*, cali*, tunl*, "*.calico", "*.cali", cilium_*, lxc*, kube-ipvs0, nodelocaldns]
 __node_ipvs_modules: [ip_vs, ip_vs_rr, ip_vs_wrr, ip_vs_sh, nf_conntrack]
-__node_user_sysctls: "{{ node_sysctls | default({}, true) }}"
-__node_conntrack_modules: "{{ ['nf_conntrack'] if __node_user_sysctls | select('search', 'nf_conntrack') | list else [] }}"
 __node_modules: >-
-  {{ (['overlay', 'br_netfilter'] + node_kernel_modules + __node_conntrack_modules) | unique
+  {{ (['overlay', 'br_netfilter'] + node_kernel_modules
+      + (['nf_conntrack'] if (node_sysctls or {}) | select('search', 'nf_conntrack') | list else [])) | unique
      + __node_family.modules + (__node_ipvs_modules if node_proxy_mode == 'ipvs' else []) }}
 # The kernel takes 1 and 0 for true and false.
-__node_booleans: "{{ __node_user_sysctls | dict2items | selectattr('value', 'boolean') }}"
-__node_boolean_sysctls: "{{ dict(__node_booleans | map(attribute='key') | zip(__node_booleans | map(attribute='value') | map('int'))) }}"
+__node_booleans: "{{ (node_sysctls or {}) | dict2items | selectattr('value', 'boolean') }}"
 __node_ipv4_sysctls:
   net.ipv4.ip_forward: 1
   net.bridge.bridge-nf-call-iptables: 1
@@ -56,7 +54,9 @@ __node_kubelet_sysctls:
 __node_all_sysctls: >-
   {{ __node_ipv4_sysctls | combine(__node_ipv6_sysctls if ':' in node_pod_subnet else {},
                                    __node_kubelet_sysctls if node_kernel_defaults | bool else {},
-                                   quorum_host.sysctls | default({}), __node_user_sysctls, __node_boolean_sysctls) }}
+                                   quorum_host.sysctls | default({}), node_sysctls or {},
+                                   dict(__node_booleans | map(attribute='key')
+                                        | zip(__node_booleans | map(attribute='value') | map('int')))) }}
 __node_header: "{{ ansible_managed | default('Ansible managed') | comment }}"
 # The file contents are inline because a template lookup is slow: it copies all variables, including every host's plan.
 __node_files:
