@@ -7,6 +7,7 @@ import json
 import sys
 from pathlib import Path
 from typing import Any
+from unittest import mock
 
 from ansible.inventory.manager import InventoryManager
 from ansible.parsing.dataloader import DataLoader
@@ -20,8 +21,11 @@ from tools.plugin_loader import load_plugins
 
 sys.path.insert(0, str(ensure_link()))
 
+from ansible_collections.quorum.kubernetes.plugins.module_utils._facts.model import HostFacts
+from ansible_collections.quorum.kubernetes.plugins.module_utils._host import timers
 from ansible_collections.quorum.kubernetes.plugins.module_utils._pki import kubeconfigs
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.model import RawInventory
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._plan import timers as planned_timers
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._sources import inventory_reader
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._sources.ansible_types import TaskVars
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, bare, deployed
@@ -30,6 +34,7 @@ PLUGINS = Path(__file__).resolve().parent / "connection"
 ANSWERS: dict[str, dict[str, Any]] = {
     "ping": {"changed": False, "ping": "pong"},
     "host_setup": {"changed": False, "changes": [], "diff": [], "rollout": ""},
+    "host_config": {"changed": False, "changes": [], "diff": []},
     "kube_lock": {"changed": False},
     "load_balancer_server": {"changed": False, "serves": True},
     "kube_apply": {"changed": False},
@@ -50,6 +55,7 @@ def write_answers(inventory: Path, more: dict[str, Any]) -> Path:
     world = deployed(_fresh(read(inventory)))
     answers = folder / "answers"
     answers.mkdir()
+    _install_timers(world)
     plan = world.plan()
     kubeconfig = _kubeconfig(plan["admin_endpoint"], world.inventory.text("kube_cluster_name"))
     path = folder / f"{world.inventory.text('kube_cluster_name')}.kubeconfig"
@@ -86,6 +92,20 @@ def read(inventory: Path) -> RawInventory:
 
 def _fresh(raw: RawInventory) -> World:
     return World(raw, {host: bare(host, str(plain["ansible_host"])) for host, plain in raw.plain.items()})
+
+
+def _install_timers(world: World) -> None:
+    """Give each host the timers that the plan compares it with."""
+
+    def install(facts: HostFacts, name: str, desired: timers.Timer | None) -> bool:
+        if desired:
+            contents = (desired.program, desired.service.encode(), desired.timer.encode())
+            installed = world.facts[facts.hostname].setdefault("timers", {})
+            installed[name] = timers._fingerprint(contents, desired.settings.encode(), "salt")
+        return False
+
+    with mock.patch.object(planned_timers, "differs", install):
+        world.plan()
 
 
 def _kubeconfig(server: str, cluster: str) -> str:

@@ -162,7 +162,9 @@ def test_no_dead_end_for_a_new_role_a_new_name_or_a_clone(search, layout):
 
 @pytest.mark.parametrize("change", [events.NewInventoryName("cp1"), events.NewHostName("cp1")], ids=repr)
 def test_cluster_yml_leaves_a_node_alone_whose_host_has_another_name(search, change):
-    cluster = events.apply(initial(STACKED), change)
+    with_defaults = search.simulate(initial(STACKED), Run("cluster")).state
+    assert with_defaults.data.is_encrypted
+    cluster = events.apply(with_defaults, change)
     run = search.simulate(cluster, Run("cluster"))
     assert not run.outcome.errors
     assert run.state == cluster

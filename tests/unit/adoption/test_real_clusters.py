@@ -92,6 +92,7 @@ def manual_cluster(version, runtime, trait):
     made = world.deployed(world.world(1 if trait == "no endpoint" else 3, 1), version, etcd)
     for name, facts in made.facts.items():
         running = facts["configuration"] = world.running(stored, facts["kubeadm"]["role"], made.address(name))
+        facts["encryption"], facts["files"], facts["kubelet_certificates"] = None, {}, False
         facts["load_balancer"], facts["addresses"] = None, facts["addresses"][:1]
         facts["theirs"] = {"networks": ["05-cilium.conflist"], "containerd": ["mirrors.docker.io", "runtimes.gvisor"]}
         facts["versions"] |= {"containerd": runtime_version, "crio": version}
@@ -110,7 +111,7 @@ def manual_cluster(version, runtime, trait):
             running["components"]["etcd"].append("--listen-metrics-urls=http://0.0.0.0:2381")
         facts["kubeadm"]["unknown_manifests"] = STATIC_PODS.get(trait, [])
         facts["cluster"] |= {"cluster_configuration": stored.cluster, "kubelet_configuration": stored.kubelet}
-        facts["cluster"] |= {"proxy_configuration": stored.proxy, "servers": stored.servers}
+        facts["cluster"] |= {"proxy_configuration": stored.proxy, "servers": stored.servers, "encryption": ""}
         facts["cluster"]["network"] = NETWORKS.get(trait, {})
         facts["cluster"]["etcd"] |= {"agreement": True, "versions": [etcd]}
     return made.facts
@@ -291,6 +292,31 @@ def test_the_report_fits_one_screen_and_names_what_is_urgent():
     lines = report.overview(Cluster({**hosts, **workers, "lb1": survey.Survey()}), world.TODAY)
     assert (len(lines) <= 22, max(map(len, lines)) <= 120) == (True, True)
     assert all(text in "\n".join(lines) for text in ("in 12 days", "2025-10-28", "3.5.32", "containerd 1.6.20", "lb1"))
+
+
+def test_the_defaults_are_turned_off_explicitly_and_the_reported_lines_turn_them_on():
+    facts = manual_cluster("1.37.1", "current containerd.io", "plain")
+    cluster = cluster_of(facts)
+    made, lines = with_inventory(cluster, facts), report.overview(cluster, world.TODAY)
+    reported = yaml.safe_load("\n".join(line.partition(" (")[0] for line in lines if line.startswith("  kube_")))
+    assert reported == {name: one for name, one in world.WITHOUT_DEFAULTS.items() if name != "kube_network_policies"}
+    assert {name: made.raw.values["cp1"][name] for name in reported} == reported
+    assert not (made.plan()["encryption"]["encrypt"] or made.plan()["kubelets"])
+    for name in reported:
+        made.unset(name)
+    assert made.context.inventory.kept.keys() == reported.keys()  # until the adoption has finished
+    for one in facts.values():
+        one["theirs"]["managed"] = True
+    plan = made.plan()
+    assert (errors(made), plan["encryption"]["encrypt"], "w1" in plan["kubelets"]) == ([], True, True)
+    assert plan["changes"]["w1"] == ["kubelet"]
+
+
+def test_a_control_that_the_cluster_has_is_not_turned_off():
+    facts = manual_cluster("1.37.1", "current containerd.io", "plain")
+    facts["cp1"]["configuration"]["components"]["kube-apiserver"].append("--audit-policy-file=/etc/audit.yaml")
+    left_off = description.defaults_left_off(cluster_of(facts))
+    assert left_off.keys() == {"kube_encrypt_secrets", "kube_verify_kubelets", "kube_host_protections"}
 
 
 @pytest.mark.parametrize(("runtime", "count"), [("distribution", 1), ("tarball", 0)])

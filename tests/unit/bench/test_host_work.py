@@ -20,7 +20,7 @@ from tools.collection_link import ROOT, ensure_link
 
 PLUGINS = "ansible_collections.quorum.kubernetes.plugins"
 #: How many files of module_utils a module may import before it starts.
-BUDGETS = {"kubeadm_info": 104, "host_setup": 48, "kubeadm_init": 52, "kubeadm_join": 73, "kube_apply": 40}
+BUDGETS = {"kubeadm_info": 105, "host_setup": 48, "kubeadm_init": 52, "kubeadm_join": 73, "kube_apply": 40}
 
 
 @pytest.mark.parametrize("module", BUDGETS)

@@ -78,6 +78,8 @@ def ways(finding: Finding, made: World) -> Iterator[Change]:
         groups = match.groupdict()
         name, text = groups.get("name") or subject, match["value"].replace("{{ inventory_dir }}", "/site")
         key = groups.get("key") or (observed if isinstance(whole, dict) and name == subject else "")
+        if name in VARIABLES and VARIABLES[name].kind == "args" and text[0].isdigit():
+            continue  # a part of a flag's value, which the case corrects
         if name and "{{" not in text and (not key or key in made.inventory.mapping(name) or groups.get("key")):
             value = yaml.safe_load(text)  # it is read as it would be in a file
             change = partial(write, finding=finding, name=name, key=key, value=value)

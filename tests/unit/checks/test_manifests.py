@@ -17,7 +17,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.cases.takeover impo
     edited,
     move_data,
 )
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, deployed
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, deployed, without
 from ansible_collections.quorum.kubernetes.tests.unit.kubeadm.test_manual_changes import ENCRYPTION
 
 OVERWRITE = "kube_overwrite_manual_changes"
@@ -36,7 +36,9 @@ def upgrading(made: World) -> World:
 
 @pytest.mark.parametrize("world", [deployed, by_hand])
 def test_the_printed_lines_let_the_run_continue(world) -> None:
-    made = world().set("kube_apiserver_extra_args", EVENT_TTL)
+    made = (
+        world(without("kube_encrypt_secrets")).unset("kube_encrypt_secrets").set("kube_apiserver_extra_args", EVENT_TTL)
+    )
     for host in ("cp1", "cp2", "cp3"):
         edited(host, "kube-apiserver", *ENCRYPTION)(made)
     (error,) = made.check().errors

@@ -289,6 +289,29 @@ def deployed(made: World | None = None, version: str = "1.37.1", etcd: str = "3.
     return made
 
 
+#: The lines that turn off what earlier releases did not set up.
+WITHOUT_DEFAULTS: dict[str, object] = {
+    **dict.fromkeys(("kube_audit", "kube_encrypt_secrets", "kube_verify_kubelets", "kube_network_policies"), False),
+    "kube_host_protections": [],
+}
+
+
+def without(*names: str, made: World | None = None) -> World:
+    """A world with these defaults turned off."""
+    made = made or behind_a_vip()
+    for name in names:
+        made.set(name, WITHOUT_DEFAULTS[name])
+    return made
+
+
+def lacking(*names: str, made: World | None = None) -> World:
+    """A running cluster that lacks these defaults, or all of them, although its inventory does not turn them off."""
+    made = deployed(without(*(names or WITHOUT_DEFAULTS), made=made))
+    for name in names or WITHOUT_DEFAULTS:
+        made.unset(name)
+    return made
+
+
 def written_file(file: control_plane_files.File) -> dict[str, Any]:
     """The state of a file that the collection has written."""
     fingerprint = control_plane_files.fingerprint(file["path"], file["content"])

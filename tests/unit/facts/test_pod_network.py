@@ -16,7 +16,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils._facts.records i
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner, kubectl_of
 
 NOTHING = {"cilium": "", "calico": "", "vxlan": "", "autodetection": "", "unenforced": "", "unmanaged": {}}
-NOTHING["daemon_set"] = ""
+NOTHING |= {"daemon_set": "", "enforcer": ""}
 MANAGED = {"managedFields": [{"manager": "quorum.kubernetes"}]}
 POLICY = [{"metadata": {"namespace": "shop", "name": "deny-all"}}]
 AGENT = "quay.io/cilium/cilium:v1.20.5@sha256:aa72"
@@ -26,22 +26,48 @@ def items(found: list[dict[str, object]]) -> Result:
     return Result(0, json.dumps({"items": found}))
 
 
+def daemon_set(name: str, container: str, kind: str = "containers") -> dict[str, object]:
+    spec = {"template": {"spec": {kind: [{"name": container, "image": AGENT}]}}}
+    return {"metadata": {"name": name, "namespace": "n", **MANAGED}, "spec": spec}
+
+
 @pytest.mark.parametrize(
     ("sets", "policies", "expected"),
     [
         (["kube-flannel-ds"], POLICY, {**NOTHING, "unenforced": "shop/deny-all"}),
         (["kube-flannel-ds"], [], NOTHING),
-        (["kube-flannel-ds", "kube-network-policies"], POLICY, NOTHING),
-        (["cilium"], POLICY, {**NOTHING, "cilium": "1.20.5"}),
+        (["kube-flannel-ds", "kube-network-policies"], POLICY, {**NOTHING, "enforcer": "n/kube-network-policies"}),
+        (["cilium"], POLICY, {**NOTHING, "cilium": "1.20.5", "enforcer": "n/cilium"}),
     ],
     ids=["flannel alone", "no policy", "flannel with help", "Cilium"],
 )
 def test_a_policy_without_effect_is_named(sets: list[str], policies: list[dict[str, object]], expected: object) -> None:
-    spec = {"template": {"spec": {"containers": [{"name": "agent", "image": AGENT}]}}}
-    daemons: list[dict[str, object]] = [{"metadata": {"name": name, **MANAGED}, "spec": spec} for name in sets]
+    daemons = [daemon_set(name, "cilium-agent" if name == "cilium" else name) for name in sets]
     runner = FakeRunner().on("/apis/apps/v1/daemonsets", items(daemons))
     runner.on("/apis/networking.k8s.io/v1/networkpolicies?limit=1", items(policies))
     assert to_json(pod_network.read(kubectl_of(runner))) == expected
+
+
+@pytest.mark.parametrize(
+    ("name", "container", "kind", "enforces"),
+    [
+        ("canal", "calico-node", "containers", True),
+        ("weave-net", "weave-npc", "containers", True),
+        ("antrea-agent", "antrea-agent", "containers", True),
+        ("ovnkube-node", "ovn-controller", "containers", True),
+        ("any-name", "kube-router", "containers", True),
+        ("kube-flannel-ds", "kube-router", "initContainers", True),
+        ("kube-flannel-ds", "remove-policy-rules", "initContainers", False),
+        ("weave-scope-agent", "scope-agent", "containers", False),
+        ("cilium-envoy", "cilium-envoy", "containers", False),
+        ("calico-node-exporter", "calico-node-exporter", "containers", False),
+    ],
+)
+def test_an_enforcer_is_known_by_its_container(name: str, container: str, kind: str, enforces: bool) -> None:
+    runner = FakeRunner().on("/apis/apps/v1/daemonsets", items([daemon_set(name, container, kind)]))
+    runner.on("/apis/networking.k8s.io/v1/networkpolicies?limit=1", items(POLICY))
+    found = pod_network.read(kubectl_of(runner))
+    assert (found.enforcer, found.unenforced) == ((f"n/{name}", "") if enforces else ("", "shop/deny-all"))
 
 
 def agent(name: str, host_path: str = "/etc/cni/net.d", pods: int = 3) -> dict[str, object]:

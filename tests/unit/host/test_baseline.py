@@ -19,5 +19,12 @@ from ansible_collections.quorum.kubernetes.tests.unit.host.test_inotify import k
     ],
 )
 def test_what_a_host_lacks(tmp_path, path, text, missing):
-    Host(tmp_path).write(path, text)
+    Host(tmp_path).write(path, text).write("/run/dbus/system_bus_socket", "")
     assert baseline.missing(kernel_with(tmp_path)) == missing
+
+
+def test_dbus_is_missing_without_its_socket_except_in_a_container(tmp_path):
+    kernel = kernel_with(tmp_path)
+    assert baseline.missing(kernel) == ["inotify", "time_sync", "dbus"]
+    Host(tmp_path).write("/run/systemd/container", "lxc")
+    assert baseline.missing(kernel) == []

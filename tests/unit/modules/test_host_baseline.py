@@ -16,6 +16,11 @@ def test_chrony_is_installed_and_started(tmp_path):
     assert (result["changes"], result["warnings"]) == (["install chrony", "enable chrony", "start chrony"], [])
 
 
+def test_dbus_is_installed_and_started(tmp_path):
+    result = host_baseline.converge(["dbus"], False, FakeRunner().on("apt-get").on("systemctl"), kernel_with(tmp_path))
+    assert (result["changes"], result["warnings"]) == (["install dbus", "enable dbus", "start dbus"], [])
+
+
 def test_a_missing_package_is_a_warning_and_no_change(tmp_path):
     runner = FakeRunner().on("apt-get", Result(100, "", "E: Unable to locate package chrony"))
     result = host_baseline.converge(["time_sync"], False, runner, kernel_with(tmp_path))

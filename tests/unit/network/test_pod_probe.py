@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import json
 import os
 from pathlib import Path
@@ -54,3 +55,27 @@ def test_cni_that_requires_a_real_pod_is_unsupported(tmp_path: Path) -> None:
     assert not pod_probe.is_supported(Host(tmp_path / "without").disk)
     cilium = Host(tmp_path / "c").write("/etc/cni/net.d/05-cilium.conflist", '{"plugins": [{"type": "cilium-cni"}]}')
     assert not pod_probe.is_supported(cilium.disk)
+
+
+@pytest.mark.parametrize("tools", [("iptables", "ip6tables"), ("iptables",), ()], ids=str)
+def test_the_probe_passes_the_chain_for_new_pods_only_while_it_runs(tmp_path: Path, tools: tuple[str, ...]) -> None:
+    """`tools` are those that have the chain."""
+    added = Result(0, json.dumps({"interfaces": [{"name": name} for name in ("cni0", "veth12ab", "eth0")]}))
+    runner = FakeRunner().on("/opt/cni/bin/flannel", added).on("/opt/cni/bin/portmap", added)
+    for tool in tools:
+        runner.on(tool)
+
+    def rules(action: str) -> list[str]:
+        return [line for line in runner.lines() if f" {action} " in line]
+
+    rule = "KUBE-NEW-PODS -m physdev --physdev-in veth12ab -j ACCEPT"
+    with contextlib.suppress(TimeoutError), pod_probe.network(runner, node(tmp_path).disk):
+        assert (rules("-I"), rules("-D")) == ([f"iptables -w -I {rule}", f"ip6tables -w -I {rule}"], [])
+        raise TimeoutError
+    assert rules("-D") == [f"{tool} -w -D {rule}" for tool in tools]
+    assert runner.calls[-1].env["CNI_COMMAND"] == "DEL"
+
+
+def test_the_chain_is_the_one_that_the_enforcer_creates() -> None:
+    script = Path(pod_probe.__file__).resolve().parents[3] / "roles/network/files/policy-rules.sh"
+    assert pod_probe.NEW_PODS_CHAIN in script.read_text(encoding="utf-8")

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import external_etcd
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, clusters, deployed, world
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import World, clusters, deployed, without, world
 
 GROUPS = {"quorum_addons", "quorum_tools", "quorum_kubelet_certificates"}
 
@@ -18,14 +18,25 @@ def groups(made: World) -> dict[str, set[str]]:
     return {host: own for host, own in found.items() if own}
 
 
+def unverified(made: World | None = None) -> World:
+    """An inventory in which only an add-on makes kubelets request certificates."""
+    return without("kube_verify_kubelets", made=made)
+
+
 def test_without_add_ons_no_host_is_selected() -> None:
-    assert groups(world()) == groups(deployed()) == {}
-    assert deployed().plan()["kubelets"] == {}
+    assert groups(unverified(world())) == groups(deployed(unverified())) == {}
+    assert deployed(unverified()).plan()["kubelets"] == {}
+
+
+def test_by_default_control_planes_approve_the_certificates_of_all_kubelets() -> None:
+    for made in (world(), deployed()):
+        assert groups(made) == {host: {"quorum_kubelet_certificates"} for host in ("cp1", "cp2", "cp3")}
+        assert made.plan()["kubelets"].keys() == set(made.inventory.nodes)
 
 
 def test_one_host_installs_add_ons_and_removes_them() -> None:
-    assert groups(world().set("kube_addons", ["local-storage"])) == {"cp1": {"quorum_addons"}}
-    made = deployed()
+    assert groups(unverified().set("kube_addons", ["local-storage"])) == {"cp1": {"quorum_addons"}}
+    made = deployed(unverified())
     for cluster in clusters(made):
         cluster["addons"] = ["local-storage"]
     assert groups(made) == {"cp1": {"quorum_addons"}}
@@ -33,8 +44,8 @@ def test_one_host_installs_add_ons_and_removes_them() -> None:
 
 def test_tools_are_installed_on_control_planes_and_removed_again() -> None:
     tools = {host: {"quorum_tools"} for host in ("cp1", "cp2", "cp3")}
-    assert groups(world().set("kube_tools", ["helm"])) == tools
-    made = deployed()
+    assert groups(unverified().set("kube_tools", ["helm"])) == tools
+    made = deployed(unverified())
     made.facts["cp3"]["tools"] = True
     assert groups(made) == {"cp3": {"quorum_tools"}}
 
@@ -47,7 +58,7 @@ def test_etcd_hosts_are_selected_only_if_their_etcdctl_wrapper_must_change() -> 
 
 
 def test_metrics_need_certificates_of_all_kubelets_and_control_planes_that_approve_them() -> None:
-    made = deployed().set("kube_addons", ["metrics-server"])
+    made = deployed(unverified()).set("kube_addons", ["metrics-server"])
     plan = made.plan()
     assert {host for host, one in plan["hosts"].items() if one["action"] != "none"} == {"cp1", "cp2", "cp3", "w1", "w2"}
     assert {host for host, own in groups(made).items() if "quorum_kubelet_certificates" in own} == {"cp1", "cp2", "cp3"}
@@ -57,19 +68,19 @@ def test_metrics_need_certificates_of_all_kubelets_and_control_planes_that_appro
 
 
 def test_other_add_ons_change_no_kubelet() -> None:
-    plan = deployed().set("kube_addons", ["local-storage"]).plan()
+    plan = deployed(unverified()).set("kube_addons", ["local-storage"]).plan()
     assert {one["action"] for one in plan["hosts"].values()} == {"none"}
 
 
 def test_the_approver_is_removed_when_nothing_verifies_kubelet_certificates() -> None:
-    made = deployed()
+    made = deployed(unverified())
     made.facts["cp2"]["kubelet_certificates"] = True
     assert groups(made) == {"cp2": {"quorum_kubelet_certificates"}}
     assert made.plan()["kubelets"] == {}
 
 
 def test_unreachable_nodes_and_those_outside_the_inventory_keep_their_certificates() -> None:
-    made = deployed().set("kube_addons", ["metrics-server"])
+    made = deployed(unverified()).set("kube_addons", ["metrics-server"])
     made.unset("ansible_host", "w1")
     del made.facts["w1"]
     for cluster in clusters(made):
@@ -80,7 +91,11 @@ def test_unreachable_nodes_and_those_outside_the_inventory_keep_their_certificat
 
 def reporting(name: str, address: str) -> World:
     """A cluster in which w1 and cp3 are unreachable, and this node reports this address."""
-    made = deployed().set("kube_addons", ["metrics-server"]).set("kube_cert_extra_sans", ["192.0.2.7", "*.example.com"])
+    made = (
+        deployed(unverified())
+        .set("kube_addons", ["metrics-server"])
+        .set("kube_cert_extra_sans", ["192.0.2.7", "*.example.com"])
+    )
     made.unset("ansible_host", "w1", "cp3")
     del made.facts["w1"], made.facts["cp3"]
     made.facts["cp1"]["configuration"]["sans"] += ["192.0.2.8", "former.lab"]
@@ -115,7 +130,7 @@ def test_a_node_outside_the_inventory_cannot_claim_a_name_of_the_api_or_a_servic
     ],
 )
 def test_requests_are_approved_whenever_the_inventory_makes_kubelets_send_them(name: str, value: object) -> None:
-    made = deployed().set(name, value)
+    made = deployed(unverified()).set(name, value)
     assert groups(made) == {host: {"quorum_kubelet_certificates"} for host in ("cp1", "cp2", "cp3")}
     assert made.plan()["kubelets"]["w1"] == ["10.0.0.21"]
 
@@ -127,7 +142,7 @@ def test_only_schedulable_control_planes_announce_services() -> None:
 
 def test_a_kubelet_without_node_ip_may_use_another_address_of_its_own_host() -> None:
     def allowed(reported: str, *flags: str, kube_node_ip: str = "") -> list[str]:
-        made = deployed().set("kube_addons", ["metrics-server"]).set("kube_node_ip", kube_node_ip, "w1")
+        made = deployed(unverified()).set("kube_addons", ["metrics-server"]).set("kube_node_ip", kube_node_ip, "w1")
         made.facts["w1"]["configuration"]["kubelet_flags"] = list(flags)
         for address in ("192.0.2.21", "10.0.0.100"):
             made.facts["w1"]["addresses"].append({"interface": "eth1", "address": address, "prefix": 24, "mtu": 1500})

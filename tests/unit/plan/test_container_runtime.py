@@ -13,24 +13,26 @@ def mixed():
     return world().set("kube_container_runtime", "docker", "w1")
 
 
+def patch(made):
+    return made.plan()["hosts"]["w1"]["kubelet_patch"]
+
+
 def test_only_the_docker_node_differs():
     hosts, plain = mixed().plan()["hosts"], world().plan()["hosts"]
     assert [name for name in hosts if hosts[name] != plain[name]] == ["w1"]
     assert hosts["w1"]["documents"][0]["nodeRegistration"]["criSocket"] == DOCKER.cri_socket
     assert {"docker-ce", "socat"} <= {package["name"] for package in hosts["w1"]["packages"]}
-    assert hosts["w1"]["kubelet_patch"] == {"featureGates": {GATE: False}}
+    assert hosts["w1"]["kubelet_patch"] == {**plain["w1"]["kubelet_patch"], "featureGates": {GATE: False}}
 
 
 def test_an_older_kubelet_does_not_get_the_gate():
     made = deployed(mixed())
     made.facts["w1"]["versions"]["kubelet"] = "1.35.4"
-    assert made.plan()["hosts"]["w1"]["kubelet_patch"] == {}
+    assert patch(made) == patch(world())
 
 
 def test_the_inventory_can_turn_the_gate_on():
-    assert (
-        mixed().set("kube_kubelet_config", {"featureGates": {GATE: True}}).plan()["hosts"]["w1"]["kubelet_patch"] == {}
-    )
+    assert patch(mixed().set("kube_kubelet_config", {"featureGates": {GATE: True}})) == patch(world())
 
 
 @pytest.mark.parametrize(("runtime", "pulls"), [("containerd", True), ("docker", False)])

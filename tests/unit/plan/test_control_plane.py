@@ -5,14 +5,19 @@ import json
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._plan import control_plane
 from ansible_collections.quorum.kubernetes.tests.unit.checks.cases.constraints import API, line
 from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import reset
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import deployed, world
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import deployed, without, world
 from ansible_collections.quorum.kubernetes.tests.unit.plan.test_hardening import settings
 
 FILES = [{"path": f"/etc/kubernetes/{name}/file", "content": "hunter2"} for name in ("api", "pki", "scheduler")]
 
 
+def plain():
+    """An API server without additional flags and mounts."""
+    return without("kube_audit", "kube_encrypt_secrets", "kube_verify_kubelets", made=world())
+
+
 def test_a_directory_is_mounted_where_it_is_used():
-    site = world().set(control_plane.VARIABLE, FILES)
+    site = plain().set(control_plane.VARIABLE, FILES)
     site.set("kube_scheduler_extra_args", line("config=/etc/kubernetes/scheduler/file"))
     assert settings(site) == ["mount /etc/kubernetes/api at /etc/kubernetes/api read-only"]
     assert settings(site, "kube-scheduler")[1:] == [
@@ -23,7 +28,7 @@ def test_a_directory_is_mounted_where_it_is_used():
 
 def test_a_file_directly_in_the_kubernetes_directory_is_mounted_alone():
     path = "/etc/kubernetes/scheduler.yaml"
-    site = world().set(control_plane.VARIABLE, [{"path": path, "content": "text"}])
+    site = plain().set(control_plane.VARIABLE, [{"path": path, "content": "text"}])
     site.set("kube_scheduler_extra_args", line(f"config={path}"))
     [volume] = site.plan()["configuration"][0]["scheduler"]["extraVolumes"]
     assert (volume["hostPath"], volume["pathType"], settings(site), site.check().lines) == (path, "File", [], [])
@@ -43,7 +48,7 @@ def test_joining_control_planes_get_the_files_first_and_running_ones_in_the_roll
 
 def test_unmanaged_files_are_inspected_but_not_those_that_kubeadm_creates():
     flags = line("oidc-ca-file=/etc/kubernetes/pki/ca.crt token-auth-file=/etc/kubernetes/pki/tokens.csv")
-    assert control_plane.paths_to_inspect(world().set(API, flags).inventory) == ["/etc/kubernetes/pki/tokens.csv"]
+    assert control_plane.paths_to_inspect(plain().set(API, flags).inventory) == ["/etc/kubernetes/pki/tokens.csv"]
 
 
 def test_pods_are_checked_only_in_a_running_cluster():

@@ -6,7 +6,7 @@ import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm import drift
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks import report
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks.context import UPGRADE
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import deployed, world
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import deployed, lacking, world
 
 FLAGS = "kube_apiserver_extra_args"
 NOTHING = {"documents": [], "kubelets": {}, "names": []}
@@ -52,6 +52,8 @@ def test_kubelet_settings_of_the_cluster_and_of_a_node_are_corrected():
     [
         ("kube_encrypt_secrets", True, False),
         ("kube_encrypt_secrets", False, True),
+        ("kube_audit", False, True),
+        ("kube_verify_kubelets", False, True),
         (FLAGS, [], flags(audit_policy_file="/etc/kubernetes/audit.yaml")),
         (FLAGS, flags(cloud_config="/a"), flags(cloud_config="/b")),
         (FLAGS, flags(etcd_prefix="old"), []),
@@ -83,8 +85,16 @@ def test_a_cluster_that_was_never_adopted_keeps_its_settings():
 def test_a_node_keeps_its_own_settings_that_wait_for_cluster_yml():
     made = failed().set("kube_node_kubelet_config", {"clusterDNS": ["10.0.0.53"]}, "w1")
     assert made.plan()["corrections"] == NOTHING
-    made.facts["w1"]["configuration"]["kubelet_patch"] = {"clusterDNS": ["10.96.0.11"], "maxPods": 5}
-    assert made.plan()["corrections"]["kubelets"]["w1"]["patch"] == {"clusterDNS": ["10.96.0.11"]}
+    kept = {**made.facts["w1"]["configuration"]["kubelet_patch"], "clusterDNS": ["10.96.0.11"]}
+    made.facts["w1"]["configuration"]["kubelet_patch"] = {**kept, "maxPods": 5}
+    assert made.plan()["corrections"]["kubelets"]["w1"]["patch"] == kept
+
+
+def test_a_default_that_the_cluster_lacks_is_no_correction():
+    made = lacking().set("kube_version", "1.37.3")
+    made.purpose = UPGRADE
+    made.facts["w2"].update(upgrading_to="1.37.3", upgrade_failed=True)
+    assert made.plan()["corrections"] == NOTHING
 
 
 @pytest.mark.parametrize(("flag", "value", "is_refused"), [("v", "2", False), ("cloud_config", "/a", True)])

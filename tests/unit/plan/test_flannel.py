@@ -23,6 +23,13 @@ def running(arguments: list[str], *addresses: str) -> World:
     return made
 
 
+def without_flannel() -> World:
+    made = deployed()
+    for cluster in clusters(made):
+        cluster["flannel"] = {}
+    return made
+
+
 @pytest.mark.parametrize(
     ("made", "interface"),
     [
@@ -31,7 +38,7 @@ def running(arguments: list[str], *addresses: str) -> World:
         (dual_stack(), NODE_IP),
         (dual_stack().set("ansible_host", "fd00::1", "cp1"), ""),
         (world().set("kube_flannel_interface", "eth0"), "eth0"),
-        (deployed(), NODE_IP),
+        (without_flannel(), NODE_IP),
         (running(EARLIER, "10.0.0.11", "10.0.0.12"), ""),
         (running(EARLIER, "192.0.2.11", "192.0.2.12"), ""),
         (running(EARLIER, "10.0.2.15", "10.0.2.15"), NODE_IP),

@@ -26,7 +26,9 @@ def backend_mtu(config_map):
 
 
 def rendered(**given):
-    objects = render("network", "__network_flannel_objects", "flannel.yml", **given)
+    objects = render(
+        "network", "__network_flannel_objects", "flannel.yml", "policies.yml", __network_enforces=True, **given
+    )
     return next(one for one in objects if one["kind"] == "ConfigMap")
 
 

@@ -4,7 +4,7 @@ import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm import drift
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory import cis
 from ansible_collections.quorum.kubernetes.tests.unit.checks.cases.constraints import API, line
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import deployed, world
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import lacking, without, world
 
 
 def hardened():
@@ -15,8 +15,9 @@ def settings(site, component="kube-apiserver"):
     return drift.component_settings(site.plan()["configuration"][0], component)
 
 
-def test_without_any_item_the_plan_is_the_default_one():
-    assert hardened().set("kube_hardening_skip", list(cis.ITEMS)).plan() == world().plan()
+def test_skipping_an_item_also_turns_its_default_off():
+    plain = without("kube_audit", "kube_encrypt_secrets", "kube_verify_kubelets", made=world())
+    assert hardened().set("kube_hardening_skip", list(cis.ITEMS)).plan() == plain.plan()
 
 
 @pytest.mark.parametrize("item", sorted(cis.ITEMS.keys() - {cis.LOOPBACK_METRICS}))  # that one only controls W1123
@@ -41,13 +42,13 @@ def test_admission_plugins_are_merged():
 
 
 def test_all_kubelets_change_before_api_servers_verify_them():
-    site = deployed().set("kube_hardening", "cis")
+    site = lacking("kube_verify_kubelets").set("kube_hardening", "cis")
     assert site.plan()["kubelet_canary"] == ["w1", "cp1", "cp2", "cp3", "w2"]
     assert site.set("kube_hardening_skip", ["kubelet-certificates"]).plan()["kubelet_canary"] == ["w1"]
 
 
 def test_kubelets_still_change_first_after_an_interruption():
-    site = deployed().set("kube_hardening", "cis")
+    site = lacking("kube_verify_kubelets").set("kube_hardening", "cis")
     site.facts["cp2"]["configuration"]["unverified"] = ["kubelet"]
     site.facts["cp3"]["cluster"]["api_ready"] = False
     assert site.plan()["kubelet_canary"] == ["cp2", "w1", "cp1", "w2"]

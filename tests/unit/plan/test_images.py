@@ -27,6 +27,7 @@ def test_images_of_a_worker() -> None:
         "registry.k8s.io/coredns/coredns:v1.14.6",
         "ghcr.io/flannel-io/flannel:v0.29.0",
         "ghcr.io/flannel-io/flannel-cni-plugin:v1.10.0-flannel1",
+        "docker.io/cloudnativelabs/kube-router:v2.12.1",
     ]
 
 

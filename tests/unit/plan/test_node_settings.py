@@ -13,15 +13,23 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.world import deploy
 VARIABLE = "kube_node_kubelet_config"
 
 
+def written(plan, host):
+    return {file["path"]: file["content"] for file in plan["hosts"][host]["files"]["files"]}
+
+
 def test_only_a_new_node_gets_its_patch_from_the_node_role():
     new, running = (made.set(VARIABLE, {"maxPods": 7}, "w1").plan() for made in (world(), deployed()))
-    assert [file["path"] for file in new["hosts"]["w1"]["kubelet_files"]["files"]] == [kubelet_patch.PATH]
-    assert kubelet_patch.PATH not in str(running["hosts"]["w1"]["kubelet_files"])
+    assert "maxPods" in written(new, "w1")[kubelet_patch.PATH]
+    assert kubelet_patch.PATH not in str(running["hosts"]["w1"]["files"])
     assert running["changes"] == {"w1": ["kubelet"]}
 
 
 def test_thresholds_of_the_cluster_and_the_defaults_are_kept():
-    made = world().set("kube_kubelet_config", {"evictionHard": {"nodefs.available": "1Gi"}})
+    made = (
+        world()
+        .set("kube_host_protections", [])
+        .set("kube_kubelet_config", {"evictionHard": {"nodefs.available": "1Gi"}})
+    )
     made.set(VARIABLE, {"evictionHard": {"memory.available": "2Gi"}, "kubeReserved": {"cpu": None}}, "w1")
     expected = {**defaults.EVICTION_HARD, "memory.available": "2Gi"}
     del expected["nodefs.available"]
@@ -30,8 +38,17 @@ def test_thresholds_of_the_cluster_and_the_defaults_are_kept():
 
 def test_unattended_upgrades_is_masked_only_above_its_limit():
     made = world().set("kube_kubelet_config", {"shutdownGracePeriod": "31s"})
-    hosts = made.set(VARIABLE, {"shutdownGracePeriod": "30s"}, "w1").plan()["hosts"]
-    assert [hosts[host]["kubelet_files"]["restart_on"] for host in ("cp1", "w1")] == [[kubelet_shutdown.MASK], []]
+    plan = made.set(VARIABLE, {"shutdownGracePeriod": "30s"}, "w1").plan()
+    assert [kubelet_shutdown.MASK in written(plan, host) for host in ("cp1", "w1")] == [True, False]
+    assert plan["hosts"]["w1"]["files"]["absent"] == [kubelet_shutdown.MASK]
+    assert kubelet_shutdown.MASK in written(world().plan(), "w1")
+
+
+def test_only_a_node_that_delays_its_shutdown_needs_dbus():
+    made = deployed().set("kube_host_protections", [], "w1")
+    for host in ("lb1", "w1", "w2"):
+        made.facts[host]["missing_baseline"] = ["dbus"]
+    assert {host: one["baseline"] for host, one in made.plan()["hosts"].items() if one["baseline"]} == {"w2": ["dbus"]}
 
 
 def test_the_baseline_selects_hosts_that_lack_it():

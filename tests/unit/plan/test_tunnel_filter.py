@@ -55,7 +55,7 @@ def filtered(new: World | None = None) -> World:
 
 def running(made: World) -> World:
     for one in clusters(deployed(made)):
-        one["flannel"] = {"arguments": ["--iface=$(NODE_IP)"], "backend": "vxlan"}
+        one["flannel"] = {"arguments": ["--iface=$(NODE_IP)"], "backend": "vxlan", "policies": True}
     return made
 
 
@@ -159,3 +159,11 @@ def test_a_running_node_gets_no_filter_from_an_upgrade_or_without_the_api() -> N
 def test_none_removes_the_filter(variable: str) -> None:
     made = filtered().set(variable, "none")
     assert (selected(made), planned(made, "w1")[0]) == (set(NODES), 0)
+
+
+def test_the_plan_lists_the_senders_only_if_a_filter_needs_them() -> None:
+    assert [bool(made().plan()["firewall_sources"]) for made in (public, with_second_interface, world)] == [
+        True,
+        False,
+        False,
+    ]

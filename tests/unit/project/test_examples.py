@@ -9,6 +9,7 @@ from pathlib import Path
 
 import pytest
 import yaml
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import WITHOUT_DEFAULTS
 
 from lab.sources import DEFAULT_KUBERNETES, KUBERNETES_BEFORE
 from tests.support.clients.pods import IMAGE
@@ -64,9 +65,9 @@ def test_the_sample_sets_no_default_that_would_override_other_files():
 
 
 @pytest.mark.parametrize("example", EXAMPLES, ids=lambda path: path.name)
-def test_an_example_keeps_the_encryption_and_audit_log_of_the_sample(example):
+def test_an_example_turns_off_no_default(example):
     values = yaml.safe_load((example / "group_vars/all/cluster.yml").read_text())
-    assert values.get("kube_hardening") == "cis" or (values["kube_encrypt_secrets"] and values["kube_audit"])
+    assert [name for name, off in WITHOUT_DEFAULTS.items() if values.get(name) == off] == []
 
 
 def test_the_inventory_of_the_tutorial_is_valid(tmp_path: Path) -> None:

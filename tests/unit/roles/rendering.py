@@ -23,15 +23,15 @@ MAGIC = {
 }
 
 
-def render(role: str, expression: str, vars_file: str = "", **given: Any) -> Any:
-    """The value of a Jinja expression in the role's scope: its defaults, `given`, its vars, and one more vars file."""
+def render(role: str, expression: str, *vars_files: str, **given: Any) -> Any:
+    """The value of a Jinja expression in the role's scope: its defaults, `given`, its vars, and more vars files."""
     load_plugins()
     folder, decisions = ROOT / "roles" / role, ROOT / "roles" / "decisions"  # every role depends on that one
     loader = DataLoader()
     loader.set_basedir(str(folder))
     variables = MAGIC | _read(decisions / "defaults" / "main.yml")
     variables |= _read(folder / "defaults" / "main.yml") | given | _read(decisions / "vars" / "main.yml")
-    for name in ("main.yml", vars_file):
+    for name in ("main.yml", *vars_files):
         variables |= _read(folder / "vars" / name) if name else {}
     variables["ansible_search_path"] = [str(folder)]
     return Templar(loader=loader, variables=variables).template(trust_as_template("{{ " + expression + " }}"))

@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm.documents import Settings, kubeadm_documents
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._plan import cluster
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import world
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import without, world
 from ansible_collections.quorum.kubernetes.tests.unit.project.project import load, tasks_in
 from ansible_collections.quorum.kubernetes.tests.unit.roles.rendering import render
 
@@ -29,7 +29,8 @@ SETTINGS: dict[str, Any] = {
     "kube_proxy_config": {"conntrack": {"min": 0}},
     "kube_cluster_configuration": {"etcd": {"local": {"extraArgs": FLAGS}}},
 }
-SECRET_TASKS = {"quorum.kubernetes.kubeadm_token", "quorum.kubernetes.kubeadm_certificate_key", "ansible.builtin.copy"}
+WRITE = "quorum.kubernetes.host_config"
+SECRET_TASKS = {"quorum.kubernetes.kubeadm_token", "quorum.kubernetes.kubeadm_certificate_key", WRITE}
 
 
 @pytest.mark.parametrize("settings", [{}, SETTINGS], ids=["defaults", "everything set"])
@@ -39,7 +40,9 @@ def test_a_role_without_a_plan_builds_the_same_configuration_as_the_plan(
 ) -> None:
     # Only the plan selects a later etcd than kubeadm's, unless the user selects the image.
     local = {**settings.get(CONFIGURATION, {}).get("etcd", {}).get("local", {}), "imageTag": "3.7.5-0"}
-    made, settings = world(), {**settings, CONFIGURATION: {"etcd": {"local": local}}}
+    # Only the plan adds the controls that need files or the approver of kubelet certificates.
+    made = without("kube_audit", "kube_encrypt_secrets", "kube_verify_kubelets", made=world())
+    settings = {**settings, CONFIGURATION: {"etcd": {"local": local}}}
     for name, value in settings.items():
         made.set(name, value)
     plan: Any = cluster.make(made.inventory, made.context.facts)
@@ -61,7 +64,7 @@ def test_secrets_of_a_manual_join_are_never_logged() -> None:
     secret = [task for task in tasks if SECRET_TASKS & task.keys()]
     assert {key for task in secret for key in SECRET_TASKS & task.keys()} == SECRET_TASKS
     assert [task["name"] for task in secret if task.get("no_log") is not True] == []
-    assert [task["ansible.builtin.copy"]["mode"] for task in secret if "ansible.builtin.copy" in task] == ["0600"]
+    assert [file["mode"] for task in secret if WRITE in task for file in task[WRITE]["files"]] == ["0600"]
 
 
 def test_a_manual_join_ignores_the_preflight_errors_of_the_inventory() -> None:

@@ -9,11 +9,22 @@ import json
 from typing import Any
 
 import pytest
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
+from ansible_collections.quorum.kubernetes.plugins.module_utils._facts import pod_network
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import world
+from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner, kubectl_of
+from ansible_collections.quorum.kubernetes.tests.unit.project.project import load
 from ansible_collections.quorum.kubernetes.tests.unit.roles.rendering import render
+
+from tools.collection_link import ROOT
+
+KUBE_ROUTER = "docker.io/cloudnativelabs/kube-router:v2.12.1"
+RULES = ("sh", "/etc/kube-flannel/policy-rules.sh")
 
 
 def _objects(**given: Any) -> dict[str, Any]:
-    objects = render("network", "__network_flannel_objects", "flannel.yml", **given)
+    given = {"__network_enforces": True, **given}
+    objects = render("network", "__network_flannel_objects", "flannel.yml", "policies.yml", **given)
     return {item["kind"]: item for item in objects}
 
 
@@ -59,7 +70,76 @@ def test_the_images_are_the_prepulled_ones() -> None:
     pod = _pod(network_flannel_version="1.2.3")
     images = [container["image"] for container in pod["initContainers"] + pod["containers"]]
     flannel = "ghcr.io/flannel-io/flannel:v1.2.3"
-    assert images == ["ghcr.io/flannel-io/flannel-cni-plugin:v1.10.0-flannel1", flannel, flannel]
+    assert images == ["ghcr.io/flannel-io/flannel-cni-plugin:v1.10.0-flannel1", flannel, KUBE_ROUTER, flannel]
+
+
+@pytest.mark.parametrize("enforces", [True, False])
+def test_the_plan_prepulls_the_images_and_the_facts_tell_the_mode(enforces: bool) -> None:
+    daemon_set = _objects(__network_enforces=enforces)["DaemonSet"]
+    pod = daemon_set["spec"]["template"]["spec"]
+    planned = world().set("kube_network_policies", enforces).plan()["images"]["worker"]
+    assert {one["image"] for one in pod["initContainers"] + pod["containers"]} == set(planned[3:])
+    runner = FakeRunner().on("get daemonset", Result(0, json.dumps(daemon_set))).on("get configmap", Result(0, "{}"))
+    runner.on("/apis/apps/v1/daemonsets", Result(0, json.dumps({"items": [daemon_set]})))
+    runner.on("/apis/networking.k8s.io/v1/networkpolicies", Result(0, json.dumps({"items": [daemon_set]})))
+    found = pod_network.flannel(kubectl_of(runner))
+    assert found
+    assert (found.policies, not pod_network.unenforced_policy(kubectl_of(runner))) == (enforces, enforces)
+
+
+@pytest.mark.parametrize(
+    ("pods", "services", "ipv4", "ipv6"),
+    [
+        ("10.244.0.0/16", "10.96.0.0/12", "true", "false"),
+        ("fd00:10::/56", "fd00:20::/112", "false", "true"),
+        ("10.244.0.0/16, fd00:10::/56", "10.96.0.0/12, fd00:20::/112", "true", "true"),
+    ],
+)
+def test_the_enforcer_is_a_sidecar_that_only_filters(pods: str, services: str, ipv4: str, ipv6: str) -> None:
+    enforcer, cidrs = _pod(kube_pod_subnet=pods, kube_service_subnet=services)["initContainers"][-1], pods.split(", ")
+    assert (enforcer["restartPolicy"], "resources" in enforcer) == ("Always", False)
+    assert set(enforcer["args"]) >= {
+        *("--run-firewall", "--run-router=false", "--run-service-proxy=false", "--enable-cni=false"),
+        *(f"--enable-ipv4={ipv4}", f"--enable-ipv6={ipv6}", f"--service-cluster-ip-range={services.replace(' ', '')}"),
+    }
+    assert enforcer["command"][2] == f'{" ".join([*RULES, "prepare", *cidrs])} && exec "$0" "$@"'
+    assert enforcer["lifecycle"]["postStart"]["exec"]["command"] == [*RULES, "hold", *cidrs]
+    assert enforcer["livenessProbe"]["exec"]["command"] == [*RULES, "check", *cidrs]
+
+
+def test_without_enforcement_the_pods_remove_the_rules_and_cannot_read_policies() -> None:
+    on, off = (_objects(__network_enforces=enforces) for enforces in (True, False))
+    remover = off["DaemonSet"]["spec"]["template"]["spec"]["initContainers"][-1]
+    assert (remover["command"], "restartPolicy" in remover) == ([*RULES, "remove", "10.244.0.0/16"], False)
+    assert ["networkpolicies" in str(one["ClusterRole"]["rules"]) for one in (on, off)] == [True, False]
+    assert on["ConfigMap"] == off["ConfigMap"]
+    assert (
+        on["ConfigMap"]["data"]["policy-rules.sh"]
+        == (ROOT / "roles/network/files/policy-rules.sh").read_text().rstrip()
+    )
+
+
+@pytest.mark.parametrize(
+    ("given", "expected"),
+    [
+        ({}, [True]),
+        ({"kube_network_policies": "false"}, [False]),
+        ({"quorum_plan": {"network_policies": [False, True]}}, [False, True]),
+        ({"quorum_plan": {"network_policies": [False, True]}, "ansible_check_mode": True}, [True]),
+        *(
+            ({"quorum_plan": {"network_policies": []}, "__network_info": {"host": {"cluster": cluster}}}, [enforces])
+            for cluster, enforces in (
+                ({"flannel": {"policies": True}}, True),
+                ({"flannel": {"policies": None}}, False),
+                ({"flannel": {}}, False),
+            )
+        ),
+    ],
+    ids=str,
+)
+def test_the_role_applies_the_planned_rollouts_or_keeps_the_mode(given: dict[str, Any], expected: list[bool]) -> None:
+    loop = load(ROOT / "roles/network/tasks/flannel.yml")[-1]["loop"]
+    assert render("network", loop.strip("{} \n"), "policies.yml", **given) == expected
 
 
 def test_a_new_configuration_restarts_the_pods() -> None:

@@ -31,7 +31,7 @@ class ActionModule(ActionBase):
             print(call + (" in " + str(given["timeout"]) if given.get("state") == "ready" else ""), file=log)
             if given.get("peers") or given.get("endpoints"):
                 print(given.get("healthy", "to"), *given.get("peers", given.get("endpoints")), file=log)
-        return {"ready": "down" not in given.get("peers", []), "etcd_endpoints": ["all"],
+        return {"ready": "down" not in given.get("peers", []), "etcd_endpoints": ["all"], "report": [],
                 "changed": True, "failed": call == task_vars["fails"], "msg": "E9999 " + call}
 """
 MODULES = (

@@ -17,7 +17,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import (
     value,
 )
 from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import upgrading
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import Change, behind_a_vip, deployed, world
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import Change, behind_a_vip, deployed, lacking, world
 
 
 def needing(version: str) -> Change:
@@ -35,6 +35,13 @@ def tested(version: str) -> Change:
 BALANCED, FREE = value("kube_addons", ["load-balancer"]), "kube_load_balancer_addresses"
 L2 = {"l2announcements": {"enabled": True}}
 GATEWAY, CILIUM = value("kube_addons", ["gateway"]), value("kube_network_plugin", "cilium")
+
+
+def upgrading_without_approver():
+    made = lacking("kube_verify_kubelets")
+    made.purpose = "upgrade"
+    return made.set("kube_version", "1.37.3")
+
 
 WRONG = [
     *(
@@ -107,7 +114,7 @@ WRONG = [
         value("kube_addons", ["local-storage", "metrics-server"]),
         "kube_addons",
         "metrics-server needs signed",
-        upgrading,
+        upgrading_without_approver,
         fix=(value("kube_addons", ["local-storage"]), fact("cp1", "kubelet_certificates", True)),
     ),
     Case(

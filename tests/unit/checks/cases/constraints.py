@@ -146,14 +146,18 @@ RIGHT: dict[str, Callable[[], World]] = {
             "evictionMinimumReclaim": {"pid.available": "10", "nodefs.inodesFree": "1000", "nodefs.available": "1%"},
         },
     ),
-    "OIDC, a webhook and hardened TLS": lambda: world().set(
-        API,
-        line(
-            f"{OIDC} oidc-groups-claim=groups authorization-mode=Node,RBAC,Webhook"
-            f" authorization-webhook-config-file={FILE} tls-min-version=VersionTLS13"
-            " tls-cipher-suites=TLS_AES_128_GCM_SHA256,TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256"
-            " service-node-port-range=30000+2000 encryption-provider-config-automatic-reload=false"
-        ),
+    "OIDC, a webhook and hardened TLS": lambda: (
+        world()
+        .set("kube_encrypt_secrets", False)
+        .set(
+            API,
+            line(
+                f"{OIDC} oidc-groups-claim=groups authorization-mode=Node,RBAC,Webhook"
+                f" authorization-webhook-config-file={FILE} tls-min-version=VersionTLS13"
+                " tls-cipher-suites=TLS_AES_128_GCM_SHA256,TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256"
+                " service-node-port-range=30000+2000 encryption-provider-config-automatic-reload=false"
+            ),
+        )
     ),
     "flags of an audit backend that is off": lambda: world().set(API, line("audit-log-format=text")),
     "a percentage of 0, which is also a duration": lambda: world().set(

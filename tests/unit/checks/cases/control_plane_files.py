@@ -3,12 +3,16 @@
 """Cases of _checks/control_plane_files.py."""
 
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.model import Source
-from ansible_collections.quorum.kubernetes.tests.unit.checks.cases.encryption import OWN_FILE, OWN_FLAG, with_own_file
+from ansible_collections.quorum.kubernetes.tests.unit.checks.cases.encryption import (
+    OWN_FILE,
+    OWN_FLAG,
+    unencrypted,
+    with_own_file,
+)
 from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import (
     Case,
     both,
     changed,
-    fact,
     repaired,
     reset,
     unset,
@@ -26,7 +30,8 @@ def entry(text, *earlier, **keys):
 
 
 def on_disk(host, fingerprint, recorded=""):
-    return fact(host, "files", {OWN_FILE: {"fingerprint": fingerprint, "recorded": recorded}})
+    state = {"fingerprint": fingerprint, "recorded": recorded}
+    return lambda site: site.facts[host].setdefault("files", {}).update({OWN_FILE: state})
 
 
 def unreadable_source(site):
@@ -66,7 +71,7 @@ WRONG = [
     entry("earlier", FILE, path=f"{OWN_FILE}/below"),
     Case("E0750", unreadable_source, FILES, "UTF-8", fix=MANAGE),
     Case("E1091", both(MANAGE, on_disk("cp2", "edited", "written")), "cp2", OWN_FILE, deployed),
-    Case("E1092", both(OWN_FLAG, on_disk("cp2", "")), "cp2", OWN_FILE, deployed, MANAGE),
+    Case("E1092", both(OWN_FLAG, on_disk("cp2", "")), "cp2", OWN_FILE, unencrypted, MANAGE),
     Case("E1092", both(reset("cp3"), on_disk("cp3", "")), "cp3", OWN_FILE, with_own_file, MANAGE),
     Case("W1093", both(on_disk("cp1", "a"), on_disk("cp2", "b")), OWN_FILE, "cp1 and cp2", with_own_file, repaired),
     Case("W1093", on_disk("cp2", ""), "cp2", OWN_FILE, with_own_file, MANAGE),

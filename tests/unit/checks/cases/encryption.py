@@ -12,7 +12,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import (
     unset,
     value,
 )
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import behind_a_vip, deployed, node
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import behind_a_vip, deployed, node, without
 
 SWITCH = "kube_encrypt_secrets"
 KEY = {"key_name": "key-1", "encrypts": True}
@@ -22,11 +22,11 @@ SERVERS = ("cp1", "cp2", "cp3")
 
 
 def encrypted():
-    site = deployed(behind_a_vip().set(SWITCH, True))
-    for host in SERVERS:
-        site.facts[host]["encryption"] = dict(KEY)
-        site.facts[host]["cluster"]["encryption"] = KEY["key_name"]
-    return site
+    return deployed(behind_a_vip().set(SWITCH, True))
+
+
+def unencrypted():
+    return deployed(without(SWITCH))
 
 
 def with_own_file():
@@ -69,17 +69,21 @@ WRONG = [
         both(value(SWITCH, True), fact("cp2", "failed", {"encryption": "EIO"})),
         "cp2",
         "EIO",
-        deployed,
+        unencrypted,
         repaired,
     ),
     Case(
-        "E1096", both(value(SWITCH, True), lambda site: site.facts.pop("cp3")), "encryption", "cp3", deployed, repaired
+        "E1096",
+        both(value(SWITCH, True), lambda site: site.facts.pop("cp3")),
+        "encryption",
+        "cp3",
+        unencrypted,
+        repaired,
     ),
     Case("E1096", both(value(SWITCH, False), unlisted_control_plane), "encryption", "cp9", encrypted, repaired),
     Case("E1094", both(ROLLED_BACK, upgraded), "encryption", "kubeadm-config", encrypted, repaired),
     Case("E1094", both(restored_with_generated_key, OWN_FLAG), "cp1", "backup", fix=unset(API)),
     Case("E1095", fact("cp1", "cluster", "encryption", "key-0"), "encryption.yaml", "key-0", encrypted, repaired),
-    Case("W1097", unset(SWITCH), SWITCH, "false", encrypted, value(SWITCH, False)),
 ]
 
 RIGHT = {"the user's own EncryptionConfiguration is kept": lambda: with_own_file().set("kube_hardening", "cis")}

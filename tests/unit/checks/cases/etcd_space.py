@@ -3,7 +3,7 @@
 """Cases of _checks/etcd_space.py."""
 
 from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import Case, both, changed, clusters, unset, value
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import behind_a_vip, deployed
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import behind_a_vip, deployed, lacking
 
 QUOTA, CONFIG = "kube_etcd_quota_mib", "kube_etcd_config"
 BACKUPS = "/var/backups/kubernetes"
@@ -36,7 +36,7 @@ WRONG = [
         member(db_size_in_use=3 << 30),
         "etcd",
         "3072 MiB",
-        lambda: deployed().set("kube_encrypt_secrets", True),
+        lambda: lacking("kube_encrypt_secrets"),
         member(db_size_in_use=1 << 30),
     ),
     Case("W1381", member(db_size=1 << 30), BACKUPS, "26624 MiB", scheduled, value("kube_etcd_snapshot_keep", 6)),

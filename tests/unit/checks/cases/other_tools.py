@@ -48,7 +48,7 @@ WRONG = [
         for name, setting, text in (
             ("containerd_registry_auth", [{"registry": "r.example.com", "password": "hunter2"}], "kube_registries"),
             ("containerd_max_container_log_line_size", 16384, "kube_containerd_config"),
-            ("kubelet_rotate_server_certificates", True, "serverTLSBootstrap"),
+            ("kubelet_rotate_server_certificates", True, "kube_verify_kubelets"),
             ("cilium_kube_proxy_replacement", True, "proxy.disabled"),
             ("lb_vip", "10.0.0.100", "kube_api_vip"),
         )

@@ -14,7 +14,14 @@ from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import (
     value,
 )
 from ansible_collections.quorum.kubernetes.tests.unit.checks.sites import dual_stack, ipv6, upgrading
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import Change, World, clusters, deployed, world
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import (
+    Change,
+    World,
+    clusters,
+    deployed,
+    without,
+    world,
+)
 
 
 def found(**network: object) -> Change:
@@ -38,6 +45,11 @@ def on_calico() -> World:
     files = fact("cp1", "theirs", "networks", ["10-calico.conflist"])
     network = found(calico="kube-system", vxlan="Always")
     return changed(lambda: deployed(world().set("kube_network_plugin", "calico")), network, files)
+
+
+def without_policies() -> World:
+    """A running cluster whose flannel ignores NetworkPolicies."""
+    return deployed(without("kube_network_policies"))
 
 
 def newest() -> World:
@@ -164,9 +176,9 @@ WRONG = [
     Case(
         "W1060",
         found(unenforced="shop/deny-all"),
-        "kube_network_plugin",
+        "kube_network_policies",
         "shop/deny-all",
-        deployed,
+        without_policies,
         fix=found(unenforced=""),
     ),
     Case("W1290", runs_ipvs, "kube_proxy_mode", "ipvs", deployed, fix=value("kube_proxy_mode", "nftables")),

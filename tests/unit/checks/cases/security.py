@@ -4,7 +4,7 @@
 
 from ansible_collections.quorum.kubernetes.tests.unit.checks.cases.constraints import API, line
 from ansible_collections.quorum.kubernetes.tests.unit.checks.changes import KUBELET, Case, both, unset, value
-from ansible_collections.quorum.kubernetes.tests.unit.checks.world import world
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import without, world
 
 OIDC, POLICY, SKIP = "kube_oidc", "kube_audit_policy", "kube_hardening_skip"
 ISSUER = {"url": "https://id.example.com/realms/a", "audiences": ["kubernetes"]}
@@ -68,12 +68,12 @@ WRONG = [
         "E0753",
         value(KUBELET, {"serverTLSBootstrap": False}),
         KUBELET,
-        SKIP,
+        "kube_verify_kubelets",
         hardened,
         value(SKIP, ["kubelet-certificates"]),
     ),
     Case("E0753", value(API, line("encryption-provider-config=")), API, "generated key", hardened),
-    Case("W0754", value(POLICY, RULES), POLICY, "kube_audit"),
+    Case("W0754", value(POLICY, RULES), POLICY, "kube_audit", lambda: without("kube_audit")),
     Case("W0754", value(SKIP, ["seccomp"]), SKIP, "kube_hardening: cis"),
     Case(
         "E0759",

@@ -251,7 +251,9 @@ RIGHT: dict[str, Callable[[], World]] = {
             },
         ),
     ),
-    "a flannel of the official manifest": lambda: changed(by_hand, flannel(namespace="kube-flannel", backend="vxlan")),
+    "a flannel of the official manifest": lambda: changed(
+        by_hand, flannel(namespace="kube-flannel", backend="vxlan"), value("kube_network_policies", False)
+    ),
     "Calico, of which the inventory says nothing": lambda: changed(
         by_hand, fact("cp1", "theirs", "networks", ["10-calico.conflist"]), value("kube_network_plugin", "none")
     ),

@@ -296,7 +296,13 @@ WRONG = [
         fix=value("kube_drain_ignore_budgets", ["shop/db"]),
     ),
     Case("E0912", value("kube_drain_timeout", 0), "kube_drain_timeout", "0 is below the minimum of 1"),
-    Case("E0912", value("kube_renew_days", -1), "kube_renew_days", "-1 is below the minimum of 0"),
+    Case(
+        "E0912",
+        value("kube_renew_days", -1),
+        "kube_renew_days",
+        "-1 is below the minimum of 0",
+        lambda: world().set("kube_renew_schedule", ""),
+    ),
     *(
         Case("E0912", value("kube_upgrade_batch", text), "kube_upgrade_batch", "percentage of hosts")
         for text in ("0", "all", "0%", "101%", "-1")
