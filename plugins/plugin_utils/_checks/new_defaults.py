@@ -4,9 +4,12 @@
 
 from collections.abc import Iterator
 
+from ...module_utils._kubeadm import drift
 from .._plan import flannel, new_defaults, protections
 from .context import BUILD, Context, HostRule
 from .findings import Finding
+
+_RESERVATIONS = ("systemReserved", "kubeReserved")
 
 
 def check_unenforced_policies(context: Context) -> Iterator[Finding]:
@@ -28,8 +31,8 @@ def check_pods_fit(context: Context) -> Iterator[Finding]:
     """Check that the default reservation leaves room for each node's pods. A restarted kubelet rejects the others."""
     inventory, name = context.inventory, protections.VARIABLE
     for host, facts in context.found(new_defaults.lacking_protections(inventory, context.facts)):
-        is_new = "systemReserved" in protections.kubelet_config(inventory, host, facts)
-        is_new = is_new and protections.MEMORY not in protections.in_effect(facts)
+        reserves = any(drift.value_at(facts.running_config.kubelet, (one, "memory")) for one in _RESERVATIONS)
+        is_new = not reserves and "systemReserved" in protections.kubelet_config(inventory, host, facts)
         needed, spare = protections.reserved_mib(inventory, host, facts), facts.spare_memory_mib
         if is_new and not (isinstance(spare, int) and spare >= needed):
             left = f"its pods leave only {max(spare, 0)} MiB" if isinstance(spare, int) else "its pods are unknown"

@@ -35,7 +35,7 @@ def is_on_by_default(inventory: Inventory, item: str) -> bool:
         return False
     if item == cis.KUBELET_CERTIFICATES:
         return not user_flag(inventory, "kubelet-certificate-authority") and _can_sign_kubelets(inventory)
-    own_flags = _AUDIT_FLAGS if item == cis.AUDIT else (ENCRYPTION_FLAG,)
+    own_flags = _AUDIT_FLAGS if item == cis.AUDIT else (ENCRYPTION_FLAG, f"{ENCRYPTION_FLAG}-automatic-reload")
     return not any(user_flag(inventory, name) for name in own_flags)
 
 

@@ -281,3 +281,14 @@ def test_a_bundle_without_the_enforcer_only_postpones_it(start):
         )
         settled = new_defaults.settle(inventory, context.facts, True)
         assert (settled.flag(POLICIES), list(settled.kept)) == (has_image, [] if has_image else [POLICIES])
+
+
+def test_a_node_that_gives_up_its_own_reservation_is_not_stopped():
+    made = deployed(world().set("kube_node_kubelet_config", {"kubeReserved": {"memory": "1Gi"}}, "w1"))
+    fact("w1", "spare_memory_mib", None)(made)
+    assert codes(made.unset("kube_node_kubelet_config")) == []
+
+
+def test_a_flag_that_contradicts_encryption_leaves_the_default_off():
+    made = world().set(API, line("encryption-provider-config-automatic-reload=false"))
+    assert (ENCRYPT in planned(made), codes(made)) == (False, [])
