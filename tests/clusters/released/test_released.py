@@ -147,7 +147,7 @@ def test_a_policy_that_never_held_stops_the_run_before_its_first_change(site):
     assert site.run("bundle.yml")[1] == ""
     site.api.apply("/apis/networking.k8s.io/v1/namespaces/default/networkpolicies/never-held", POLICY)
     outcome, errors = site.run("cluster.yml")
-    assert (outcome.rc, outcome.changed, "E1063 " in errors) == (2, {}, True), errors
+    assert (outcome.rc, outcome.changed, "E1063 " in site.last_log()) == (2, {}, True), errors
     site.succeed("backup.yml")
 
 
