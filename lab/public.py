@@ -32,6 +32,7 @@ def probes(release: Release) -> dict[str, tuple[str, ...]]:
         "https://download.docker.com/linux/debian/gpg": ("200",),
         "https://registry.k8s.io/v2/": ("200", "401"),
         "https://ghcr.io/v2/": ("200", "401"),
+        "https://registry-1.docker.io/v2/": ("200", "401"),
     }
 
 

@@ -82,6 +82,7 @@ def test_make_lab_succeeds(newcomer: Newcomer, figure: Figure) -> None:
         "https://download.docker.com/linux/debian/*/containerd.io_*.deb",
         "https://registry.k8s.io/v2/kube-apiserver/blobs/*",
         "https://ghcr.io/v2/flannel-io/flannel/blobs/*",
+        "https://registry-1.docker.io/v2/cloudnativelabs/kube-router/blobs/*",
     ],
 )
 def test_the_node_downloaded_from_the_default_urls(newcomer: Newcomer, url: str) -> None:

@@ -18,7 +18,6 @@ from tests.support.hosts.nodes import Lab
 from tests.support.sites.restoring import RestoreSite
 from tests.support.sites.site import wait_acknowledged
 
-ENCRYPTED = '--extra-vars={"kube_encrypt_secrets": true}'
 SECRET = f"/api/v1/namespaces/{NAMESPACE}/secrets/survivor"
 DATA = {"key": "c3Vydml2b3I="}
 STORED_SECRET = etcd.script(f"""
@@ -32,8 +31,6 @@ def test_the_advice_of_check_recovers_every_write(restore_site: RestoreSite, lab
     site, inventory = restore_site, restore_site.inventory
     survivor, *lost = reversed(inventory.etcd_hosts)
     workers = [one for one in inventory.kubernetes_hosts if one not in inventory.control_planes]
-    if not inventory.variable("kube_encrypt_secrets", False):
-        site.succeed("cluster.yml", ENCRYPTED)
     Workload(site.api).start(may_miss=1)
     site.api.apply(SECRET, {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "survivor"}, "data": DATA})
     assert "k8s:enc:" in remote.output(survivor, STORED_SECRET)
@@ -56,13 +53,13 @@ def test_the_advice_of_check_recovers_every_write(restore_site: RestoreSite, lab
     assert errors == ""
     ((file, renewal),) = re.findall(r"Backup: (\S+\.tar).*?renewal (\S+Z)", site.last_log(), re.DOTALL)
     assert 0 <= outage - datetime.fromisoformat(renewal).timestamp() < 60
-    restored, errors = site.run(*restore.replace("FILE", file).split(), ENCRYPTED)
+    restored, errors = site.run(*restore.replace("FILE", file).split())
     assert errors == ""
 
     # A stacked member returns with its old data. An external one would be refused until it is reinstalled.
     lab.node("replace" if inventory.group("etcd") else "start", lost[0].name)
     lab.node("replace", lost[1].name)
-    joined = site.succeed("cluster.yml", ENCRYPTED)
+    joined = site.succeed("cluster.yml")
     figure(
         f"{len(writer.acknowledged)} writes; backup from the survivor {saved.seconds:.0f} s, "
         f"restore {restored.seconds:.0f} s, back to three members {joined.seconds:.0f} s"

@@ -39,6 +39,7 @@ SERVERS = {
     "download.docker.com": FILE_SERVER,
     "registry.k8s.io": REGISTRY,
     "ghcr.io": REGISTRY,
+    "registry-1.docker.io": REGISTRY,
 }
 #: Files in this directory are served instead of the mirror's.
 _OVERLAY = "stand-in"

@@ -16,6 +16,7 @@ kube_containerd_key_fingerprint: 9DC858229FC7DD38854AE2D88D81803C0EBFCD88
 kube_registry_mirrors:
   registry.k8s.io: [https://registry.example.com/v2/registry.k8s.io]
   ghcr.io: [https://registry.example.com/v2/ghcr.io]
+  docker.io: [https://registry.example.com/v2/docker.io]
 
 # etcd binaries. Backups and upgrades need them with stacked etcd too.
 kube_etcd_archive_url: https://mirror.example.com/github.com/etcd-io/etcd/releases/download/v{version}/etcd-v{version}-linux-{arch}.tar.gz
