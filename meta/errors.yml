@@ -1519,7 +1519,7 @@ kubeadm on a host:
     title: A kubelet directory cannot be unmounted
     explanation: A process is probably still using it. Find it with `fuser -vm PATH`.
   E2117:
-    title: A directory cannot be emptied or removed
+    title: A directory cannot be emptied, moved or removed
     explanation: >-
       The deletion failed, or was not attempted because a file system is mounted inside. Unmount it or correct the reported error,
       then run again.
@@ -1530,7 +1530,7 @@ kubeadm on a host:
     title: A CNI network interface cannot be removed
     explanation: Run again, or reboot the host, which also removes it.
   E2120:
-    title: Pods are still running after kubeadm reset
+    title: Containers are still running on a node that is reset or rebuilt
     explanation: Check `systemctl status containerd` and `crictl pods`, stop the remaining pods, and run again.
   E2121:
     title: A control plane node has lost its etcd data
@@ -1923,7 +1923,9 @@ Packages and images:
     explanation: The run would overwrite its configuration. Use another host, or remove that configuration if it is unused.
   E2421:
     title: The container runtime does not respond
-    explanation: crictl could not list the images. Read `journalctl -u containerd`.
+    explanation: >-
+      crictl could not list the images. Read `journalctl -u containerd`. If its data is damaged, run cluster.yml with
+      `kube_rebuild_hosts`.
   E2422:
     title: Images cannot be pulled
     explanation: Check `kube_image_repository`, `kube_registry_mirrors`, `kube_registries` and the host's network.
@@ -2112,6 +2114,14 @@ Drains and maintenance:
   W2515:
     title: kured may reboot nodes during the run
     explanation: kured does not respect the cluster lock, so two control planes could be down at once. Pause it during the run.
+  E2516:
+    title: A node that is down still holds pods or volumes
+    explanation: >-
+      Kubernetes replaces a StatefulSet's pod, and detaches a volume, only when it knows that the pod has stopped. Start the
+      host, or confirm with `kube_confirm_powered_off` that it is off.
+  E2517:
+    title: A host that was confirmed as powered off responds
+    explanation: Its pods may still write to their volumes, so they were not released.
 
 Removing nodes:
   E2520:

@@ -8,7 +8,7 @@
 - name: Validate the inventory
   ansible.builtin.import_playbook: steps/inventory.yml
   vars:
-    __confirmations: [kube_confirm_endpoint, kube_confirm_rejoin, kube_overwrite_manual_changes]
+    __confirmations: [kube_confirm_endpoint, kube_confirm_rejoin, kube_overwrite_manual_changes, kube_rebuild_hosts]
   tags: [inventory]
 
 - name: Gather facts and plan
@@ -29,7 +29,7 @@
 - name: Open the firewalls
   ansible.builtin.import_playbook: steps/firewall.yml
 
-- name: Restore deleted kubeadm objects
+- name: Rebuild damaged nodes, and restore deleted kubeadm objects
   ansible.builtin.import_playbook: steps/repair.yml
 
 - name: Check running pods against a new Pod Security level

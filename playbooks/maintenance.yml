@@ -7,6 +7,7 @@
   ansible.builtin.import_playbook: steps/inventory.yml
   vars:
     __operation: maintenance
+    __confirmations: [kube_confirm_powered_off]
   tags: [always]
 
 - name: Gather facts from the reachable hosts

@@ -10,6 +10,7 @@ scenario:
     - create
     - converge
     - verify ../../tests/clusters/check
+    - verify ../../tests/clusters/damage
     - destroy
 verifier:
   options:

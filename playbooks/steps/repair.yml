@@ -1,7 +1,20 @@
 ---
-# Recreate objects that kubeadm installed and that were deleted, and update those that a restore has rolled back.
+# Rebuild damaged nodes. Recreate objects that kubeadm installed and that were deleted, and update those that a restore has
+# rolled back.
 
-# The first play targets all hosts and delegates its task to a control plane, so that it works even if --limit excludes that host.
+- name: Rebuild the state of damaged nodes
+  hosts: "{{ groups['quorum_rebuild'] | default([]) }}"
+  gather_facts: false
+  become: true
+  any_errors_fatal: true
+  serial: 1
+  tasks:
+    - name: Rebuild the node's state
+      ansible.builtin.include_role:
+        name: quorum.kubernetes.repair
+        tasks_from: node
+
+# This play targets all hosts and delegates its task to a control plane, so that it works even if --limit excludes that host.
 - name: Restore kubeadm's objects
   hosts: "{{ groups['quorum_repair'] | default([]) }}"
   gather_facts: false

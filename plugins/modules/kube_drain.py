@@ -38,10 +38,11 @@ options:
         as ready pods, DaemonSets and budgets that allow a disruption.
       - V(admitted) and V(recorded) are internal. They precede a step that disturbs the node, and the latter replaces
         the drain of a node that keeps its pods.
+      - V(powered_off) is internal. It lets Kubernetes release the pods and volumes of a node that does not respond.
       - V(steered) is internal. It only applies O(pending).
       - V(absent) deletes its Node object. The control plane then deletes the node's pods.
     type: str
-    choices: [cordoned, drained, schedulable, recovered, admitted, recorded, steered, absent]
+    choices: [cordoned, drained, schedulable, recovered, admitted, recorded, powered_off, steered, absent]
     required: true
   batch:
     description: Internal. Other nodes that the same step disturbs.
@@ -169,6 +170,8 @@ def run(
             drainer.gate.record(batch)
         for node in batch if state == "admitted" and drainer.purpose == RUN and len(batch) > 1 else ():
             replace(drainer, node=node).cordon_with_batch()
+    elif state == "powered_off":
+        drainer.declare_powered_off()
     elif state == "absent":
         drainer.delete_node()
     elif state == "drained":
@@ -204,6 +207,7 @@ def main() -> None:
                     "recovered",
                     "admitted",
                     "recorded",
+                    "powered_off",
                     "steered",
                     "absent",
                 ],

@@ -14,6 +14,7 @@ description:
     connections is kept.
   - Updates the addresses of nodes that have moved. A new kubelet would otherwise report the old one as the IP of its
     host network pods.
+  - Removes the cordons and taints of the runs that were under way when the data was saved. A maintenance stays.
   - Lets all nodes renew their certificates again, if the data is from the middle of a CA rotation.
   - Runs on a control plane and uses its own API server, because the load balancers may not be set up yet.
 author: quorum.kubernetes contributors (@quorum-kubernetes)
@@ -77,12 +78,13 @@ cni_daemon_set:
 import contextlib
 import ipaddress
 import json
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from functools import partial
 from typing import TypedDict, cast
 
 from ansible.module_utils.basic import AnsibleModule
 
+from ..module_utils._api import node_changes
 from ..module_utils._api.kubectl import Kubectl
 from ..module_utils._api.nodes import summary
 from ..module_utils._api.schema import Node, NodeAddress
@@ -93,6 +95,8 @@ from ..module_utils._core.module import Result, finish, warn
 from ..module_utils._core.runner import SubprocessRunner
 from ..module_utils._core.threads import parallel
 from ..module_utils._core.waiter import wait_until
+from ..module_utils._drain import node_record
+from ..module_utils._drain.eviction import MAINTENANCE, RUN, Cordon
 from ..module_utils._facts import pod_network
 from ..module_utils._host import tcp
 from ..module_utils._kubeadm.cluster_facts import own_api_server
@@ -181,6 +185,21 @@ def delete(kubectl: Kubectl, names: list[str]) -> list[str]:
     return names[:done]
 
 
+def end_runs(kubectl: Kubectl, nodes: Iterable[Node]) -> bool:
+    """Remove what a run had put on the Nodes when the data was saved. Return whether there was anything."""
+    found = False
+    with unless_rejected("Nodes keep the cordons and taints of an earlier run"):
+        for node in nodes:
+            name, purpose = node["metadata"]["name"], Cordon.of(node).purpose
+            desired = node_changes.NodeSettings(name=name, schedulable=True if purpose == RUN else None)
+            if change := node_changes.patch(node, desired):
+                node_changes.apply(kubectl, desired, change)
+                found = True
+            if purpose != MAINTENANCE and node_record.RECORD in (node["metadata"].get("labels") or {}):
+                node_record.Record().store(kubectl, name)
+    return found
+
+
 def run(params: Params, kubectl: Kubectl, check_mode: bool, connect: Connect = tcp.connect) -> Result:
     def read() -> dict[str, Node]:
         return {node["metadata"]["name"]: cast("Node", node) for node in kubectl.list("nodes", follow=True)}
@@ -189,6 +208,7 @@ def run(params: Params, kubectl: Kubectl, check_mode: bool, connect: Connect = t
     deleted = departed(nodes, params["nodes"], connect)
     moved = {name: new for name, node in nodes.items() if (new := new_addresses(node, params["nodes"].get(name, ())))}
     released = [] if check_mode else release_renewals(kubectl)
+    ended = not check_mode and end_runs(kubectl, (node for name, node in nodes.items() if name not in deleted))
     if not check_mode:
         deleted = delete(kubectl, deleted)
         for name, addresses in moved.items():
@@ -199,7 +219,7 @@ def run(params: Params, kubectl: Kubectl, check_mode: bool, connect: Connect = t
     nodes = wait_until(read, partial(unregistered, params["restarted"]), params["timeout"], "E2222", fix)
     stale = [name for name, node in nodes.items() if has_stale_bridge(node, params["bridges"].get(name, ()))]
     result: Result = {
-        "changed": bool(deleted or moved or released),
+        "changed": bool(deleted or moved or released or ended),
         "deleted": deleted,
         "registered": list(nodes),
         "stale_bridges": stale,

@@ -4,6 +4,7 @@
 """Computes and applies changes to a Node's labels, taints and cordon.
 
 Only the labels and taints in the inventory are set. All others are kept, including those removed from the inventory.
+Each change also removes the collection's temporary taints that no longer apply.
 """
 
 from __future__ import annotations
@@ -13,7 +14,7 @@ from typing import TypedDict
 
 from .._core.errors import QuorumError
 from .kubectl import Kubectl
-from .nodes import CONTROL_PLANE_LABELS, CONTROL_PLANE_TAINT, PENDING_TAINT
+from .nodes import CONTROL_PLANE_LABELS, CONTROL_PLANE_TAINT, OUT_OF_SERVICE, PENDING_TAINT, is_silent
 from .schema import Labels, Node, Taint
 
 # The node controller also writes taints, so a patch may conflict and must then be recomputed.
@@ -127,7 +128,7 @@ def _merged_taints(node: Node, desired: NodeSettings) -> list[Taint]:
         requested.append(CONTROL_PLANE_TAINT)
     removed = [_taint_id(CONTROL_PLANE_TAINT)] if desired.get("control_plane_taint") is False else []
     removed.append(_taint_id(PENDING_TAINT))  # unless it is requested
-    merged = _taints(node)
+    merged = [taint for taint in _taints(node) if is_silent(node) or not OUT_OF_SERVICE.items() <= taint.items()]
     for taint in requested:
         matching = [index for index, existing in enumerate(merged) if _taint_id(existing) == _taint_id(taint)]
         if not matching:

@@ -18,6 +18,8 @@ CONTROL_PLANE_LABEL = ROLE_LABEL + CONTROL_PLANE_ROLE
 CONTROL_PLANE_LABELS = {CONTROL_PLANE_LABEL: "", "node.kubernetes.io/exclude-from-external-load-balancers": ""}
 CONTROL_PLANE_TAINT: Taint = {"key": CONTROL_PLANE_LABEL, "effect": "NoSchedule"}
 PENDING_TAINT: Taint = {"key": "quorum.kubernetes/pending-drain", "effect": "PreferNoSchedule"}
+#: Kubernetes deletes such a node's pods and detaches its volumes. The value tells it from an administrator's taint.
+OUT_OF_SERVICE: Taint = {"key": "node.kubernetes.io/out-of-service", "value": "quorum", "effect": "NoExecute"}
 LIFECYCLE_TAINTS = ("node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable")
 #: The annotation in which flannel records the address at which other nodes reach this one.
 FLANNEL_IP = "flannel.alpha.coreos.com/public-ip"
@@ -58,6 +60,15 @@ def summary(node: Node) -> NodeSummary:
 
 def is_ready(node: Node) -> bool:
     return condition(node.get("status"), "Ready").get("status") == "True"
+
+
+def is_silent(node: Node) -> bool:
+    """Whether the kubelet has stopped reporting."""
+    return condition(node.get("status"), "Ready").get("status") == "Unknown"
+
+
+def is_released(node: Node) -> bool:
+    return any(taint["key"] == OUT_OF_SERVICE["key"] for taint in summary(node)["taints"])
 
 
 def not_ready_reason(node: Node) -> str | None:

@@ -77,6 +77,16 @@ def on_node(kubectl: Kubectl, node: str) -> list[Pod]:
     return cast("list[Pod]", list(kubectl.each("/api/v1/pods", fields=f"spec.nodeName={node}")))
 
 
+def stranded(pods: Iterable[Pod]) -> list[str]:
+    """The first pods that hold an identity or a volume, and so have no successor while their node is down."""
+    names = []
+    for pod in pods:
+        kinds = {owner.get("kind") for owner in pod["metadata"].get("ownerReferences") or ()}
+        if not is_finished(pod) and "DaemonSet" not in kinds and ("StatefulSet" in kinds or _claim_names(pod)):
+            names.append(f"{pod['metadata']['namespace']}/{pod['metadata']['name']}")
+    return sorted(names)[:MAX_REPORTED_PODS]
+
+
 def sample(kubectl: Kubectl, namespace: str = "", selector: str = "", fields: str = "") -> Iterator[Pod]:
     """The first pods of a list, for a diagnosis that needs only examples. Pages are read on demand."""
     return cast("Iterator[Pod]", islice(kubectl.each(path_of("pods", namespace), selector, fields), MAX_SAMPLED_PODS))

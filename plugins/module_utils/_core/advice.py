@@ -89,6 +89,15 @@ class Route:
         return ", ".join(filter(None, [self.when, ", then ".join(map(str, self.steps))]))
 
 
+def release_pods(host: str = "HOST") -> Route:
+    run = Run("maintenance", {"kube_maintenance_hosts": host, "kube_confirm_powered_off": host})
+    return Route(run, when="only if you are sure that it is powered off")
+
+
+def rebuild_node(host: str = "HOST") -> Route:
+    return Route(Run("cluster", {"kube_rebuild_hosts": host}), when="if its state is damaged, as after a power loss")
+
+
 class Advice(str):
     """The text of a fix, with the alternative `routes` from which it was rendered."""
 

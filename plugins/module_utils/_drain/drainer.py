@@ -25,13 +25,15 @@ from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, field
 from typing import cast
 
-from .._api import nodes, replacements, workloads
+from .._api import node_changes, nodes, replacements, workloads
 from .._api.kubectl import Kubectl, is_not_found
-from .._api.pods import is_finished, is_terminating, on_node, parse_time
-from .._api.schema import Node, Pod, PodDisruptionBudget, condition
+from .._api.kubelet_tls import DEFAULT_PORT
+from .._api.pods import is_finished, is_terminating, on_node, parse_time, stranded
+from .._api.schema import Node, Pod, PodDisruptionBudget, Taint
 from .._core import progress
-from .._core.advice import Run, advise
+from .._core.advice import HostAction, Run, advise, release_pods
 from .._core.errors import QuorumError
+from .._host import tcp
 from . import budgets, controller_manager, dns_budget, eviction, node_record, volumes, webhooks
 from .eviction import Blocker, Cordon, Policy, full_name
 from .placement import Placement
@@ -115,6 +117,26 @@ class Drainer:
         if current.unschedulable and (set_by_this_drain or not own_cordon_only):
             self.steps.append(f"uncordon {self.node}")
             self._patch(False, None)
+        if not (own_cordon_only or self.check_mode):
+            self._set_taints()
+
+    def declare_powered_off(self, connect: Callable[[str, int], str] = tcp.connect) -> None:
+        """Let Kubernetes release the node's pods and volumes. If they were still in use, data would be corrupted."""
+        node = self._read_node()
+        addresses = [one["address"] for one in node["status"].get("addresses") or () if one["type"].endswith("IP")]
+        signs = [f"{ip} responds" for ip in addresses if connect(ip, DEFAULT_PORT) in ("", tcp.REFUSED)]
+        if signs or not nodes.is_silent(node):
+            problem = f"{self.node} is not powered off: {', '.join(signs) or 'its kubelet has reported recently'}"
+            raise QuorumError("E2517", problem, "power it off, wait a minute, and run again")
+        if not nodes.is_released(node):
+            self.steps.append(f"taint {self.node} with {nodes.OUT_OF_SERVICE['key']}")
+            if not self.check_mode:
+                self._set_taints(nodes.OUT_OF_SERVICE)
+
+    def _set_taints(self, *taints: Taint) -> None:
+        desired = node_changes.NodeSettings(name=self.node, taints=taints)
+        if change := node_changes.patch(self._read_node(), desired):
+            node_changes.apply(self.kubectl, desired, change)
 
     def delete_node(self) -> None:
         if (node := self.kubectl.node(self.node)) is None:
@@ -275,12 +297,13 @@ class Drainer:
         while True:
             self._require_cordon()
             pods = [pod for pod in eviction.to_evict(self._pods()) if not initial or eviction.uid(pod) in initial]
-            if pods and all(map(is_terminating, pods)) and self._is_down_for_maintenance():
-                self.warnings.append(
-                    f"W2982 the kubelet of {self.node} does not respond, so its evicted pods stay in Terminating, and "
-                    "those of StatefulSets are not replaced. Fix: start the host, or remove it with remove_node.yml."
-                )
-                pods = []
+            if pods and self._is_down_for_maintenance():
+                if held := ", ".join(stranded(pods)):
+                    problem = f"the kubelet of {self.node} does not respond, so these pods are not replaced: {held}"
+                    raise QuorumError("E2516", problem, advise(HostAction.START.of(), release_pods()))
+                if all(map(is_terminating, pods)):
+                    self.warnings.append(f"W2982 the evicted pods of {self.node} stay in Terminating while it is down.")
+                    pods = []
             if not pods:
                 return list(initial.values())
             self._enforce_policy(pods)
@@ -317,9 +340,9 @@ class Drainer:
             raise QuorumError("E2505", message, "check that nobody else is changing the node, then run again")
 
     def _is_down_for_maintenance(self) -> bool:
-        """Only the kubelet can finish the deletion of a pod. Other drains precede work that needs a running node."""
+        """Whether nothing finishes the deletion of a pod. Other drains precede work that needs a running node."""
         node = self.kubectl.node(self.node) if self.purpose == eviction.MAINTENANCE else None
-        return node is not None and condition(node.get("status"), "Ready").get("status") == "Unknown"
+        return node is not None and nodes.is_silent(node) and not nodes.is_released(node)
 
     def _evict(self, pods: Sequence[Pod]) -> bool:
         """Evict pods in parallel, and return whether any eviction was refused."""

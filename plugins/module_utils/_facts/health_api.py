@@ -67,6 +67,7 @@ def objects(kubectl: Kubectl, version: str) -> ApiObjects:
     needs_upgrade = any(desired and (versions.parse(node["version"]) or desired) < desired for node in summaries)
     metrics = kubectl.checked(["get", "--raw", "/metrics"]).stdout if needs_upgrade else ""
     webhooks = of_kind(items, WebhookConfiguration, "ValidatingWebhookConfiguration", "MutatingWebhookConfiguration")
+    silent = [node["metadata"]["name"] for node in all_nodes if nodes.is_silent(node)]
     return ApiObjects(
         nodes=summaries,
         created=min((pods.parse_time(node["metadata"]["creationTimestamp"]) for node in all_nodes), default=now),
@@ -79,6 +80,7 @@ def objects(kubectl: Kubectl, version: str) -> ApiObjects:
         stuck_namespaces=stuck_namespaces(of_kind(items, ObjectWithConditions, "Namespace"), now),
         unavailable_apis=unavailable_apis(of_kind(items, ObjectWithConditions, "APIService")),
         unreachable_kubelets=unreachable_kubelets(all_nodes),
+        stranded_pods={name: pods.stranded(pods.on_node(kubectl, name)) for name in silent[: pods.MAX_REPORTED_PODS]},
         encryption=secret_encryption.provider_in(of_kind(items, ConfigMap)),
         stored_yaml=config_facts.yaml_texts(of_kind(items, ConfigMap)),
     )

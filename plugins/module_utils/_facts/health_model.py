@@ -137,6 +137,7 @@ class ApiObjects:
     stuck_namespaces: Sequence[FailingObject] = ()
     unavailable_apis: Sequence[FailingObject] = ()
     unreachable_kubelets: Sequence[str] = ()
+    stranded_pods: Mapping[str, Sequence[str]] = field(default_factory=dict)  # by node
     encryption: str = ""  # see `secret_encryption.recorded_provider`
     stored_yaml: Mapping[str, str] = field(default_factory=dict)  # kubeadm's ConfigMaps
 

@@ -25,7 +25,12 @@ SHOW = (
     "--property=LoadState,ActiveState,UnitFileState,NeedDaemonReload,ActiveEnterTimestampMonotonic,"
     "ExecMainStartTimestampMonotonic,StateChangeTimestampMonotonic",
 )
-LOG_LINES = "40"
+LOG_LINES = 40
+# These follow a panic, and do not count.
+_GO_STACK, _STACK_LINES = (
+    re.compile(r"\s*(?:goroutine \d|created by |\S+\(.*\)$|\S+\.(?:go|s):\d+(?: \+0x.*)?$|$)"),
+    2000,
+)
 _RUNNING = ("active", "activating", "reloading")
 
 
@@ -81,8 +86,9 @@ def path_flag(texts: Iterable[str], flag: str) -> str:
 
 def log_tail(runner: Runner, unit: str) -> str:
     """The most relevant recent log line of a service. Avoids `--unit`, which would include systemd's own messages."""
-    argv = ["journalctl", f"_SYSTEMD_UNIT={unit}.service", "--lines", LOG_LINES, "--output", "cat", "--quiet"]
-    return log_lines.exit_reason(runner.run(argv, timeout=10).stdout.splitlines())
+    argv = ["journalctl", f"_SYSTEMD_UNIT={unit}.service", "--lines", str(_STACK_LINES), "--output", "cat", "--quiet"]
+    lines = [line for line in runner.run(argv, timeout=10).stdout.splitlines() if not _GO_STACK.match(line)]
+    return log_lines.exit_reason(lines[-LOG_LINES:])
 
 
 def file_times(service: DesiredService) -> dict[str, float]:

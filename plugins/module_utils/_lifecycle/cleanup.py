@@ -146,7 +146,7 @@ def find(runner: Runner, disk: Disk) -> Leftovers:
         directories=tuple(
             path for path in DIRECTORIES if disk.names(path) and not (other_networks and path == CNI_STATE)
         ),
-        files=(*_leftover_files(disk), *(_cni_state(disk, other_networks) if other_networks else [])),
+        files=(*_leftover_files(disk), *(cni_state(disk) if other_networks else [])),
         mounts=tuple(_mounts(disk)),
         cgroups=tuple(_cgroups(disk)),
         interfaces=tuple(interfaces),
@@ -407,8 +407,9 @@ def _other_networks(disk: Disk) -> list[str]:
     return [match.group(1) for match in map(_NETWORK_NAME.search, texts) if match]
 
 
-def _cni_state(disk: Disk, other_networks: Sequence[str]) -> list[str]:
-    """The CNI state files, except those of the `other_networks`, whose containers are still running."""
+def cni_state(disk: Disk) -> list[str]:
+    """The CNI state files, except those of other networks, whose containers are still running."""
+    other_networks = _other_networks(disk)
     state_files = [
         f"{CNI_STATE}/{directory}/{name}"
         for directory in disk.names(CNI_STATE)

@@ -9,6 +9,7 @@ import re
 import time
 from concurrent.futures import ThreadPoolExecutor
 
+from .._core.advice import rebuild_node
 from .._core.disk import Disk
 from .._core.errors import QuorumError
 from .._core.paths import BUNDLE_CATALOG
@@ -61,7 +62,7 @@ def pull_missing(runner: Runner, options: ImageOptions, check_mode: bool) -> lis
     runtime = by_socket(options["cri_socket"])
     present = host_images.present(runner, options["cri_socket"])
     if present is None and not check_mode:
-        fix = f"read the container runtime's log: {runtime.log_command}"
+        fix = f"read {runtime.log_command}; {rebuild_node()}"
         raise QuorumError("E2421", f"crictl cannot list the images at {options['cri_socket']}", fix)
     missing = remote = host_images.missing_images(options["images"], present or [])
     if not check_mode and Disk().exists(BUNDLE_CATALOG):

@@ -5,9 +5,18 @@
 from collections.abc import Iterator
 
 from ...module_utils._core.advice import HostAction, Route, Run, advise
-from .._inventory.model import ALWAYS, IF_CLUSTER_IS_NEW, UNLESS_CLUSTER_EXISTS, Inventory, RawInventory, parse_address
+from .._inventory.model import (
+    ALWAYS,
+    IF_CLUSTER_IS_NEW,
+    UNLESS_CLUSTER_EXISTS,
+    Inventory,
+    RawInventory,
+    parse_address,
+    split_list,
+)
 from .._inventory.reading import own_groups
 from .._inventory.spelling import groups_as_hosts, is_about_kubernetes, may_be_unrelated, misspelt_groups
+from .._inventory.values import show
 from .._inventory.variables import GROUPS
 from .._plan import endpoint
 from .common import Rule, about, duplicates
@@ -166,7 +175,16 @@ def _connection(inventory: Inventory, host: str) -> tuple[str, str] | None:
 
 
 RAW_RULES = (Rule("E0116", check_misspelled_groups), Rule("E0124", check_groups_as_hosts))
+
+
+def check_rebuilt_hosts(inventory: Inventory) -> Iterator[Finding]:
+    if unknown := set(split_list(inventory.text("kube_rebuild_hosts"))) - {"", *inventory.nodes}:
+        problem = "is neither in kube_control_plane nor in kube_node"
+        yield Finding("E0902", "kube_rebuild_hosts", show(min(unknown)), problem, "name nodes as the inventory does")
+
+
 INVENTORY_RULES = (
+    Rule("E0902", check_rebuilt_hosts),
     Rule("W0123", check_unused_hosts),
     Rule("E0101", check_control_plane_count),
     Rule("W0104", check_schedulable_nodes),

@@ -17,6 +17,7 @@ _TAGS: Mapping[str, Sequence[str]] = {
 #: The variable that names the hosts on which an operation acts.
 _TARGETS = {
     "backup": "kube_backup_from_member",
+    "build": "kube_rebuild_hosts",
     "maintenance": "kube_maintenance_hosts",
     "remove_node": "kube_remove_hosts",
 }

@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from functools import partial
 from itertools import chain
 
+from ...module_utils._core.advice import rebuild_node, release_pods
 from ...module_utils._core.paths import RENEWAL_UNIT
 from ...module_utils._facts.health_model import Certificate, HealthFacts
 from ...module_utils._facts.records import Unknown
@@ -42,7 +43,10 @@ def unreachable_hosts(cluster: Cluster) -> Iterator[Fault]:
     """Hosts that are unreachable, cannot run the module, or are too slow to return all facts."""
     has_response = cluster.facts or cluster.causes
     for host, error in cluster.errors.items():
-        if cluster.is_down(host):
+        if cluster.is_down(host) and (pods := cluster.objects.stranded_pods.get(cluster.node_names.get(host, host))):
+            fix = f"start the machine, or check its network and sshd; or {release_pods(host)}"
+            yield Fault(f"unreachable, so its pods {', '.join(pods)} stay down", (host,), detail=error, fix=fix)
+        elif cluster.is_down(host):
             yield Fault("unreachable", (host,), detail=error, fix="" if has_response else access.CHECK_CONTROLLER)
         elif name := cluster.causes.get(host):
             cause = access.CAUSES[name]
@@ -217,15 +221,17 @@ def _service_faults(
     if isinstance(facts.services, Unknown):
         return
     unit = facts.services.get(name)
+    rebuild = f"; or {rebuild_node(host)}" if name in ("kubelet", runtime.CONTAINERD.service) else ""
     if unit is None:
         if is_required:
             yield Fault(f"{name} is not installed", (host,), fix="run cluster.yml to install it")
     elif not unit.ready and (is_required or unit.enabled):
         when = f"{duration(facts.epoch - unit.since)} ago" if unit.since else "since boot"
         detail = f"exited {when}: {unit.last_log}" if unit.last_log else f"stopped {when}"
-        yield Fault(f"{name} is not running", (host,), detail=detail, fix=start)
+        fix = f"resolve the error, and run systemctl start {name}{rebuild}" if rebuild and unit.last_log else start
+        yield Fault(f"{name} is not running", (host,), detail=detail, fix=fix)
     elif error:
-        fix = f"check journalctl -u {name}, resolve the error, and run systemctl restart {name}"
+        fix = f"check journalctl -u {name}, resolve the error, and run systemctl restart {name}{rebuild}"
         yield Fault(f"{name} is running but unhealthy", (host,), detail=str(error), fix=fix)
     elif is_required and not unit.enabled:
         fix = f"run systemctl enable {name}"

@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from itertools import chain
 
 from ...module_utils._core import versions
+from ...module_utils._core.advice import rebuild_node
 from ...module_utils._core.paths import KUBEADM_MANIFESTS, MANIFESTS
 from ...module_utils._kubeadm.host_state import COMPLETE, NONE, PARTIAL
 from .._plan import predicates
@@ -173,7 +174,7 @@ CONDITIONS = (
     Condition(
         "PodsStart",
         "The workload is unavailable or runs with fewer replicas.",
-        "check the pod's events with kubectl describe pod",
+        f"check the pod's events with kubectl describe pod; or for its node, {rebuild_node()}",
         stuck_pods,
         (
             *NODE_CAUSES,
@@ -189,7 +190,7 @@ CONDITIONS = (
     Condition(
         "NodesAreReady",
         "No pods are scheduled on a NotReady node, and its pods are evicted after five minutes.",
-        "check kubectl describe node, and journalctl -u kubelet on the host",
+        f"check kubectl describe node, and journalctl -u kubelet on the host; or {rebuild_node()}",
         unhealthy_nodes,
         (
             *NODE_CAUSES,

@@ -15,7 +15,15 @@ _BOOLEANS = {"true": True, "yes": True, "on": True, "false": False, "no": False,
 _ARG_KEYS = frozenset(("name", "value"))
 _TAINT_KEYS = frozenset(("key", "value", "effect"))
 _URL_CREDENTIALS = re.compile(r"://[^\s/]+@")
-_COMMA_SEPARATED = (*CIDR_VARIABLES, "kube_node_ip", "kube_no_proxy", "kube_maintenance_hosts", "kube_remove_hosts")
+_COMMA_SEPARATED = (
+    *CIDR_VARIABLES,
+    "kube_node_ip",
+    "kube_no_proxy",
+    "kube_maintenance_hosts",
+    "kube_remove_hosts",
+    "kube_rebuild_hosts",
+    "kube_confirm_powered_off",
+)
 _STRING_KEYS = re.compile(r"version|tag$|label|annotation", re.IGNORECASE)
 _EFFECTS = ("NoSchedule", "PreferNoSchedule", "NoExecute")
 

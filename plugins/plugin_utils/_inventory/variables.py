@@ -345,6 +345,13 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             needed_by=None,
         ),
         Variable(
+            "kube_rebuild_hosts",
+            "str",
+            "",
+            "Comma-separated nodes whose runtime, kubelet and CNI state cluster.yml rebuilds. Pass it with `-e`.",
+            needed_by=None,
+        ),
+        Variable(
             "kube_certificate_authorities",
             "dict",
             {},
@@ -878,6 +885,13 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
         Variable(
             "kube_maintenance_hosts", "str", "", "Comma-separated hosts that maintenance.yml drains.", needed_by=None
         ),
+        Variable(
+            "kube_confirm_powered_off",
+            "str",
+            "",
+            "Those of `kube_maintenance_hosts` that are powered off, to release their volumes. Pass it with `-e`.",
+            needed_by=None,
+        ),
         Variable("kube_remove_hosts", "str", "", "Comma-separated hosts that remove_node.yml removes.", needed_by=None),
         Variable(
             "kube_renew_days",
@@ -1133,6 +1147,7 @@ CIDR_VARIABLES: tuple[str, ...] = ("kube_pod_subnet", "kube_service_subnet")
 
 CONFIRMATIONS: tuple[str, ...] = (
     *("kube_confirm_endpoint", "kube_confirm_rejoin", "kube_confirm_reset", "kube_confirm_restore"),
+    *("kube_rebuild_hosts", "kube_confirm_powered_off"),
     *("kube_rotate", "kube_confirm_rotate", "kube_rotate_abandon", "rotate_confirm"),
     *(
         "kube_confirm_lost",

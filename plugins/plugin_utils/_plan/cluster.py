@@ -15,7 +15,7 @@ from ...module_utils._kubeadm import drift
 from ...module_utils._kubeadm.host_state import COMPLETE, CONTROL_PLANE, NONE, PARTIAL
 from ...module_utils._runtime.images import missing_images
 from .._inventory import cis, hooks
-from .._inventory.model import Inventory
+from .._inventory.model import Inventory, split_list
 from . import (
     addons,
     api_server_files,
@@ -571,6 +571,7 @@ class _Planner:
             "quorum_replaced": self.is_build and host in self.replaced,
             "quorum_join_together": self.is_build and self._joins_in_parallel(action),
             "quorum_join_hooks": self.is_build and self._has_pending_join_hooks(host, action),
+            "quorum_rebuild": self.is_build and host in split_list(self.inventory.text("kube_rebuild_hosts")),
             "quorum_repair": self.needs_repair and host_facts is not None,
             **(self._security_groups(host, action) if self.is_build and self.inventory.is_control_plane(host) else {}),
         }

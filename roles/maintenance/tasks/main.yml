@@ -1,5 +1,10 @@
 ---
 # maintenance_speaker is the control plane to which API calls are delegated.
+- name: Refuse to release the pods of a host that responds
+  ansible.builtin.fail:
+    msg: "E2517 {{ inventory_hostname }} is not powered off: it responds to Ansible. Fix: omit kube_confirm_powered_off"
+  when: __maintenance_is_off and 'quorum_unreachable' not in group_names
+
 - name: Check that etcd keeps its quorum without this member
   quorum.kubernetes.etcd_info:
     step:
@@ -63,6 +68,13 @@
     state: cordoned
     purpose: maintenance
   delegate_to: "{{ maintenance_speaker }}"
+
+- name: Release the pods and volumes of a host that is powered off
+  quorum.kubernetes.kube_drain:
+    node: "{{ maintenance_node_name }}"
+    state: powered_off
+  delegate_to: "{{ maintenance_speaker }}"
+  when: __maintenance_is_off
 
 - name: Drain the node
   quorum.kubernetes.kube_drain:

@@ -122,6 +122,9 @@ class FakeNode:
         patch = json.loads(stdin or "")
         if "spec" not in patch:  # see test_workload_gate.py
             return Result(0)
+        if "taints" in patch["spec"]:
+            self.node["spec"]["taints"] = patch["spec"]["taints"]
+            return Result(0)
         self.node["spec"]["unschedulable"] = patch["spec"]["unschedulable"]
         mark = patch["metadata"]["annotations"][CORDONED]
         self.node["metadata"]["annotations"] = {CORDONED: mark} if mark else {}
@@ -317,3 +320,48 @@ def test_only_maintenance_does_not_wait_for_a_kubelet_that_is_down(purpose, read
     assert drainer.drain() == ["default/web"]
     is_down = (purpose, ready) == (MAINTENANCE, "Unknown")
     assert (bool(fake.pods), "W2982" in "".join(drainer.warnings), fake.cordoned) == (is_down, is_down, True)
+
+
+CLAIM = [{"name": "data", "persistentVolumeClaim": {"claimName": "data"}}]
+OUT_OF_SERVICE = {"key": "node.kubernetes.io/out-of-service", "value": "quorum", "effect": "NoExecute"}
+
+
+def dead_node(*pods, ready="Unknown"):
+    fake = FakeNode(*pods)
+    fake.node["status"]["conditions"] = [{"type": "Ready", "status": ready}]
+    return fake
+
+
+@pytest.mark.parametrize("held", [pod("db", controller="StatefulSet"), pod("db", volumes=CLAIM)])
+def test_a_dead_node_that_holds_a_pod_is_drained_only_after_a_confirmation(held):
+    fake = dead_node(pod("web"), json.loads(json.dumps(held)))
+    with pytest.raises(QuorumError) as raised:
+        fake.drainer(purpose=MAINTENANCE).drain()
+    assert (raised.value.code, raised.value.problem.split()[-1]) == ("E2516", "default/db")
+    assert "kube_confirm_powered_off=" in raised.value.fix
+    fake.drainer(purpose=MAINTENANCE).declare_powered_off(lambda _address, _port: "timed out")
+    assert fake.node["spec"]["taints"] == [OUT_OF_SERVICE]
+    fake.drainer(purpose=MAINTENANCE).drain()
+    assert fake.pods == []
+
+
+@pytest.mark.parametrize(
+    ("ready", "connection"),
+    [("Unknown", ""), ("Unknown", "connection refused"), ("True", "timed out"), ("False", "timed out")],
+)
+def test_a_host_with_any_sign_of_life_keeps_its_volumes(ready, connection):
+    fake = dead_node(ready=ready)
+    with pytest.raises(QuorumError) as raised:
+        fake.drainer(purpose=MAINTENANCE).declare_powered_off(lambda _address, _port: connection)
+    assert (raised.value.code, fake.node["spec"].get("taints")) == ("E2517", None)
+
+
+@pytest.mark.parametrize(
+    ("ready", "value", "stays"),
+    [("True", "quorum", False), ("Unknown", "quorum", True), ("True", "nodeshutdown", True)],
+)
+def test_only_our_taint_goes_and_only_when_the_node_is_back(ready, value, stays):
+    fake = dead_node(ready=ready)
+    fake.node["spec"]["taints"] = [{**OUT_OF_SERVICE, "value": value}]
+    fake.drainer().uncordon(own_cordon_only=False)
+    assert bool(fake.node["spec"]["taints"]) == stays

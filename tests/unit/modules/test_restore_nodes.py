@@ -14,6 +14,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils._core import pro
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
 from ansible_collections.quorum.kubernetes.plugins.module_utils._host.tcp import REFUSED
 from ansible_collections.quorum.kubernetes.plugins.modules import restore_nodes
+from ansible_collections.quorum.kubernetes.tests.unit.fakes import objects
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner, kubectl_of, listing
 
 
@@ -80,3 +81,20 @@ def test_the_cni_plugin_of_the_restored_cluster_is_returned() -> None:
     assert "cni_daemon_set" not in restore_nodes.run(params, kubectl_of(runner), check_mode=True)
     runner.on("/apis/apps/v1/daemonsets", Result(0, json.dumps({"items": [cilium]})))
     assert restore_nodes.run(params, kubectl_of(runner), check_mode=True)["cni_daemon_set"] == "kube-system/cilium"
+
+
+@pytest.mark.parametrize(
+    ("mark", "spec"),
+    [
+        ("run 1f", {"taints": None, "unschedulable": None}),
+        ("maintenance 1f", {"taints": None}),
+        ("", {"taints": None}),
+    ],
+)
+def test_only_the_cordon_and_taint_of_a_run_are_removed(mark, spec):
+    taints = [{"key": "quorum.kubernetes/pending-drain", "effect": "PreferNoSchedule"}]
+    cordoned = objects.node("w1", unschedulable=True, taints=taints, annotations={"quorum.kubernetes/cordoned": mark})
+    runner = FakeRunner().on("get", listing(cordoned, objects.node("w2"))).on("patch")
+    params = {"nodes": {"w1": [], "w2": []}, "restarted": [], "bridges": {}, "timeout": 0}
+    assert restore_nodes.run(params, kubectl_of(runner), check_mode=False)["changed"]
+    assert [json.loads(call.stdin)["spec"] for call in runner.calls if "patch node" in call.line] == [spec]

@@ -1,0 +1,110 @@
+#!/usr/bin/python
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: node_rebuild
+short_description: Rebuild the state of a node's container runtime, kubelet and CNI plugin
+description:
+  - Internal. Stops all pods, moves that state aside, starts the runtime, gets the images, and starts the kubelet.
+  - A healthy etcd member or API server is stopped only if the others can do without it.
+author: quorum.kubernetes contributors (@quorum-kubernetes)
+options:
+  images:
+    description: Options of M(quorum.kubernetes.container_images).
+    type: dict
+    required: true
+  rollout:
+    description: The probes, as for M(quorum.kubernetes.host_setup).
+    type: dict
+    default: {}
+attributes:
+  check_mode:
+    support: full
+    description: Reports what would be moved.
+  diff_mode:
+    support: full
+    description: Shows the steps.
+"""
+
+EXAMPLES = r"""
+- name: Rebuild a worker's state
+  quorum.kubernetes.node_rebuild:
+    images: {images: [registry.k8s.io/pause:3.10]}
+"""
+
+RETURN = r"""
+directories:
+  description: The directories with the old state.
+  returned: success
+  type: list
+  elements: str
+"""
+
+from functools import partial
+
+from ansible.module_utils.basic import AnsibleModule
+from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
+
+from ..module_utils._core import paths
+from ..module_utils._core.disk import Disk
+from ..module_utils._core.long_command import LongCommand
+from ..module_utils._core.module import Json, Result, changed, finish
+from ..module_utils._core.runner import Runner, SubprocessRunner, run_checked
+from ..module_utils._etcd import client, membership
+from ..module_utils._host import options
+from ..module_utils._host.runtime import by_socket
+from ..module_utils._host_setup import probes
+from ..module_utils._host_setup.rollout import Rollout
+from ..module_utils._kubeadm import pod_manifest
+from ..module_utils._lifecycle import node_state
+from ..module_utils._runtime.pulls import pull_missing
+
+PEER_SECONDS, PREVIOUS_RUN_SECONDS = 180, 900
+
+
+def protect_control_plane(disk: Disk, rollout: probes.Options) -> None:
+    """Containers outlive a runtime that has crashed, so they may still be needed."""
+    flags = pod_manifest.flags(disk.read(f"{paths.MANIFESTS}/{paths.ETCD_MANIFEST}"))
+    urls = flags.get("advertise-client-urls", "")
+    members = client.describe(urls.split(","), client.Credentials())["members"] if urls else []
+    if any(member["name"] == flags.get("name") and member["responds"] for member in members):
+        membership.prepare_pod_stop(flags, PEER_SECONDS)
+    if rollout["api_server"]:
+        api = probes.Probe(probes.API_SERVER, lambda _since: probes.api_ready(rollout["api_server"]))
+        peers = {api.name: [partial(probes.api_ready, peer) for peer in rollout["api_server_peers"]]}
+        step = Rollout([api], peers, PEER_SECONDS)
+        step.require_peers(step.baseline().passing)
+
+
+def rebuild(runner: Runner, disk: Disk, params: Json, check_mode: bool) -> Result:
+    steps = ArgumentSpecValidator(options.STEPS).validate(params).validated_parameters
+    runtime = by_socket(steps["images"]["cri_socket"])
+    found, directories = node_state.find(disk, runtime), []
+    if found and not check_mode:
+        with LongCommand(runner).sequence(PREVIOUS_RUN_SECONDS):
+            protect_control_plane(disk, steps["rollout"])
+            node_state.stop_pods(runner, disk, runtime)
+            found = node_state.find(disk, runtime)
+            directories = node_state.move_aside(disk, found, runtime)
+            runner.run(["systemctl", "reset-failed", runtime.unit, "kubelet.service"], timeout=30)
+            run_checked(runner, ["systemctl", "restart", runtime.unit], "E2421", f"read {runtime.log_command}")
+            try:
+                pull_missing(runner, steps["images"], check_mode=False)
+            finally:
+                runner.run(["systemctl", "start", "kubelet.service"], timeout=60)
+    return {**changed([f"move aside {path}" for path in found]), "directories": directories}
+
+
+def main() -> None:
+    module = AnsibleModule(
+        argument_spec={"images": {"type": "dict", "required": True}, "rollout": {"type": "dict", "default": {}}},
+        supports_check_mode=True,
+    )
+    finish(module, lambda: rebuild(SubprocessRunner(), Disk(), module.params, module.check_mode))
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,126 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""A rebuild moves all derived state aside, and nothing else."""
+
+import contextlib
+from types import SimpleNamespace
+
+import pytest
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.disk import Disk
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
+from ansible_collections.quorum.kubernetes.plugins.module_utils._host import services
+from ansible_collections.quorum.kubernetes.plugins.modules import node_rebuild
+from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
+
+STATE = {
+    "var/lib/containerd/io.containerd.metadata.v1.bolt/meta.db",
+    "var/lib/containerd/io.containerd.snapshotter.v1.overlayfs/metadata.db",
+    "var/lib/kubelet/cpu_manager_state",
+    "var/lib/kubelet/actuated_pods_state",
+    "var/lib/kubelet/device-plugins/kubelet_internal_checkpoint",
+    "var/lib/cni/networks/cbr0/10.244.1.2",
+    "var/lib/cni/results/cbr0-1f-eth0",
+}
+KEPT = {
+    "var/lib/etcd/member/snap/db",
+    "var/lib/kubelet/config.yaml",
+    "var/lib/kubelet/pki/kubelet-client-current.pem",
+    "var/lib/kubelet/pods/1f/volumes/kubernetes.io~empty-dir/cache/game_state",
+    "var/lib/kubelet/plugins/kubernetes.io/csi/driver/1f/vol_data.json",
+    "var/lib/kubelet/seccomp/profile.json",
+    "var/lib/cni/networks/podman/10.88.0.2",
+}
+PARAMS = {"images": {"images": ["registry.example.com/pause:1"]}, "rollout": {}}
+
+
+@pytest.fixture
+def host(tmp_path, monkeypatch):
+    def write(name, text="x"):
+        (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
+        (tmp_path / name).write_text(text)
+
+    def files():
+        return {str(path.relative_to(tmp_path)) for path in tmp_path.glob("var/**/*") if path.is_file()}
+
+    for name in STATE | KEPT:
+        write(name)
+    write("etc/cni/net.d/87-podman.conflist", '{"name": "podman"}')
+    runner = FakeRunner().on("systemctl")
+    lock = SimpleNamespace(sequence=lambda _seconds: contextlib.nullcontext())
+    monkeypatch.setattr(node_rebuild, "LongCommand", lambda _runner: lock)
+    monkeypatch.setattr(node_rebuild, "pull_missing", lambda *_arguments, **_options: runner.run(["pull"]))
+    monkeypatch.setattr("os.sync", lambda: None)
+
+    def rebuild(check_mode=False):
+        return node_rebuild.rebuild(runner, Disk(str(tmp_path)), PARAMS, check_mode)
+
+    return SimpleNamespace(write=write, files=files, runner=runner, rebuild=rebuild)
+
+
+def test_the_state_is_moved_and_nothing_is_deleted(host):
+    directories = host.rebuild()["directories"]
+    assert directories == [f"/var/lib/{name}/quorum-damaged" for name in ("cni", "containerd", "kubelet")]
+    moved = {name for name in host.files() if "/quorum-damaged/" in name}
+    assert (host.files() - moved, len(moved)) == (KEPT, len(STATE))
+    assert host.runner.lines()[-3:] == [
+        "systemctl restart containerd.service",
+        "pull",
+        "systemctl start kubelet.service",
+    ]
+
+
+def test_a_second_rebuild_keeps_what_the_first_has_moved(host):
+    host.rebuild()
+    before = host.files()
+    host.write("var/lib/containerd/new.db")
+    host.rebuild()
+    assert before < host.files()
+
+
+def test_a_relocated_root_is_rebuilt(host):
+    host.write("etc/containerd/config.toml", 'root = "/var/data/containerd"')
+    host.write("var/data/containerd/meta.db")
+    assert "/var/data/containerd/quorum-damaged" in host.rebuild()["directories"]
+
+
+def test_check_mode_runs_nothing(host):
+    assert host.rebuild(check_mode=True)["changed"]
+    assert (host.files(), host.runner.calls) == (STATE | KEPT, [])
+
+
+@pytest.mark.parametrize(
+    ("name", "text"),
+    [
+        ("proc/77/cgroup", "0::/kubepods/burstable/pod1f/2e"),
+        ("run/containerd/io.containerd.runtime.v2.task/moby/2e/init.pid", "77"),
+    ],
+)
+def test_nothing_is_moved_under_a_running_container(host, name, text):
+    host.write(name, text)
+    with pytest.raises(QuorumError) as raised:
+        host.rebuild()
+    assert (raised.value.code, host.files()) == ("E2120", STATE | KEPT)
+
+
+@pytest.mark.parametrize(("responds", "is_guarded"), [(True, True), (False, False)])
+def test_only_a_serving_etcd_member_waits_for_the_quorum_rule(host, monkeypatch, responds, is_guarded):
+    def refuse(_flags, _timeout):
+        raise QuorumError("E2305", "no quorum", "")
+
+    flags = (
+        "spec:\n  containers:\n  - command:\n    - --name=cp1\n    - --advertise-client-urls=https://10.0.0.1:2379\n"
+    )
+    host.write("etc/kubernetes/manifests/etcd.yaml", flags)
+    members = [{"name": "cp1", "responds": responds}, {"name": "cp2", "responds": True}]
+    monkeypatch.setattr(node_rebuild.client, "describe", lambda *_arguments: {"members": members})
+    monkeypatch.setattr(node_rebuild.membership, "prepare_pod_stop", refuse)
+    with pytest.raises(QuorumError) if is_guarded else contextlib.nullcontext():
+        host.rebuild()
+    assert (host.runner.calls == []) == is_guarded
+
+
+def test_a_panic_is_quoted_despite_its_stack_trace():
+    frames = "go.etcd.io/bbolt.(*Tx).page(0xc0, {0x1})\n\t/go/bbolt/tx.go:534 +0x79\n" * 300
+    log = f"panic: invalid page type\n\ngoroutine 1 [running]:\n{frames}created by main.run in goroutine 1\n"
+    assert services.log_tail(FakeRunner().on("journalctl", Result(0, log)), "containerd") == "panic: invalid page type"
