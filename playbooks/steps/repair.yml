@@ -29,5 +29,6 @@
 - name: Gather facts and plan again
   ansible.builtin.import_playbook: hosts.yml
   vars:
-    __queried_hosts: "{{ [] if ansible_check_mode else groups['quorum_repair'] | default([]) }}"
+    __queried_hosts: "{{ groups['quorum_planned'] if __is_repaired and not ansible_check_mode else [] }}"
+    __is_repaired: "{{ 'quorum_repair' in groups or 'quorum_rebuild' in groups }}"
     __required_group: quorum_planned

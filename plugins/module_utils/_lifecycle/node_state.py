@@ -3,13 +3,14 @@
 
 """Moves aside the state that the container runtime, the kubelet and the CNI plugin recreate from the cluster.
 
-The files of each refer to those of the others, so they go together, whichever is damaged. Volumes, certificates,
-configuration and etcd's data stay.
+The files of each refer to those of the others, so they go together, whichever is damaged. Volumes, intact
+certificates, configuration and etcd's data stay.
 """
 
 from __future__ import annotations
 
 import os
+import ssl
 import time
 from fnmatch import fnmatchcase
 
@@ -25,6 +26,7 @@ from . import cleanup
 #: What is moved stays in this subdirectory of its parent, and so on the same file system.
 ASIDE = "quorum-damaged"
 KUBELET_STATE = ("*_state", "*_checkpoint", "image_manager")
+KUBELET_PKI = os.path.dirname(paths.KUBELET_CERTIFICATE)
 
 
 def find(disk: Disk, runtime: Runtime) -> list[str]:
@@ -37,6 +39,7 @@ def find(disk: Disk, runtime: Runtime) -> list[str]:
         if any(fnmatchcase(name, pattern) for pattern in KUBELET_STATE)
     ]
     found += [path for path in cleanup.cni_state(disk) if ASIDE not in path]
+    found += [path for path in _key_pairs(disk, "*") if not _is_intact(disk, path)]
     if runtime.uses_cri_plugin:
         _require_exclusive(disk, runtime)
         found += [f"{root}/{name}" for name in disk.names(root) if name not in (ASIDE, "lost+found")]
@@ -85,8 +88,24 @@ def move_aside(disk: Disk, found: list[str], runtime: Runtime) -> list[str]:
         except OSError as error:
             fix = "check that its file system is writable and has free space, and that it is not a mount point"
             raise QuorumError("E2117", f"{path} cannot be moved: {error.strerror}", fix) from error
+    # A rotation was cut short. The kubelet repeats it with the previous certificate; without one, it has to rejoin.
+    if not disk.exists(paths.KUBELET_CERTIFICATE) and (previous := _key_pairs(disk, "client")):
+        os.symlink(previous[-1], disk.path(paths.KUBELET_CERTIFICATE))
     os.sync()
     return sorted(used)
+
+
+def _key_pairs(disk: Disk, usage: str) -> list[str]:
+    """The kubelet's certificates with their keys, the oldest first."""
+    return [f"{KUBELET_PKI}/{name}" for name in disk.names(KUBELET_PKI) if fnmatchcase(name, f"kubelet-{usage}-*.pem")]
+
+
+def _is_intact(disk: Disk, path: str) -> bool:
+    try:
+        ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT).load_cert_chain(disk.path(path))
+    except OSError:
+        return False
+    return True
 
 
 def _directory(disk: Disk, default: str) -> str:

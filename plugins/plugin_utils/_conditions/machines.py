@@ -151,6 +151,7 @@ def expiring_certificates(cluster: Cluster) -> Iterator[Fault]:
         for one in facts.certificates or ():
             if one.get("error"):
                 fix = "restore the file from a backup, or regenerate it with kubeadm"
+                fix = str(rebuild_node(host)) if "kubelet-" in one["error"] else fix
                 yield Fault("a certificate cannot be read", (host,), detail=one["error"], fix=fix)
             elif state := _certificate_state(one, facts.epoch):
                 fix = next((fix for prefix, fix in _RENEWAL_FIXES.items() if one["name"].startswith(prefix)), "")

@@ -3,6 +3,7 @@
 """A rebuild moves all derived state aside, and nothing else."""
 
 import contextlib
+import subprocess
 from types import SimpleNamespace
 
 import pytest
@@ -25,7 +26,6 @@ STATE = {
 KEPT = {
     "var/lib/etcd/member/snap/db",
     "var/lib/kubelet/config.yaml",
-    "var/lib/kubelet/pki/kubelet-client-current.pem",
     "var/lib/kubelet/pods/1f/volumes/kubernetes.io~empty-dir/cache/game_state",
     "var/lib/kubelet/plugins/kubernetes.io/csi/driver/1f/vol_data.json",
     "var/lib/kubelet/seccomp/profile.json",
@@ -124,3 +124,15 @@ def test_a_panic_is_quoted_despite_its_stack_trace():
     frames = "go.etcd.io/bbolt.(*Tx).page(0xc0, {0x1})\n\t/go/bbolt/tx.go:534 +0x79\n" * 300
     log = f"panic: invalid page type\n\ngoroutine 1 [running]:\n{frames}created by main.run in goroutine 1\n"
     assert services.log_tail(FakeRunner().on("journalctl", Result(0, log)), "containerd") == "panic: invalid page type"
+
+
+def test_a_truncated_certificate_gives_way_to_its_predecessor(host, tmp_path):
+    pki = tmp_path / "var/lib/kubelet/pki"
+    argv = ["openssl", "req", "-x509", "-newkey", "ed25519", "-nodes", "-subj", "/CN=w1", "-keyout", "/dev/stdout"]
+    pair = subprocess.run(argv, capture_output=True, text=True, check=True).stdout
+    for name, text in (("2025", pair), ("2026", pair), ("2027", pair[:-99])):
+        host.write(f"{pki}/kubelet-client-{name}.pem", text)
+    (pki / "kubelet-client-current.pem").symlink_to("kubelet-client-2027.pem")
+    host.rebuild()
+    assert (pki / "kubelet-client-current.pem").readlink().name == "kubelet-client-2026.pem"
+    assert not (pki / "kubelet-client-2027.pem").exists()
