@@ -6,12 +6,9 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
-from typing import cast
 
 from .._api.direct import DirectKubectl
-from .._api.pods import is_finished
-from .._api.schema import Pod
+from .._api.pods import is_finished, on_node
 from .._core import paths, quantities
 from .._core.disk import Disk
 from .._core.errors import QuorumError
@@ -27,7 +24,7 @@ def mib(runner: Runner, disk: Disk, node_name: str) -> int | None:
     kubectl = DirectKubectl(runner, paths.KUBELET_CONF, request_timeout=REQUEST_SECONDS, retry_seconds=0)
     try:
         node = kubectl.node(node_name)
-        pods = cast("Iterator[Pod]", kubectl.each("/api/v1/pods", fields=f"spec.nodeName={node_name}"))
+        pods = on_node(kubectl, node_name)
         requested = sum(requests(pod).get("memory", 0) for pod in pods if not is_finished(pod)) / 1000 / 2**20
     except QuorumError:
         return None

@@ -129,7 +129,7 @@ def check_shared_prefixes(context: Context) -> Iterator[Finding]:
             new = [number for number, one in pair if f"{name}_prefix" not in one and one.get("url") not in running]
             is_refused = new and not (inventory.is_for_restore or context.adopts)
             code, number = ("E0759", new[-1]) if is_refused else ("W0755", pair[1][0])
-            other = next(one for one, _entry in pair if one != number)
+            (other,) = (one for one, _entry in pair if one != number)
             problem = f"shares the {name}_prefix {show(shorter)} with item {other}, so one can claim the other's roles"
             fix = f"give it its own {name}_prefix"
             fix += (

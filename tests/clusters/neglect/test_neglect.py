@@ -92,16 +92,24 @@ def last_expiry(site: Site) -> int:
     )
 
 
-def read_logs(site: Site) -> str:
-    """Read a pod's log from each node through each API server. Raises an error if that fails."""
+def read_logs(site: Site) -> int:
+    """Read a pod's log from each node through each API server, and return how many requests had to be repeated.
+
+    When an API server first uses its renewed client certificate, it closes all its kubelet connections, even the one
+    that it is opening (client-go, transport/cert_rotation.go). Any other failure raises an error.
+    """
     pods = site.api.items("/api/v1/namespaces/kube-system/pods?labelSelector=k8s-app%3Dkube-proxy")
     assert len(pods) == len(site.inventory.kubernetes_hosts)
     # This kubeconfig's server is the local one.
     server = "$(sed -n 's/.*server: //p' /etc/kubernetes/scheduler.conf)"
     kubectl = f"kubectl --kubeconfig=/etc/kubernetes/admin.conf --server={server} -n kube-system"
     script = " && ".join(f"{kubectl} logs --tail=1 {pod['metadata']['name']}" for pod in pods)
-    remote.on_all(site.inventory.control_planes, script)
-    return ""
+    failed = [(host, one.stderr) for host in site.inventory.control_planes if (one := remote.run(host, script)).rc]
+    for host, error in failed:
+        if "use of closed network connection" not in error:
+            raise remote.RemoteError(f"{host.name}: {error}")
+        remote.output(host, script)
+    return len(failed)
 
 
 def stale_leaders(site: Site) -> str:
@@ -118,16 +126,18 @@ def stale_leaders(site: Site) -> str:
 def test_three_lifetimes_pass_without_a_playbook(site: Site, figure: Figure) -> None:
     servers = "crictl ps -q --name '^(kube-apiserver|etcd)$' | sort"
     before, start = remote.on_all(site.inventory.control_planes, servers), time.time()
+    repeated = 0
     with Watch(site.config, interval=0.25) as watch:
         for lifetimes in (1, 2, 3):
             time.sleep(max(0, start + lifetimes * LIFETIME - time.time()))
             assert last_expiry(site) <= time.time() + LIFETIME
             # Once per lifetime, so on new connections. An API server takes up to five minutes to replace the client
             # certificate of a kubelet connection that is in constant use.
-            read_logs(site)
+            repeated += read_logs(site)
             wait_until(partial(stale_leaders, site), timeout=45, what="active leaders")
         seen = watch.seen()
     figure(f"three lifetimes of {LIFETIME} s: {seen.failed} of {seen.sent} requests failed; {seen}")
+    figure(f"kubectl logs: {repeated} of 9 series were repeated")
     assert seen.failed * 1000 < seen.sent
     assert seen.lost == ()
     assert remote.on_all(site.inventory.control_planes, servers) == before
@@ -166,7 +176,7 @@ def test_the_printed_command_finishes_the_rest(site: Site, figure: Figure) -> No
     assert all("renew_certs.yml" in one["fix"] for one in causes if workers & set(one["hosts"])), causes
 
     outcome = site.succeed("renew_certs.yml", SHORT)
-    wait_until(partial(read_logs, site), timeout=90, what="kubectl logs", interval=3)
+    wait_until(lambda: "cut off" if read_logs(site) else "", timeout=90, what="kubectl logs", interval=3)
     fetched = read_kubeconfig(kubeconfig_path(site.inventory))
     assert fetched != site.config
     assert KubeApi(fetched).items("/api/v1/nodes")
