@@ -12,3 +12,5 @@ scenario:
     - destroy
 verifier:
   directory: ../../tests/clusters/neglect
+  options:
+    exitfirst: false  # the power-off needs nothing from the first test
