@@ -638,11 +638,11 @@ Networking, components and operating system:
     title: The host uses cgroup v1
     explanation: By default, the kubelet of this Kubernetes version starts only with cgroup v2.
   E0818:
-    title: Clock skew between hosts is too large
-    explanation: Certificate validation and leases would fail. Synchronize the clocks with NTP.
+    title: Clock skew is too large
+    explanation: Certificate validation and leases would fail. Synchronize the hosts and the controller with NTP.
   W0819:
-    title: Clock skew between hosts
-    explanation: The difference is still small. Check that an NTP client runs on every host.
+    title: Clock skew
+    explanation: The difference is still small. Check that an NTP client runs on every host and on the controller.
   E0820:
     title: A required port is in use
     explanation: Another process listens on a port that a cluster component needs.

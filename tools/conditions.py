@@ -75,7 +75,9 @@ oldest lines first. With 1,000 hosts, a worker gets about 28 KiB: use `--limit` 
 
 ## Conditions
 
-In order of decreasing severity. A fault that another one explains is reported under its root cause.
+In order of decreasing severity. A fault is reported under another one only if it depends on it: on a disk that the
+component uses, for example, or on a clock that makes a certificate invalid. The components' own errors are printed in
+any case. A timeout explains nothing, and a missing mount that Kubernetes does not use is a warning.
 
 | condition | why it matters | what to do |
 |---|---|---|

@@ -40,8 +40,8 @@ class ActionModule(RemoteAction):
 
 def cause_of(cluster: model.Cluster) -> str:
     """The cause and fix to append to the failure message."""
-    errors = (problem for problem in diagnosis.diagnose(cluster) if problem.fault.state == model.ERROR)
-    first = next(errors, None)
-    if first is None:
+    errors = [one for one in diagnosis.diagnose(cluster) if one.fault.state == model.ERROR and not one.fault.harmless]
+    if not errors:
         return ""
-    return f"Cause: {report.sentence(first)} Fix: {first.fault.fix or first.condition.fix}; run check.yml for details."
+    cause = " ".join((report.sentence(errors[0]), *report.error_lines(cluster, errors)))
+    return f"Cause: {cause} Fix: {errors[0].fault.fix or errors[0].condition.fix}; run check.yml for details."

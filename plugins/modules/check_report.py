@@ -83,7 +83,7 @@ report:
     troubles:
       description: >-
         The root causes, the worst first. Each has C(condition), C(state), C(hosts), C(seen) (the message), C(detail),
-        C(why), C(fix) and C(effects) (the faults that it causes).
+        C(why), C(fix), C(effects) (the faults that it causes) and C(errors) (further errors that components report).
       type: list
       elements: dict
 """

@@ -17,7 +17,8 @@ options:
   state:
     description:
       - V(reported) changes nothing.
-      - V(renewed) renews the certificates that expire within O(days), and restarts static pods that use older ones.
+      - V(renewed) renews the certificates that expire within O(days) or are not yet valid, and restarts static pods
+        that use older ones.
     type: str
     choices: [reported, renewed]
     default: reported
@@ -70,7 +71,7 @@ report:
   type: list
   elements: str
 expired:
-  description: Names of certificates that had expired.
+  description: Names of certificates that had expired or were not yet valid.
   returned: success
   type: list
   elements: str
@@ -157,7 +158,7 @@ def main() -> None:
     def report_or_renew() -> Result:
         if module.params["state"] == "renewed":
             LongCommand(runner).wait_for_running(module.params["timeout"])
-        return run(module.params, module.check_mode, Certs(runner, Disk()))
+        return run(module.params, module.check_mode, Certs(runner, Disk(), trusts_clock=True))
 
     finish(module, report_or_renew)
 

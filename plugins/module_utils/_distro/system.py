@@ -156,7 +156,9 @@ def unmounted(disk: Disk) -> list[str]:
     """Mount points in fstab(5) or in units (systemd.mount(5)) where nothing is mounted."""
     lines = (line.split() for line in disk.read("/etc/fstab").splitlines() if not line.lstrip().startswith("#"))
     automatic = (words for words in lines if len(words) > 2 and "noauto" not in "".join(words[3:4]).split(","))
-    configured = [words[1].replace("\\040", " ") for words in automatic if words[1].startswith("/")]
+    configured = [
+        words[1].replace("\\040", " ") for words in automatic if words[1].startswith("/") and words[2] != "swap"
+    ]
     for name in disk.names(_UNIT_DIRECTORY):
         if name.endswith(".mount"):
             configured += _MOUNT_UNIT_PATH.findall(disk.read(f"{_UNIT_DIRECTORY}/{name}"))

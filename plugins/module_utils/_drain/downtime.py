@@ -13,6 +13,7 @@ from .._api import nodes, workloads
 from .._api.pods import is_terminating, node_name
 from .._api.schema import Node, Pod, PodDisruptionBudget
 from .._api.workloads import Owner
+from .eviction import RUN, Cordon
 from .placement import Constraints, Placement
 
 
@@ -29,7 +30,9 @@ class Forecast:
 
     def __init__(self, placement: Placement, node_objects: Sequence[Node], batches: Sequence[Sequence[str]]) -> None:
         self._placement = placement
-        self._available = [one for one in node_objects if nodes.is_ready(one) and not one["spec"].get("unschedulable")]
+        schedulable = (one for one in node_objects if nodes.is_ready(one) and not Cordon.of(one).unschedulable)
+        # A resumed run starts with the nodes that it had taken out of service.
+        self._available = [*schedulable, *(one for one in node_objects if Cordon.of(one).purpose == RUN)]
         self._batch_of = {name: batch for batch in batches for name in batch}
         self._ready: Counter[Owner] = Counter()
         self._at_risk: dict[Owner, _Risk] = {}
@@ -67,5 +70,5 @@ class Forecast:
         if owner.kind == "Pod":
             return ", and no controller recreates it"
         others = [node for node in self._available if node["metadata"]["name"] not in risk.batch]
-        why = self._placement.obstacle(risk.constraints, others)
+        why = self._placement.obstacle(risk.constraints, others) if others else "no other node is available"
         return f", and {why}" if why else ""

@@ -131,7 +131,7 @@ def collect(runner: Runner, disk: Disk, options: Options) -> HealthFacts:
             machine=probe("machine", lambda: system.machine(disk)),
             memory=probe("memory", lambda: memory(disk.read("/proc/meminfo"))),
             addresses=probe("addresses", lambda: [one["address"] for one in addresses()]),
-            disk=probe("disk", lambda: data_directories.space(measured, disk)),
+            disk=probe("disk", lambda: data_directories.space(measured, disk, data_directory.of_host(disk))),
             unmounted=probe("unmounted", lambda: system.unmounted(disk)),
             services=probe("services", lambda: units(runner, on_disk.runtime)),
             certificates=probe("certificates", lambda: certificate_expiry(disk)),

@@ -26,6 +26,7 @@ from .._api.schema import (
 from .._core import log_lines, versions
 from .._core.errors import QuorumError
 from .._core.threads import parallel
+from .._drain.eviction import Cordon
 from .._encryption import secret_encryption
 from .._host import tcp
 from .._kubeadm import config_facts
@@ -63,7 +64,10 @@ def objects(kubectl: Kubectl, version: str) -> ApiObjects:
     """List the cluster's objects and evaluate them. `version` is the desired Kubernetes version."""
     items, now = kubectl.list(KINDS, "kube-system"), time.time()
     all_nodes, desired = of_kind(items, Node), versions.parse(version)
-    summaries: list[NodeHealth] = [{**nodes.summary(node), "pressure": nodes.pressure(node)} for node in all_nodes]
+    summaries: list[NodeHealth] = [
+        {**nodes.summary(node), "pressure": nodes.pressure(node), "drained_for": Cordon.of(node).purpose}
+        for node in all_nodes
+    ]
     needs_upgrade = any(desired and (versions.parse(node["version"]) or desired) < desired for node in summaries)
     metrics = kubectl.checked(["get", "--raw", "/metrics"]).stdout if needs_upgrade else ""
     webhooks = of_kind(items, WebhookConfiguration, "ValidatingWebhookConfiguration", "MutatingWebhookConfiguration")

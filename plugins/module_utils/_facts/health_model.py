@@ -117,9 +117,10 @@ class StaleLease:
 
 
 class NodeHealth(NodeSummary):
-    """A node with its pressure conditions, such as DiskPressure."""
+    """A node with its pressure conditions, such as DiskPressure, and the purpose of the collection's cordon."""
 
     pressure: list[str]
+    drained_for: str
 
 
 @dataclass(frozen=True)

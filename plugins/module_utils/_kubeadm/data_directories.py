@@ -25,8 +25,8 @@ def relocated(disk: Disk) -> dict[str, str]:
     return {**directories.relocated(disk), **({paths.KUBELET: root} if root not in ("", paths.KUBELET) else {})}
 
 
-def space(requested: Sequence[str], disk: Disk) -> dict[str, system.DiskSpace]:
+def space(requested: Sequence[str], disk: Disk, etcd: str = paths.ETCD_DATA) -> dict[str, system.DiskSpace]:
     """The file system of each path. A default data directory stands for the one that this host uses instead."""
-    moved = relocated(disk)
+    moved = {**relocated(disk), paths.ETCD_DATA: etcd}
     measured = system.disk_space([moved.get(path, path) for path in requested], disk)
     return {path: measured[moved.get(path, path)] for path in requested if moved.get(path, path) in measured}

@@ -46,7 +46,10 @@ def lifetime(validity: object) -> float:
 
 
 class Certs:
-    """The certificates of one host, and the static pods that use them. `clock` returns epoch seconds."""
+    """The certificates of one host, and the static pods that use them. `clock` returns epoch seconds.
+
+    Certificates that are not yet valid are renewed only with `trusts_clock`: a host may boot with a clock in the past.
+    """
 
     def __init__(
         self,
@@ -54,7 +57,9 @@ class Certs:
         disk: Disk,
         clock: Callable[[], float] = time.time,
         sleep: Callable[[float], None] = time.sleep,
+        trusts_clock: bool = False,
     ) -> None:
+        self._trusts_clock = trusts_clock
         self._runner = runner
         self._disk = disk
         self._clock = clock
@@ -67,7 +72,7 @@ class Certs:
         host_certs = certificates.read(self._disk)
         control_plane = self._disk.exists(paths.API_SERVER_MANIFEST)
         candidates = certificates.signable(self._disk, host_certs) if only_signable else host_certs
-        renew = certificates.to_renew(candidates, days, now) if control_plane else []
+        renew = certificates.to_renew(candidates, days, now, self._trusts_clock) if control_plane else []
         components = {cert.holder for cert in host_certs if cert.name in renew}
         restart = [name for name in certificates.COMPONENTS if name in components] if control_plane else []
         if control_plane and not renew:
@@ -78,9 +83,10 @@ class Certs:
         return Status(host_certs, now, renew, restart)
 
     def expired_kubelet_certificate(self) -> str:
-        """The kubelet's client certificate without its key, if it has expired."""
+        """The kubelet's client certificate without its key, if it has expired or is not yet valid."""
         pem = next(iter(x509.certificates(self._disk.read(paths.KUBELET_CERTIFICATE))), "")
-        return pem if pem and x509.not_after(pem) <= self._clock() else ""
+        is_early = pem and self._trusts_clock and x509.not_before(pem) > self._clock()
+        return pem if is_early or (pem and x509.not_after(pem) <= self._clock()) else ""
 
     def require_ca_key(self, status: Status) -> None:
         """Raise QuorumError if none of the due certificates can be signed, so that nothing restarts in vain."""
@@ -112,7 +118,8 @@ class Certs:
         If a component is not running, the kubelet is restarted too, which resets its restart backoff.
         """
         host_certs = certificates.read(self._disk)
-        started = self.start_times()
+        # A container from before the clock was set back is older than it looks.
+        started = {name: since if since <= self._clock() else 0.0 for name, since in self.start_times().items()}
         read_at_start = [cert for cert in host_certs if cert.holder not in keep]
         stale = certificates.to_restart(read_at_start, started)
         not_running = certificates.missing_components(host_certs, started)

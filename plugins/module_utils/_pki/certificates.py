@@ -143,9 +143,10 @@ def next_expiry(disk: Disk) -> float:
     return 0.0
 
 
-def to_renew(certificates: Iterable[Certificate], days: float, now: float) -> list[str]:
-    """Names of the certificates that kubeadm has to renew, because they expire within `days`."""
-    return [one.name for one in certificates if one.renewable and one.not_after - now < days * DAY]
+def to_renew(certificates: Iterable[Certificate], days: float, now: float, early: bool = False) -> list[str]:
+    """Names of kubeadm's certificates that expire within `days`, and with `early` those that are not yet valid."""
+    due = (one for one in certificates if one.not_after - now < days * DAY or (early and one.not_before > now))
+    return [one.name for one in due if one.renewable]
 
 
 def issuer(name: str) -> str:
@@ -154,7 +155,8 @@ def issuer(name: str) -> str:
 
 
 def expired(certificates: Iterable[Certificate], now: float) -> list[str]:
-    return [one.name for one in certificates if one.not_after <= now]
+    """Names of the certificates that have expired, or are not yet valid."""
+    return [one.name for one in certificates if not one.not_before <= now < one.not_after]
 
 
 def to_restart(certificates: Sequence[Certificate], started: Mapping[str, float]) -> list[str]:

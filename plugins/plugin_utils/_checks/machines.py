@@ -31,6 +31,7 @@ _CONTROL_PLANE_CPUS = 2  # kubeadm's preflight check NumCPU
 _NFTABLES_KERNEL = (5, 13)  # kube-proxy's nftables mode
 _DISK_MIB = {CONTAINERD.data_directory: 2048, "/var/lib/kubelet": 1024, "/var/lib/etcd": 1024}
 _CLOCK_ERROR_S = 5.0
+_BACKDATE_S = 300.0  # kubeadm's certificates are valid from five minutes before they are issued
 _CONTROL_PLANE_PORTS = (*ETCD_PORTS, 10257, 10259)
 _READY_PORT = 8404
 """HAProxy's health endpoint, which keepalived checks before the host takes the virtual IP."""
@@ -175,7 +176,7 @@ def check_kernel(context: Context) -> Iterator[Finding]:
 
 
 def check_clocks(context: Context) -> Iterator[Finding]:
-    """Check that the clocks of the hosts agree."""
+    """Check that the clocks of the hosts agree with each other, and roughly with the controller's."""
     offsets = {
         host: predicates.clock_offset(facts.asked, facts.epoch, facts.epoch, context.now)
         for host, facts in context.found(context.inventory.hosts)
@@ -184,8 +185,14 @@ def check_clocks(context: Context) -> Iterator[Finding]:
     ahead, behind, gap = predicates.largest_clock_skew(offsets)
     if gap > predicates.MAX_CLOCK_SKEW_SECONDS:
         code = "E0818" if gap > _CLOCK_ERROR_S else "W0819"
-        fix = "synchronize all clocks with NTP (systemd-timesyncd or chrony)"
-        yield Finding(code, f"{ahead} and {behind}", "", f"the clocks differ by at least {gap:.0f} s", fix)
+        yield Finding(
+            code, f"{ahead} and {behind}", "", f"the clocks differ by at least {gap:.0f} s", predicates.CLOCK_FIX
+        )
+    if skews := predicates.skew_from_controller(offsets):
+        host, skew = max(skews.items(), key=lambda one: abs(one[1]))
+        problem = f"its clock is at least {abs(skew):.0f} s {'behind' if skew > 0 else 'ahead of'} that of {host}"
+        code = "E0818" if abs(skew) > _BACKDATE_S else "W0819"
+        yield Finding(code, "the controller", "", problem, predicates.CLOCK_FIX)
 
 
 def check_free_ports(context: Context) -> Iterator[Finding]:
@@ -284,10 +291,7 @@ def check_unique_identity(context: Context) -> Iterator[Finding]:
     machine_ids = ((host, facts.machine["machine_id"]) for host, facts in context.found(nodes) if facts.machine)
     for host, other, machine_id in duplicates(machine_ids):
         problem = f"both have the machine ID {show(machine_id)}"
-        fix = (
-            "on one of the two, remove /etc/machine-id and /var/lib/dbus/machine-id, then run systemd-machine-id-setup"
-        )
-        yield Finding("W0217", f"{other} and {host}", "", problem, fix)
+        yield Finding("W0217", f"{other} and {host}", "", problem, f"on one of the two, {predicates.MACHINE_ID_FIX}")
 
 
 def check_static_pods(context: Context) -> Iterator[Finding]:

@@ -95,6 +95,7 @@ _RUNTIME_VARIABLES = _variables(
     "containerd_config containerd_repository registry_mirrors registries sandbox_image", "kubelet_config"
 )
 _CHECK_VARIABLES = "check_accept check_strict check_json check_page check_metrics check_service support_bundle"
+_CONTROLLER_SKEW = frozenset({("E0818", "the controller")})  # new certificates would have wrong dates
 
 _RESTORE = Scope(
     RESTORE,
@@ -150,6 +151,7 @@ SCOPES: dict[str, Scope] = {
         ),
         _variables(_ARCHIVE_VARIABLES),
         used_prefixes=("kube_rotate",),
+        findings=_CONTROLLER_SKEW,
     ),
     "reset": Scope(
         MAINTAIN,
@@ -198,6 +200,7 @@ SCOPES: dict[str, Scope] = {
             "renew_days cluster_name cluster_configuration kubeconfig_path api_vip node_labels node_taints runtimes",
             "network_plugin kubeconfig_endpoint",
         ),
+        findings=_CONTROLLER_SKEW,
     ),
 }
 """The scope of each operation, as far as it is known before any host is queried."""

@@ -5,7 +5,7 @@
 
 from collections.abc import Iterator
 
-from .machines import MACHINE_CAUSES, duration
+from .machines import NODE_CAUSES, duration
 from .model import WARNING, Cluster, Condition, Fault, abridged
 
 #: Errors which show that the backend does not exist, so that no node or network fault is the cause.
@@ -74,7 +74,7 @@ CONDITIONS = (
         "check the scheduler and controller manager containers on the control planes (crictl ps -a, crictl logs)",
         leaderless_controllers,
         (
-            *MACHINE_CAUSES,
+            *NODE_CAUSES,
             "ContainerdRuns",
             "KubeletRuns",
             "EtcdMembersWork",
@@ -88,7 +88,7 @@ CONDITIONS = (
         "kubectl logs, exec and top fail for pods on these nodes.",
         "check what blocks TCP port 10250 from the control planes (nft list ruleset, iptables -S INPUT)",
         unreachable_kubelets,
-        (*MACHINE_CAUSES, "KubeletRuns", "NodesAreReady", "EtcdMembersConnect"),
+        (*NODE_CAUSES, "KubeletRuns", "NodesAreReady", "EtcdMembersConnect"),
     ),
     Condition(
         "ApisAreServed",

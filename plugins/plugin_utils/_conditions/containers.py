@@ -10,6 +10,7 @@ from itertools import chain
 from ...module_utils._components.crashes import Crash
 from ...module_utils._core.paths import COMPONENTS
 from ...module_utils._host.apparmor import RESTRICTION
+from . import dependents
 from .machines import NODE_CAUSES, stopped_service
 from .model import ERROR, WARNING, Cluster, Condition, Fault
 
@@ -43,7 +44,8 @@ def crashed_containers(category: str, cluster: Cluster) -> Iterator[Fault]:
         detail = f"pod {crash['pod']}, exit code {crash['exit_code']}{restarts}{log}"
         scope, state = (f" in namespace {crash['namespace']}", WARNING) if category == APPLICATION else ("", ERROR)
         problem = "crashed" if crash["exit_code"] else "keeps exiting without an error (CrashLoopBackOff)"
-        yield Fault(f"container {crash['name']}{scope} {problem}", (host,), state, detail)
+        can_cause = dependents.of_pod(crash["pod"]) if category == SYSTEM_POD else None
+        yield Fault(f"container {crash['name']}{scope} {problem}", (host,), state, detail, can_cause=can_cause)
 
 
 def unstarted_static_pods(names: Sequence[str], cluster: Cluster) -> Iterator[Fault]:

@@ -7,7 +7,19 @@ from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
 
 from ...module_utils._core import log_lines
-from . import api, containers, control_plane, kubespray, machines, network, nodes, settings, unknown, updates
+from . import (
+    api,
+    containers,
+    control_plane,
+    dependents,
+    kubespray,
+    machines,
+    network,
+    nodes,
+    settings,
+    unknown,
+    updates,
+)
 from .model import ERROR, WARNING, Cluster, Condition, Fault
 
 _MODULES = (control_plane, api, machines, containers, network, nodes, settings, unknown, updates, kubespray)
@@ -76,6 +88,9 @@ ORDER = (
 CONDITIONS = tuple(sorted(_ALL, key=lambda condition: ORDER.index(condition.name)))
 #: Their usual fixes, remove_node.yml and cluster.yml, do not work without quorum.
 _FIX_NEEDS_QUORUM = ("HostsAnswer", "HostsAreNodes", "EtcdDataIsIntact", "EtcdRuns")
+#: The detail of their faults is a component's own error, which is shown whatever explains it.
+_COMPONENTS = {*dependents.SERVICES, "EtcdRuns", "EtcdMembersWork", "ManifestsAreRead", "ComponentsRun"}
+_COMPONENTS |= {"ApiServersAreReady", "ApplicationsRun"}
 
 
 @dataclass(frozen=True)
@@ -85,6 +100,7 @@ class Problem:
     condition: Condition
     fault: Fault
     effects: tuple[Problem, ...] = ()  # pylint: disable=undefined-variable  # annotations are lazy
+    errors: tuple[Fault, ...] = ()  # the faults with a component's own error, also of the effects, not merged
 
     @property
     def fix(self) -> str:
@@ -94,18 +110,22 @@ class Problem:
         return str(self.fault.fix or self.condition.fix)
 
     @property
-    def sort_key(self) -> tuple[bool, int]:
-        """Errors first, then by the most severe condition among the fault and its effects."""
+    def sort_key(self) -> tuple[bool, bool, int]:
+        """Errors first, harmless ones last, then by the most severe condition among the fault and its effects."""
         problems = (self, *self.effects)
-        return self.fault.state != ERROR, min(ORDER.index(one.condition.name) for one in problems)
+        return self.fault.state != ERROR, self.fault.harmless, min(ORDER.index(one.condition.name) for one in problems)
 
 
 def diagnose(cluster: Cluster, accepted: Collection[str] = ()) -> list[Problem]:
     """The root causes in the cluster, the worst first. Conditions in `accepted` are skipped."""
     enabled = [condition for condition in CONDITIONS if condition.name not in accepted]
-    problems = [Problem(condition, fault) for condition in enabled for fault in _faults(condition, cluster)]
+    problems = [
+        Problem(condition, fault, errors=(fault,) if condition.name in _COMPONENTS and fault.detail else ())
+        for condition in enabled
+        for fault in _faults(condition, cluster)
+    ]
     causes = {one: [other for other in problems if _explains(other, one)] for one in problems}
-    roots = [replace(one, effects=_effects(one, causes)) for one in problems if not causes[one]]
+    roots = [_with_effects(one, causes) for one in problems if not causes[one]]
     return sorted(_merge_hosts(roots), key=lambda one: one.sort_key)
 
 
@@ -125,33 +145,39 @@ def _faults(condition: Condition, cluster: Cluster) -> Iterator[Fault]:
 
 
 def _explains(cause: Problem, effect: Problem) -> bool:
-    """Whether one fault explains the other. A warning never explains an error."""
-    if cause.fault.harmless or cause.condition.name not in effect.condition.causes:
+    """Whether the effect depends on what the cause has broken. A warning never explains an error."""
+    if cause.fault.harmless or effect.fault.harmless or cause.condition.name not in effect.condition.causes:
         return False
-    if (cause.fault.state, effect.fault.state) == (WARNING, ERROR):
+    if cause.fault.state == WARNING and (effect.fault.state == ERROR or not cause.fault.can_cause):
+        return False
+    if cause.fault.can_cause and not cause.fault.can_cause(effect.condition.name, effect.fault):
         return False
     candidate_hosts = (*effect.fault.hosts, *effect.fault.suspects)
     return cause.fault.cluster_wide or not set(candidate_hosts).isdisjoint(cause.fault.hosts)
 
 
-def _effects(root: Problem, causes: dict[Problem, list[Problem]]) -> tuple[Problem, ...]:
-    """All direct and indirect effects of a fault."""
+def _with_effects(root: Problem, causes: dict[Problem, list[Problem]]) -> Problem:
+    """The root cause with all its direct and indirect effects."""
     reached = [root]
     for one in reached:
         reached += [effect for effect, direct in causes.items() if one in direct and effect not in reached]
-    return tuple(sorted(_merge_hosts(reached[1:]), key=lambda one: one.sort_key))
+    effects = sorted(_merge_hosts(reached[1:]), key=lambda one: one.sort_key)
+    return replace(
+        root, effects=tuple(effects), errors=tuple(fault for one in (root, *effects) for fault in one.errors)
+    )
 
 
 def _merge_hosts(problems: Sequence[Problem]) -> list[Problem]:
     """Merge identical faults on several hosts into one."""
-    merged: dict[tuple[str, str, str], Problem] = {}
+    merged: dict[tuple[str, ...], Problem] = {}
     for one in problems:
-        key = (one.condition.name, one.fault.state, one.fault.message)
+        key = (one.condition.name, one.fault.state, one.fault.message, one.fault.fix)
         first = merged.get(key)
         if first is None:
             merged[key] = one
             continue
         fault = replace(first.fault, hosts=tuple(dict.fromkeys((*first.fault.hosts, *one.fault.hosts))))
         effects = _merge_hosts([*first.effects, *(effect for effect in one.effects if effect not in first.effects)])
-        merged[key] = replace(first, fault=fault, effects=tuple(sorted(effects, key=lambda one: one.sort_key)))
+        effects.sort(key=lambda one: one.sort_key)
+        merged[key] = replace(first, fault=fault, effects=tuple(effects), errors=(*first.errors, *one.errors))
     return list(merged.values())

@@ -3,17 +3,24 @@
 
 """Conditions of individual hosts: reachability, disks, clocks, swap, memory, certificates and services."""
 
+import re
 from collections.abc import Iterator
+from dataclasses import replace
 from functools import partial
 from itertools import chain
 
-from ...module_utils._core.paths import RENEWAL_UNIT
+from ...module_utils._core.paths import ETCD_DATA, KUBELET, KUBERNETES, RENEWAL_UNIT
+from ...module_utils._etcd.data_directory import is_inside
+from ...module_utils._facts.health_api import STALE_LEASE_SECONDS
 from ...module_utils._facts.health_model import Certificate, HealthFacts
 from ...module_utils._facts.records import Unknown
 from ...module_utils._host import runtime
 from ...module_utils._kubeadm import disk_limits
+from ...module_utils._pki.certificates import format_date
 from .._inventory import access
 from .._plan import predicates
+from . import dependents
+from .dependents import only
 from .model import ERROR, WARNING, Cluster, Condition, Fault
 
 DAY = 86400.0
@@ -26,6 +33,7 @@ MIN_INODES_PERCENT = 5
 DISK_WARNING_FACTOR = 4 / 3
 MIN_MEMORY_PERCENT = 5
 MAX_CONNTRACK_USAGE = 0.95
+EXPIRED, NOT_YET_VALID = "expired", "not yet valid"
 
 _CHECK_LOAD = "find the cause of the load (uptime, dmesg, iostat -x 1), or raise kube_check_timeout"
 _ROTATE_CA = "run rotate.yml; if the CA has expired, follow 'Manual Rotation of CA Certificates' on kubernetes.io"
@@ -43,14 +51,15 @@ def unreachable_hosts(cluster: Cluster) -> Iterator[Fault]:
     has_response = cluster.facts or cluster.causes
     for host, error in cluster.errors.items():
         if cluster.is_down(host):
-            yield Fault("unreachable", (host,), detail=error, fix="" if has_response else access.CHECK_CONTROLLER)
+            can_cause = None if host in cluster.nodes else only(dependents.ETCD | dependents.API)
+            fix = "" if has_response else access.CHECK_CONTROLLER
+            yield Fault("unreachable", (host,), detail=error, fix=fix, can_cause=can_cause)
         elif name := cluster.causes.get(host):
             cause = access.CAUSES[name]
-            yield Fault(cause.problem, (host,), detail=error, fix=cause.fix, harmless=name != access.OTHER)
+            yield Fault(cause.problem, (host,), detail=error, fix=cause.fix, harmless=True)
         else:
-            yield Fault(
-                "gathering facts timed out, so the host's state is unknown", (host,), detail=error, fix=_CHECK_LOAD
-            )
+            message = "gathering facts timed out, so the host's state is unknown"
+            yield Fault(message, (host,), detail=error, fix=_CHECK_LOAD, harmless=True)
     for host, facts in cluster.facts_of(cluster.hosts):
         if facts.timed_out:
             fix = f"reconnect {', '.join(cluster.cut_off)}, then check again" if cluster.cut_off else _CHECK_LOAD
@@ -61,29 +70,40 @@ def full_disks(cluster: Cluster) -> Iterator[Fault]:
     """File systems that are read-only, or short of space or inodes. Paths on one file system are reported together."""
     for host, facts in cluster.facts_of(cluster.hosts):
         disks = facts.disk or {}
-        if read_only := [disk["real_path"] or path for path, disk in disks.items() if disk["read_only"]]:
+        if read_only := [path for path, disk in disks.items() if disk["read_only"]]:
             fix = "check dmesg: the kernel remounts a file system read-only after a disk error"
-            yield Fault(f"the file system of {', '.join(read_only)} is read-only", (host,), fix=fix)
-        short: dict[tuple[int, int], dict[str, tuple[float, str]]] = {}
+            yield _disk_fault(cluster, host, read_only, "read-only", fix=fix)
+        short: dict[tuple[int, int], list[tuple[float, str, str, bool]]] = {}
         for path, disk in disks.items():
             total = disk["total_mib"]
             threshold = disk_limits.threshold_mib(facts.disk_limits, path, total) or total * MIN_DISK_PERCENT / 100
-            for free, minimum, amount in (
-                (disk["available_mib"], threshold, f"{total} MiB"),
-                (disk["free_inodes"], disk["inodes"] * MIN_INODES_PERCENT / 100, f"{disk['inodes']} inodes"),
+            for free, minimum, size, unit in (
+                (disk["available_mib"], threshold, total, "MiB"),
+                (disk["free_inodes"], disk["inodes"] * MIN_INODES_PERCENT / 100, disk["inodes"], "inodes"),
             ):
                 if free < minimum * DISK_WARNING_FACTOR:
-                    paths = short.setdefault((total, disk["inodes"]), {})
-                    name, found = disk["real_path"] or path, (free / minimum, f"{free} of {amount}")
-                    paths[name] = min(found, paths.get(name, found))
-        for paths in short.values():
-            share, left = min(paths.values())
-            if share < 1:
-                full = [name for name, (one, _left) in paths.items() if one < 1]
-                yield Fault(f"the file system of {', '.join(full)} is full: {left} are left", (host,))
-            else:
-                message = f"the file system of {', '.join(paths)} is almost full: {left} are left"
-                yield Fault(message, (host,), WARNING, harmless=True)
+                    found = (free / minimum, f"{free} of {size} {unit}", path, _is_below(MIN_DISK_PERCENT, free, size))
+                    short.setdefault((total, disk["inodes"]), []).append(found)
+        for shortages in short.values():
+            full = [path for share, _left, path, _is_exhausted in shortages if share < 1]
+            problem = f"{'full' if full else 'almost full'}: {min(shortages)[1]} are left"
+            fault = _disk_fault(cluster, host, full or [one[2] for one in shortages], problem)
+            if not full:
+                yield replace(fault, state=WARNING, harmless=True)
+            else:  # the kubelet evicts pods long before a write fails
+                yield fault if any(one[3] for one in shortages) else replace(fault, can_cause=only(dependents.PODS))
+
+
+def _disk_fault(cluster: Cluster, host: str, paths: list[str], problem: str, fix: str = "") -> Fault:
+    names = dict.fromkeys(_directories(cluster.facts[host])[path] for path in paths)
+    can_cause = only(name for path in paths for name in dependents.of_directory(cluster, host, path))
+    return Fault(f"the file system of {', '.join(names)} is {problem}", (host,), fix=fix, can_cause=can_cause)
+
+
+def _directories(facts: HealthFacts) -> dict[str, str]:
+    """The directories that a host uses, by their usual paths."""
+    measured = {path: disk["real_path"] or path for path, disk in (facts.disk or {}).items()}
+    return {path: path for path in (KUBERNETES, KUBELET, ETCD_DATA, runtime.CONTAINERD.data_directory)} | measured
 
 
 def _is_below(percent: int, free: int, total: int) -> bool:
@@ -91,21 +111,56 @@ def _is_below(percent: int, free: int, total: int) -> bool:
 
 
 def unmounted_file_systems(cluster: Cluster) -> Iterator[Fault]:
-    """File systems in /etc/fstab or in a mount unit that are not mounted."""
+    """File systems in /etc/fstab or in a mount unit that are not mounted. Others than Kubernetes' may hold volumes."""
     for host, facts in cluster.facts_of(cluster.hosts):
-        if facts.unmounted:
-            yield Fault(f"the file system of {', '.join(facts.unmounted)} is not mounted", (host,))
+        for mount in facts.unmounted or ():
+            # kubeadm writes the kubelet's configuration to the default directory, whatever its --root-dir.
+            users = [
+                name
+                for default, path in (*_directories(facts).items(), (KUBELET, KUBELET))
+                if default not in dependents.SHARED_DIRECTORIES and (is_inside(path, mount) or is_inside(mount, path))
+                for name in dependents.of_directory(cluster, host, default)
+            ]
+            message = f"the file system of {mount} is not mounted"
+            if users:
+                yield Fault(message, (host,), can_cause=only(users))
+            else:
+                fix = "mount it if pods need it; otherwise mark it noauto in /etc/fstab, or delete its mount unit"
+                yield Fault(message, (host,), WARNING, "no Kubernetes component uses it", fix=fix, harmless=True)
 
 
 def clock_skew(cluster: Cluster) -> Iterator[Fault]:
-    """Clocks that differ from the majority."""
+    """Clocks that differ from the majority, or else from the controller's, which may be the wrong one."""
     offsets = {
         host: predicates.clock_offset(facts.sent, facts.started, facts.epoch, facts.received)
         for host, facts in cluster.facts.items()
         if facts.sent and facts.received and facts.started
     }
-    for host, skew in predicates.skewed_clocks(offsets).items():
-        yield Fault(f"the clock is {duration(abs(skew))} {'ahead of' if skew > 0 else 'behind'} other hosts", (host,))
+    among_hosts = predicates.skewed_clocks(offsets)
+    certificates = [one for facts in cluster.facts.values() for one in facts.certificates or ()]
+    for host, skew in (predicates.skew_from_controller(offsets) | among_hosts).items():
+        now, reference = cluster.facts[host].epoch, "other hosts" if host in among_hosts else "the controller"
+        misjudges = any(_is_valid(one, now) != _is_valid(one, now - skew) for one in certificates)
+        has_aged_leases = host in among_hosts and _ages_leases(cluster, host, abs(skew))
+        yield Fault(
+            f"the clock is {duration(abs(skew))} {'ahead of' if skew > 0 else 'behind'} {reference}",
+            (host,),
+            ERROR if misjudges or host in among_hosts else WARNING,
+            harmless=not (misjudges or has_aged_leases),
+            can_cause=partial(_follows_from_skew, misjudges, has_aged_leases),
+        )
+
+
+def _ages_leases(cluster: Cluster, host: str, skew: float) -> bool:
+    """Whether the stale leases would look current without this skew."""
+    ages = [lease.seconds for lease in cluster.objects.stale_leases]
+    return host in cluster.control_planes and bool(ages) and max(ages) - skew <= STALE_LEASE_SECONDS
+
+
+def _follows_from_skew(misjudges_certificates: bool, has_aged_leases: bool, name: str, effect: Fault) -> bool:
+    if name == "ControllersWork":
+        return has_aged_leases
+    return misjudges_certificates and bool(re.search(f"{EXPIRED}|{NOT_YET_VALID}", f"{effect.message} {effect.detail}"))
 
 
 def enabled_swap(cluster: Cluster) -> Iterator[Fault]:
@@ -129,7 +184,8 @@ def disabled_forwarding(cluster: Cluster) -> Iterator[Fault]:
 def low_memory(cluster: Cluster) -> Iterator[Fault]:
     for host, facts in cluster.facts_of(cluster.hosts):
         if (memory := facts.memory) and _is_below(MIN_MEMORY_PERCENT, memory.available_mib, memory.total_mib):
-            yield Fault(f"only {memory.available_mib} of {memory.total_mib} MiB of memory are available", (host,))
+            message = f"only {memory.available_mib} of {memory.total_mib} MiB of memory are available"
+            yield Fault(message, (host,), can_cause=only(dependents.HOST))
 
 
 def full_conntrack(cluster: Cluster) -> Iterator[Fault]:
@@ -140,33 +196,55 @@ def full_conntrack(cluster: Cluster) -> Iterator[Fault]:
 
 
 def expiring_certificates(cluster: Cluster) -> Iterator[Fault]:
-    """Certificates that are unreadable, have expired or will expire soon, by the host's own clock."""
+    """Certificates that are unreadable, are not valid or will expire soon, by the host's own clock."""
     for host, facts in cluster.facts_of(cluster.hosts):
-        groups: dict[tuple[str, str], dict[str, float]] = {}
-        expired = [one.get("name") for one in facts.certificates or () if one["not_after"] <= facts.epoch]
+        groups: dict[tuple[str, str], list[Certificate]] = {}
+        states = {one.get("name"): _certificate_state(one, facts.epoch) for one in facts.certificates or ()}
+        early = [one for one in facts.certificates or () if states[one.get("name")] == NOT_YET_VALID]
         for one in facts.certificates or ():
             if one.get("error"):
                 fix = "restore the file from a backup, or regenerate it with kubeadm"
                 yield Fault("a certificate cannot be read", (host,), detail=one["error"], fix=fix)
-            elif state := _certificate_state(one, facts.epoch):
+            elif state := states[one["name"]]:
                 fix = next((fix for prefix, fix in _RENEWAL_FIXES.items() if one["name"].startswith(prefix)), "")
-                if one["name"].startswith("kubelet-") and "kubelet-client" in expired:
+                if state == NOT_YET_VALID:
+                    fix = _early_fix(early)
+                elif one["name"].startswith("kubelet-") and states.get("kubelet-client") == EXPIRED:
                     fix = ""  # once it runs again, the kubelet renews its serving certificate
-                groups.setdefault((state, fix), {})[one["name"]] = one["not_after"] - facts.epoch
-        for (state, fix), remaining in groups.items():
-            names, seconds = _describe_certificates(list(remaining)), min(remaining.values())
-            if state == "expired":
-                yield Fault(f"{names} expired {duration(-seconds)} ago", (host,), fix=fix)
-            else:
+                groups.setdefault((state, fix), []).append(one)
+        for (state, fix), group in groups.items():
+            names = _describe_certificates([one["name"] for one in group])
+            seconds = min(one["not_after"] for one in group) - facts.epoch
+            if state in (ERROR, WARNING):
                 yield Fault(f"{names} will expire in {duration(seconds)}", (host,), state, fix=fix, harmless=True)
+                continue
+            problem = f"expired {duration(-seconds)} ago"
+            if state == NOT_YET_VALID:
+                problem = f"{'are' if len(group) > 1 else 'is'} {state}"
+            users = [name for one in group for name in dependents.of_certificate(one["name"])]
+            yield Fault(f"{names} {problem}", (host,), fix=fix, harmless=not users, can_cause=only(users))
+
+
+def _early_fix(early: list[Certificate]) -> str:
+    """renew_certs.yml replaces only kubeadm's certificates and the kubelet's client certificate."""
+    ends = [
+        one["not_before"]
+        for one in early
+        if one["name"] != "kubelet-client" and one["name"].startswith(tuple(_RENEWAL_FIXES))
+    ]
+    return f"check the host's clock; if it is right, wait until {format_date(max(ends))}" if ends else ""
+
+
+def _is_valid(certificate: Certificate, now: float) -> bool:
+    return certificate.get("not_before", 0) <= now < certificate["not_after"]
 
 
 def _certificate_state(certificate: Certificate, now: float) -> str:
-    """One of "expired", ERROR, WARNING and ""."""
+    """One of EXPIRED, NOT_YET_VALID, ERROR, WARNING and ""."""
     scale = min(1, (certificate["not_after"] - certificate.get("not_before", 0)) / (365 * DAY))
     days = (certificate["not_after"] - now) / DAY
-    if days <= 0:
-        return "expired"
+    if not _is_valid(certificate, now):
+        return EXPIRED if days <= 0 else NOT_YET_VALID
     if days < CERTIFICATE_ERROR_DAYS * scale:
         return ERROR
     return WARNING if days < CERTIFICATE_DAYS * scale else ""
@@ -182,7 +260,8 @@ def mismatched_signing_keys(cluster: Cluster) -> Iterator[Fault]:
     majority_key = max(keys.values(), key=list(keys.values()).count, default="")
     if not cluster.rotation and (hosts := tuple(host for host, key in keys.items() if key != majority_key)):
         fix = "copy sa.key and sa.pub from another control plane; restart kube-apiserver and kube-controller-manager"
-        yield Fault("the service account signing key differs from the other control planes", hosts, fix=fix)
+        message = "the service account signing key differs from the other control planes"
+        yield Fault(message, hosts, fix=fix, can_cause=only({*dependents.PODS, "SystemPodsRun", "ComponentsRun"}))
 
 
 def stopped_service(name: str, cluster: Cluster) -> Iterator[Fault]:
@@ -253,9 +332,9 @@ def duration(seconds: float) -> str:
 
 
 #: Conditions whose failure breaks almost everything on a host.
-MACHINE_CAUSES = ("HostsAnswer", "DisksHaveRoom", "DisksMounted", "MemoryIsLeft", "ConnectionsHaveRoom", "ClocksAgree")
+MACHINE_CAUSES = ("HostsAnswer", "DisksHaveRoom", "DisksMounted", "MemoryIsLeft", "ClocksAgree")
 #: Conditions whose failure breaks almost every Kubernetes component on a host.
-NODE_CAUSES = (*MACHINE_CAUSES, "CertificatesAreValid")
+NODE_CAUSES = (*MACHINE_CAUSES, "ConnectionsHaveRoom", "CertificatesAreValid")
 #: The conditions of the services that start pods and keep them running.
 NODE_SERVICES = ("ContainerdRuns", "KubeletRuns", "SystemPodsRun")
 
@@ -275,13 +354,13 @@ CONDITIONS = (
     Condition(
         "DisksMounted",
         "Data is written to the wrong disk, and the existing data appears to be lost.",
-        "mount the file system (mount -a), and find out why it was not mounted at boot",
+        "mount the file system (mount -a), start the services that need it, and find out why it was missing",
         unmounted_file_systems,
     ),
     Condition(
         "ClocksAgree",
         "Certificates and tokens are rejected as expired or not yet valid, and leases expire early.",
-        "synchronize the clock with NTP (systemd-timesyncd or chrony)",
+        predicates.CLOCK_FIX,
         clock_skew,
     ),
     Condition(

@@ -22,6 +22,9 @@ from .._plan import quorum_loss, repair
 ERROR = "error"
 WARNING = "warning"
 
+#: Whether a fault can cause this fault of the named condition.
+type CanCause = Callable[[str, Fault], bool]
+
 
 class CheckInfo(TypedDict, total=False):
     """The result of check_info. `host` has the facts. On failure, `silent` is the error and `late` marks a timeout."""
@@ -124,7 +127,7 @@ class Cluster:
 
 @dataclass(frozen=True)
 class Fault:
-    """One violation of a condition. Faults with the same message are reported together, with the first detail."""
+    """One violation of a condition. Faults with the same message and fix are reported together."""
 
     message: str  # without a final period
     hosts: tuple[str, ...] = ()
@@ -133,7 +136,8 @@ class Fault:
     suspects: tuple[str, ...] = ()  # other hosts whose faults may cause this one
     cluster_wide: bool = False  # this fault may cause other faults on any host
     fix: str = ""  # replaces the condition's fix
-    harmless: bool = False  # nothing is broken yet, so this fault is never the cause of another
+    harmless: bool = False  # nothing is known to be broken, so this fault is neither a cause nor an effect
+    can_cause: CanCause | None = field(default=None, compare=False)  # narrows `Condition.causes`; a warning needs it
 
 
 @dataclass(frozen=True)

@@ -6,11 +6,13 @@
 from collections.abc import Iterator
 from itertools import chain
 
+from ...module_utils._api.nodes import PENDING_TAINT
 from ...module_utils._core import versions
 from ...module_utils._core.paths import KUBEADM_MANIFESTS, MANIFESTS
+from ...module_utils._drain.eviction import RUN
 from ...module_utils._kubeadm.host_state import COMPLETE, NONE, PARTIAL
 from .._plan import predicates
-from . import trial
+from . import dependents, trial
 from .machines import NODE_CAUSES, NODE_SERVICES
 from .model import ERROR, WARNING, Cluster, Condition, Fault
 
@@ -54,7 +56,8 @@ def mixed_versions(cluster: Cluster) -> Iterator[Fault]:
             fix = f"reinstall kubelet {newest}, find out what upgraded it, and run cluster.yml to hold it again"
             yield Fault(f"kubelet {version} is newer than the control plane ({newest})", hosts, WARNING, fix=fix)
         elif version != newest:
-            yield Fault(f"kubelet {version} is older than the kubelet on other nodes ({newest})", hosts, WARNING)
+            message = f"kubelet {version} is older than the kubelet on other nodes ({newest})"
+            yield Fault(message, hosts, WARNING, can_cause=dependents.only(["InventoryAgrees"]))
 
 
 def incomplete_nodes(cluster: Cluster) -> Iterator[Fault]:
@@ -103,7 +106,7 @@ def duplicate_machine_ids(cluster: Cluster) -> Iterator[Fault]:
             hosts_by_id.setdefault(facts.machine["machine_id"], []).append(host)
     for hosts in hosts_by_id.values():
         if len(hosts) > 1:
-            fix = "remove /etc/machine-id and run systemd-machine-id-setup on all but one of these hosts"
+            fix = f"on all but one of these hosts, {predicates.MACHINE_ID_FIX}"
             message = "the hosts have the same machine ID, so they may be assigned the same addresses"
             yield Fault(message, tuple(hosts), WARNING, fix=fix, harmless=True)
 
@@ -116,10 +119,22 @@ def removed_apis(cluster: Cluster) -> Iterator[Fault]:
 
 
 def cordoned_nodes(cluster: Cluster) -> Iterator[Fault]:
+    """Nodes that are cordoned, or that a run has marked for its drain."""
+    resume = "unless it is still running, run that playbook again (patch.yml, upgrade.yml or the one that was stopped)"
     for node in cluster.objects.nodes:
+        hosts = cluster.host_of(node["name"])
+        subject = "the node" if hosts else f"node {node['name']}"
         if node["unschedulable"]:
-            hosts = cluster.host_of(node["name"])
-            yield Fault("the node is cordoned" if hosts else f"node {node['name']} is cordoned", hosts, WARNING)
+            why, fix = (" by an unfinished run", resume) if node.get("drained_for") == RUN else ("", "")
+            yield Fault(f"{subject} is cordoned{why}", hosts, WARNING, fix=fix, can_cause=_blames_a_cordon)
+        elif PENDING_TAINT in node.get("taints", ()):
+            yield Fault(
+                f"{subject} has the taint {PENDING_TAINT['key']} of an unfinished run", hosts, WARNING, fix=resume
+            )
+
+
+def _blames_a_cordon(_condition: str, effect: Fault) -> bool:
+    return "were unschedulable" in effect.detail  # the scheduler's words
 
 
 def stuck_pods(cluster: Cluster) -> Iterator[Fault]:
@@ -131,9 +146,8 @@ def stuck_pods(cluster: Cluster) -> Iterator[Fault]:
         subject = f"a pod of {name}" if pod["owned"] else f"pod {name}"
         message = f"{subject} is running but not ready" if pod.get("running") else f"{subject} does not start"
         state = ERROR if name.startswith("kube-") else WARNING
-        yield Fault(
-            message, hosts, state, pod["message"], () if hosts else cluster.nodes, cluster_wide=name in ESSENTIAL
-        )
+        suspects, can_cause = () if hosts else cluster.nodes, dependents.of_pod(name) if state == ERROR else None
+        yield Fault(message, hosts, state, pod["message"], suspects, name in ESSENTIAL, can_cause=can_cause)
     for message in cluster.objects.scaled_to_zero:
         yield Fault(
             message, cluster_wide=True, fix="fix its replicas or nodeSelector with kubectl edit, or run cluster.yml"

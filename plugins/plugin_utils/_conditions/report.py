@@ -33,6 +33,7 @@ class _RootCause(_Effect):
     why: str
     fix: str
     effects: list[_Effect]
+    errors: list[str]
 
 
 class Report(TypedDict):
@@ -70,6 +71,7 @@ def lines(cluster: Cluster, problems: Sequence[Problem]) -> list[tuple[str, str]
         if rest := one.effects[1:]:
             more = f"; and {len(rest) - _MAX_EFFECTS_SHOWN} more" if len(rest) > _MAX_EFFECTS_SHOWN else ""
             output.append(("", f"{_INDENT}Also: {'; '.join(map(clause, rest[:_MAX_EFFECTS_SHOWN]))}{more}."))
+        output += [("", f"{_INDENT}{line}") for line in error_lines(cluster, [one])]
         output.append(("", f"{_INDENT}Why it matters: {one.condition.why}"))
         output.append(("", f"{_INDENT}Fix: {one.fix}."))
     for name, total in counts.items():
@@ -85,6 +87,21 @@ def sentence(problem: Problem) -> str:
     detail = f": {problem.fault.detail.rstrip('.')}" if problem.fault.detail else ""
     effect = f" Impact: {clause(problem.effects[0], problem)}." if problem.effects else ""
     return f"{clause(problem)}{detail}.{effect}"
+
+
+def errors(cluster: Cluster, problems: Sequence[Problem]) -> list[str]:
+    """The components' own errors, except that of the first problem's `sentence`. A host that is down reports none."""
+    hosts: dict[str, dict[str, None]] = {}
+    for fault in (fault for one in problems for fault in one.errors):
+        if fault.detail != problems[0].fault.detail and not cluster.facts.keys().isdisjoint(fault.hosts):
+            hosts.setdefault(f"{fault.message}: {fault.detail.rstrip('.')}", {}).update(dict.fromkeys(fault.hosts))
+    return [f"{abridged(list(names))}: {text}" for text, names in hosts.items()]
+
+
+def error_lines(cluster: Cluster, problems: Sequence[Problem]) -> list[str]:
+    found = [f"Error on {text}." for text in errors(cluster, problems)]
+    more = len(found) - _MAX_PROBLEMS_SHOWN
+    return found if more <= 0 else [*found[:-more], f"{more} more; -e kube_check_json=FILE writes all."]
 
 
 def clause(problem: Problem, cause: Problem | None = None) -> str:
@@ -128,7 +145,13 @@ def document(cluster: Cluster, problems: Sequence[Problem], accepted: Collection
         "conditions": {**states, **failing},
         "trial": trial.record(cluster),
         "troubles": [
-            {**_entry(one), "why": one.condition.why, "fix": one.fix, "effects": list(map(_entry, one.effects))}
+            {
+                **_entry(one),
+                "why": one.condition.why,
+                "fix": one.fix,
+                "effects": list(map(_entry, one.effects)),
+                "errors": errors(cluster, [one]),
+            }
             for one in problems
         ],
     }

@@ -65,7 +65,7 @@ def render(cluster: Cluster, problems: Sequence[Problem], accepted: Collection[s
         f'<h1>{escape(name)}: <span class="{state}">{heading}</span></h1>',
         f'<p class="soft">Checked on {checked_at}. {fault_tolerance(cluster)}</p>',
         *([f"<p>{escape(trial_note)}</p>"] if trial_note else []),
-        *map(_problem_html, problems),
+        *(_problem_html(cluster, problem) for problem in problems),
         "<h2>Cluster topology</h2>",
         *_topology_html(cluster, problems),
         "<h2>Certificate expiry</h2>",
@@ -88,10 +88,12 @@ def fault_tolerance(cluster: Cluster) -> str:
     return f"{responding} of {len(voters)} etcd members respond, {consequence}."
 
 
-def _problem_html(problem: Problem) -> str:
+def _problem_html(cluster: Cluster, problem: Problem) -> str:
     effects = "".join(f"<li>{escape(report.clause(effect))}</li>" for effect in problem.effects)
     impact = f"<p>Impact:</p><ul>{effects}</ul>" if effects else ""
-    detail = f"<p>{escape(problem.fault.detail)}</p>" if problem.fault.detail else ""
+    detail = "".join(
+        f"<p>{escape(one)}</p>" for one in (problem.fault.detail, *report.errors(cluster, [problem])) if one
+    )
     advice = _advice_html(problem.condition.why, problem.fix)
     return _details_html(
         problem.condition.name, problem.fault.state, report.clause(problem), detail + advice + impact, " open"

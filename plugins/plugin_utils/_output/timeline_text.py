@@ -40,6 +40,7 @@ class NodeSummary(TypedDict, total=False):
     roles: str | list[str]
     version: str
     ready: bool
+    unschedulable: bool
     internal_ip: str
 
 
@@ -167,8 +168,8 @@ def cluster_summary(summary: Summary) -> list[str]:
     nodes = [node_row(node) for node in summary.get("nodes") or ()]
     rest = []
     if len(nodes) > MAX_NODES:
-        nodes.sort(key=lambda row: row[1] == "Ready")
-        ready = sum(row[1] == "Ready" for row in nodes[MAX_NODES:])
+        nodes.sort(key=lambda row: (row[1] == "Ready", row[1]))
+        ready = sum(row[1].startswith("Ready") for row in nodes[MAX_NODES:])
         rest = [f"  and {len(nodes) - MAX_NODES} more ({ready} Ready); kubectl get nodes lists all"]
     if nodes:
         lines += ["", *columns([("NODE", "STATUS", "ROLES", "VERSION", "INTERNAL-IP"), *nodes[:MAX_NODES]]), *rest]
@@ -182,7 +183,7 @@ def node_row(node: NodeSummary) -> tuple[str, str, str, str, str]:
     roles = node.get("roles") or ()
     return (
         str(node.get("name", "")),
-        "Ready" if node.get("ready") else "NotReady",
+        ("Ready" if node.get("ready") else "NotReady") + (",SchedulingDisabled" if node.get("unschedulable") else ""),
         roles if isinstance(roles, str) else ",".join(str(role) for role in roles) or "-",
         str(node.get("version") or "-"),
         str(node.get("internal_ip") or "-"),

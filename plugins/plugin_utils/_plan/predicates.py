@@ -12,6 +12,10 @@ from ...module_utils._facts.model import KubeadmState
 from .._inventory.model import Inventory
 
 MAX_CLOCK_SKEW_SECONDS = 2.0
+#: The controller holds no leases, so its clock matters only for certificates.
+MAX_CONTROLLER_SKEW_SECONDS = 60.0
+CLOCK_FIX = "synchronize the clocks of the hosts and the controller with NTP (systemd-timesyncd or chrony)"
+MACHINE_ID_FIX = "remove /etc/machine-id and /var/lib/dbus/machine-id, then run systemd-machine-id-setup"
 API_PROXY = re.compile(r"vip|keepalived|proxy|nginx|envoy|balanc|\blb\b")
 
 
@@ -43,8 +47,16 @@ def largest_clock_skew(offsets: Mapping[str, ClockOffset]) -> tuple[str, str, fl
 def skewed_clocks(offsets: Mapping[str, ClockOffset]) -> dict[str, float]:
     """Hosts that are too far ahead of (positive) or behind (negative) the median clock. The controller is included."""
     median = sorted([*offsets.values(), ClockOffset()], key=sum)[(len(offsets) + 1) // 2]
-    skews = {host: offset.ahead_of(median) or -median.ahead_of(offset) for host, offset in offsets.items()}
-    return {host: skew for host, skew in skews.items() if abs(skew) > MAX_CLOCK_SKEW_SECONDS}
+    return _skews(offsets, median, MAX_CLOCK_SKEW_SECONDS) if len(offsets) > 1 else {}
+
+
+def skew_from_controller(offsets: Mapping[str, ClockOffset]) -> dict[str, float]:
+    return _skews(offsets, ClockOffset(), MAX_CONTROLLER_SKEW_SECONDS)
+
+
+def _skews(offsets: Mapping[str, ClockOffset], reference: ClockOffset, limit: float) -> dict[str, float]:
+    skews = {host: offset.ahead_of(reference) or -reference.ahead_of(offset) for host, offset in offsets.items()}
+    return {host: skew for host, skew in skews.items() if abs(skew) > limit}
 
 
 def swap_blocks_kubelet(devices: Collection[str], swap_allowed: bool) -> bool:

@@ -226,3 +226,16 @@ def test_what_stops_patching(change: Change, codes: list[str]) -> None:
     made = deployed()
     change(made)
     assert [finding.code for finding in run(made, "patch").errors] == codes
+
+
+@pytest.mark.parametrize(("seconds", "found"), [(30, ""), (120, "W0819"), (7200, "E0818"), (-40 * 86400, "E0818")])
+def test_clocks_that_all_differ_from_the_controller_stop_what_issues_certificates(seconds: int, found: str) -> None:
+    def shift(made: World) -> None:
+        for facts in made.facts.values():
+            facts["epoch"] += seconds
+
+    made = deployed()
+    shift(made)
+    assert " ".join(line.split()[0] for line in run(made, "build").lines if "the controller:" in line) == found
+    assert stopped(shift) == ({"build", "renew_certs"} if found == "E0818" else set())
+    assert errors(made, "rotate").count("E0818") == (found == "E0818")

@@ -19,7 +19,10 @@ from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRu
 def test_configured_but_unmounted_disks(tmp_path: Path) -> None:
     host = Host(tmp_path).write("/proc/self/mounts", "/dev/vda / ext4 rw 0 0\n/dev/vdb /data ext4 rw 0 0\n")
     lines = ("/dev/vda / ext4 defaults 0 1", "/dev/vdb /var/lib/etcd ext4", "/dev/vdc /spare ext4 noauto,ro")
-    host.write("/etc/fstab", "\n".join((*lines, "#/dev/x /no ext4", "/dev/vdd /srv/data\\040one ext4 defaults")))
+    host.write(
+        "/etc/fstab",
+        "\n".join((*lines, "#/dev/x /no ext4", "/dev/y /swap swap sw", "/dev/vdd /srv/data\\040one ext4 defaults")),
+    )
     (tmp_path / "data").mkdir()
     (tmp_path / "var/lib").mkdir(parents=True)
     (tmp_path / "var/lib/etcd").symlink_to(tmp_path / "data")

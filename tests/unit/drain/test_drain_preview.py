@@ -6,7 +6,7 @@ from __future__ import annotations
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils._drain.drain_preview import preview_drains
-from ansible_collections.quorum.kubernetes.plugins.module_utils._drain.eviction import Policy
+from ansible_collections.quorum.kubernetes.plugins.module_utils._drain.eviction import CORDONED, Policy
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.drained_cluster import Cluster
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.objects import budget
 
@@ -77,3 +77,11 @@ def test_requests_do_not_grow_with_nodes_or_workloads() -> None:
         cluster.deploy(f"app{index}", "w1", f"w{index + 2}")
     preview(cluster, [[f"w{index}"] for index in range(52)])
     assert len(cluster.runner.calls) == 4
+
+
+@pytest.mark.parametrize(("purpose", "end"), [("run 1", "w2"), ("maintenance 1", "available")])
+def test_a_node_that_an_interrupted_run_has_cordoned_takes_pods_again(purpose: str, end: str) -> None:
+    cluster = Cluster().deploy("web", "w2")
+    cluster.nodes["w1"]["spec"]["unschedulable"] = True
+    cluster.nodes["w1"]["metadata"]["annotations"] = {CORDONED: purpose}
+    assert [line.split()[-1] for line in preview(cluster).lines] == [end]

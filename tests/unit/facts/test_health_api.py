@@ -11,6 +11,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils._api.kubectl imp
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.versions import Version
+from ansible_collections.quorum.kubernetes.plugins.module_utils._drain.eviction import CORDONED
 from ansible_collections.quorum.kubernetes.plugins.module_utils._facts import health_api
 from ansible_collections.quorum.kubernetes.plugins.module_utils._facts.health_model import FailingObject, StaleLease
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
@@ -27,13 +28,14 @@ def test_nodes_and_dns_as_the_api_server_knows_them() -> None:
     pressure = {"type": "DiskPressure", "status": "True", "message": "no room"}
     node = {
         "kind": "Node",
-        "metadata": {"name": "w1", "creationTimestamp": "2026-12-23T11:00:00Z"},
+        "metadata": {"name": "w1", "creationTimestamp": "2026-12-23T11:00:00Z", "annotations": {CORDONED: "run 1"}},
+        "spec": {"unschedulable": True},
         "status": {"conditions": [{"type": "Ready", "status": "True"}, pressure]},
     }
     runner = FakeRunner().on("kubectl get", Result(0, json.dumps({"items": [node]})))
     found = health_api.objects(Kubectl(runner), "")
     runner = FakeRunner().on("kubectl get", Result(0, '{"items": []}'))
-    assert found.created == NOW
+    assert (found.created, found.nodes[0]["drained_for"]) == (NOW, "run")
     assert (found.needs_upgrade, found.removed_apis) == (False, [])
     assert (found.nodes[0]["ready"], found.nodes[0]["pressure"]) == (True, ["DiskPressure: no room"])
     assert (found.coredns_problems, health_api.pod_problems(Kubectl(runner))) == (

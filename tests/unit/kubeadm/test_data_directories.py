@@ -40,6 +40,7 @@ def test_space_is_measured_where_the_data_is(tmp_path):
     space = data_directories.space([ROOT, KUBELET, "/"], host.disk)
     assert [one["real_path"] for one in space.values()] == ["/data/c", "/unmounted/kubelet", "/"]
     assert space[ROOT]["device"] == tmp_path.stat().st_dev
+    assert data_directories.space(["/var/lib/etcd"], host.disk, "/data/e")["/var/lib/etcd"]["real_path"] == "/data/e"
 
 
 def test_a_take_over_preserves_an_imported_root(tmp_path):

@@ -11,6 +11,7 @@ import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.disk import Disk
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
+from ansible_collections.quorum.kubernetes.plugins.module_utils._pki import x509
 from ansible_collections.quorum.kubernetes.plugins.modules.kubeadm_certs import Certs, run
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import Host
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeClock, FakeRunner
@@ -47,7 +48,7 @@ class FakeHost:
 
     def run(self, state: str = "renewed", check_mode: bool = False, days: int = 90, **more: object) -> Json:
         """Run the module."""
-        certs = Certs(self.runner, Disk(str(self.root)), self.clock, self.clock.sleep)
+        certs = Certs(self.runner, Disk(str(self.root)), self.clock, self.clock.sleep, trusts_clock=True)
         params = {
             "state": state,
             "days": days,
@@ -204,3 +205,18 @@ def test_a_runtime_failure_during_the_restart_keeps_its_code(tmp_path: Path) -> 
     host.runner.on("crictl ps --output", lambda *arguments: Result(1) if host.stopped else host._ps(*arguments))
     with pytest.raises(QuorumError, match="E2541"):
         host.run()
+
+
+def test_only_a_playbook_renews_what_was_issued_while_the_clock_was_ahead(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    host = FakeHost(tmp_path)
+    ahead = host.clock() + DAY
+    monkeypatch.setattr(x509, "not_before", lambda pem: ahead if pem.strip() == SHORT.strip() else 0.0)
+    assert Certs(host.runner, Disk(str(tmp_path)), host.clock).status(1).renew == []
+    Host(tmp_path).write("/var/lib/kubelet/pki/kubelet-client-current.pem", SHORT)
+    done = host.run(days=1)
+    assert done["renew"] == ["apiserver", "etcd-server"]
+    assert done["expired"] == [*done["renew"], "kubelet-client"]
+    assert host.stopped == ["kube-apiserver", "etcd"]
+    assert done["expired_kubelet_certificate"].strip() == SHORT.strip()

@@ -128,3 +128,9 @@ def test_the_summary_of_a_large_cluster_starts_with_unready_nodes() -> None:
     lines = text.cluster_summary({"nodes": [{"name": f"w{n}", "ready": n != 499} for n in range(500)]})
     assert lines[2].split()[:2] == ["w499", "NotReady"]
     assert (len(lines), lines[-1].split()[1]) == (23, "480")
+
+
+def test_the_summary_shows_a_cordon_as_kubectl_does() -> None:
+    nodes = [{"name": f"w{n}", "ready": n != 30, "unschedulable": n >= 29} for n in range(31)]
+    statuses = [line.split()[1] for line in text.cluster_summary({"nodes": nodes})[2:5]]
+    assert statuses == ["NotReady,SchedulingDisabled", "Ready,SchedulingDisabled", "Ready"]
