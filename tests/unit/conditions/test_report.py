@@ -27,7 +27,8 @@ def test_the_first_line_names_the_cause_and_its_worst_effect() -> None:
         "Impact: etcd has no quorum: 1 of 3 members respond, 2 are needed."
     )
     assert lines[1].startswith("         Also: the API is down: no API server is ready; ")
-    assert lines[4] == "error    KubeletRuns  w1: kubelet is not running: exited 3 minutes ago: signal 15."
+    assert lines[2] == "         Error on cp1: the API server is not ready: status 500: etcd failed."
+    assert lines[5] == "error    KubeletRuns  w1: kubelet is not running: exited 3 minutes ago: signal 15."
 
 
 def test_warnings_alone_end_with_a_verdict():
