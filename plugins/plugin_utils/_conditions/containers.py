@@ -8,6 +8,7 @@ from functools import partial
 from itertools import chain
 
 from ...module_utils._components.crashes import Crash
+from ...module_utils._core.advice import rebuild_node
 from ...module_utils._core.paths import COMPONENTS
 from ...module_utils._host.apparmor import RESTRICTION
 from . import dependents
@@ -128,7 +129,7 @@ CONDITIONS = (
     Condition(
         "SystemPodsRun",
         "Other pods may lose networking or DNS while a system pod is down.",
-        _FIX_READ_LOG,
+        f"{_FIX_READ_LOG}; or for its node, {rebuild_node()}",
         partial(crashed_containers, SYSTEM_POD),
         (*NODE_CAUSES, "ContainerdRuns", "KubeletRuns", "ApiAnswers", "EndpointAnswers"),
     ),
