@@ -10,7 +10,7 @@ from ansible_collections.quorum.kubernetes.tests.unit.conditions.world import Wo
 def test_a_service_that_crashes_can_be_rebuilt(unit):
     world = World()
     world.facts["w1"]["services"][unit] = service(ready=False, message="panic: invalid page type")
-    assert world.diagnose().troubles[0].fix.endswith("run cluster.yml -e kube_rebuild_hosts=w1")
+    assert world.look()[0].fix.endswith("run cluster.yml -e kube_rebuild_hosts=w1")
 
 
 @pytest.mark.parametrize("pods", [["shop/db-0"], []])
@@ -18,5 +18,5 @@ def test_the_pods_that_a_dead_node_holds_are_named(pods):
     world = World().kill("w1")
     for facts in world.facts.values():
         (facts.get("cluster") or {}).get("objects", {})["stranded_pods"] = {"w1": pods}
-    first = world.diagnose().troubles[0]
-    assert ("shop/db-0" in first.message, "kube_confirm_powered_off=w1" in first.fix) == (bool(pods), bool(pods))
+    first = world.look()[0]
+    assert ("shop/db-0" in first.fault.message, "kube_confirm_powered_off=w1" in first.fix) == (bool(pods), bool(pods))
