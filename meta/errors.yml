@@ -611,7 +611,7 @@ Networking, components and operating system:
     explanation: They must use the same one. This collection sets up both with systemd.
   E0809:
     title: Untested operating system or architecture
-    explanation: The host is not in the list of supported platforms.
+    explanation: The host is not in the list of supported platforms, or its CPU is too old for Calico.
   E0810:
     title: A control plane node has too little memory
     explanation: kubeadm's preflight check requires 1700 MiB.
@@ -768,8 +768,10 @@ Networking, components and operating system:
     title: The nodes have different MTUs
     explanation: Large packets from pods on a node with a larger MTU may be dropped on their way to the other nodes.
   E0892:
-    title: A node has no /dev/kmsg
-    explanation: The kubelet reads OOM kills from this device, and exits without it. LXC containers lack it by default.
+    title: A container is not prepared to be a node
+    explanation: >-
+      The kubelet reads OOM kills from `/dev/kmsg`, and exits without it. LXC containers lack it by default. The conntrack limit
+      belongs to the container's host, and kube-proxy exits if it cannot raise it.
   W0894:
     title: A node runs without its data disk
     explanation: >-
@@ -790,14 +792,16 @@ Variables and their values:
     title: A value has the wrong type
     explanation: The [variable reference](variables.md) lists the type of each variable.
   E0904:
-    title: A value cannot be templated
-    explanation: Its Jinja expression fails, for example because it uses an undefined variable.
+    title: A value cannot be evaluated
+    explanation: >-
+      Its Jinja expression fails, for example because it uses an undefined variable, or it exceeds a
+      [size limit](requirements.md#size-limits).
   E0905:
     title: A required variable is empty
     explanation: It has no default, so the inventory must set it.
   E0906:
     title: A variable is null
-    explanation: This happens when a YAML key has no value. Remove the line to get the default.
+    explanation: This happens when a YAML key has no value. Remove the line to get the default. A string that is empty by default may be null.
   E0907:
     title: A variable has its name from another collection or an older version
     explanation: This collection would ignore it and use the default of its own variable.
@@ -2378,10 +2382,11 @@ Rollouts of DaemonSets and Deployments:
       The new nodeSelector or node affinity excludes those nodes, so nothing was changed. Correct it, or label the nodes first. If
       it is intended, patch the DaemonSet with kubectl.
   E2769:
-    title: The canary node has no pod network
+    title: Pod traffic does not reach a node
     explanation: >-
-      The DaemonSet's new pod became ready on the first node, but a test pod there got no IP address or was unreachable from the
-      control plane. The change is rolled back (E2763). Correct the CNI setting and run again.
+      A test pod on the node got no IP address, or was unreachable from the control plane. If the node is the canary of a
+      DaemonSet, the change is rolled back (E2763). Correct the CNI setting and run again. At the end of `cluster.yml`, see
+      [Only ping passes between nodes](troubleshooting.md#only-ping-passes-between-nodes).
   E2770:
     title: Another tool manages kube-proxy, which must switch to the new API endpoint
     explanation: Change the server in its ConfigMap with that tool, restart its pods, and run again. The old endpoint still works.

@@ -23,7 +23,7 @@
 - name: Back up the cluster
   ansible.builtin.import_playbook: steps/backup.yml
   vars:
-    __member: "{{ kube_backup_from_member | default('') }}"
+    __member: "{{ kube_backup_from_member | default('', true) }}"
 
 - name: Release the cluster lock
   ansible.builtin.import_playbook: steps/unlock.yml

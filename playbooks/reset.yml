@@ -43,7 +43,7 @@
         tasks_from: members
       vars:
         __reset_members: "{{ __etcd_hosts or __control_planes }}"
-        __reset_own_node_name: "{{ kube_node_name | default(inventory_hostname) }}"
+        __reset_own_node_name: "{{ kube_node_name | default(inventory_hostname, true) }}"
         __reset_node_names: "{{ __nodes + __nodes | map('extract', hostvars) | map(attribute='__reset_node_name', default='') | list }}"
         __nodes: "{{ __control_planes + groups['kube_node'] | default([]) }}"
         __reset_is_external: "{{ __etcd_hosts | length > 0 }}"

@@ -10,6 +10,7 @@ from tools.collection_link import ROOT, ensure_link
 sys.path.insert(0, str(ensure_link()))
 
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.own_variables import ADDED_LATER
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.values import may_be_null
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.variables import VARIABLES
 
 TARGET = ROOT / "roles" / "decisions" / "defaults" / "main.yml"
@@ -53,7 +54,8 @@ def render() -> str:
 
 def guard(name: str) -> str:
     """Return a variable's entry in quorum_settings."""
-    expression = f"{{{{ {VARIABLES[name].default!r} if {name!r} in __quorum_own_variables else {name} }}}}"
+    is_unset = f"{name!r} in __quorum_own_variables" + (f" or {name} is none" if may_be_null(VARIABLES[name]) else "")
+    expression = f"{{{{ {VARIABLES[name].default!r} if {is_unset} else {name} }}}}"
     return f"  {name}: {json.dumps(expression)}\n"
 
 

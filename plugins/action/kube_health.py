@@ -23,8 +23,8 @@ class ActionModule(RemoteAction):
     def perform(self, task_vars: TaskVars) -> Result:
         with self.watched(task_vars):
             result: Result = self._execute_module(module_name="quorum.kubernetes.kube_health", task_vars=task_vars)
-        # E2015 and E2870 already name the cause. The diagnosis would only find its effects.
-        needs_diagnosis = result.get("failed") and result.get("code") not in (None, "", "E2015", "E2870")
+        # These codes already name the cause. The diagnosis would only find its effects.
+        needs_diagnosis = result.get("failed") and result.get("code") not in (None, "", "E2015", "E2769", "E2870")
         cause = self._cause(task_vars) if needs_diagnosis else ""
         if cause:
             # The diagnosis has a more specific fix than the module.

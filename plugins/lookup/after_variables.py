@@ -9,7 +9,7 @@ description:
   - Ansible loads C(group_vars) and C(host_vars) before the first task, and aborts without naming the invalid file.
   - The file name of C(import_tasks) is evaluated before that, so this lookup can report each invalid file and line.
 notes:
-  - It stops the run if the playbooks do not support the selected tags.
+  - It stops the run if the playbooks do not support the selected tags, or if a file is too large or too deeply nested.
   - To save CPU time, it also makes the Python garbage collector of the C(ansible-playbook) process run less often.
 options:
   _terms:
@@ -31,6 +31,7 @@ _raw:
   elements: str
 """
 
+import sys
 from datetime import date
 
 from ansible import context
@@ -41,7 +42,7 @@ from ..plugin_utils._checks import report
 from ..plugin_utils._inventory.model import RawInventory
 from ..plugin_utils._output import output
 from ..plugin_utils._output.layout import Layout
-from ..plugin_utils._sources import broken_variables
+from ..plugin_utils._sources import broken_variables, limits
 from ..plugin_utils._sources.ansible_types import TaskVars
 
 
@@ -54,4 +55,6 @@ class LookupModule(LookupBase):
         if errors:
             Layout.current = Layout.of_terminal("", context.CLIARGS)  # no callback has started yet
             output.report_findings(report.check_inventory(RawInventory(unread=errors), date.today()), "the inventory")
+        if any(error.fix == limits.FIX for error in errors):  # Ansible would go on to load that file
+            sys.exit(2)
         return terms

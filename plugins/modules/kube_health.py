@@ -65,6 +65,13 @@ options:
         nodes. It is ignored if it does not exist.
     type: str
     default: ""
+  pod_traffic:
+    description:
+      - Whether TCP and UDP must pass from this host to the pod CIDRs of O(nodes_ready), once the conditions are met.
+      - Up to 10 nodes get a temporary pod, if their tunnel address does not respond, or is unknown and they are in
+        O(nodes_changed). The test is skipped in check mode.
+    type: bool
+    default: false
   kube_proxy:
     description: Whether the rollout of kube-proxy must be complete. A DaemonSet without pods is accepted.
     type: bool
@@ -153,6 +160,7 @@ from functools import partial
 
 from ansible.module_utils.basic import AnsibleModule
 
+from ..module_utils._addons.pod_traffic import PodTraffic
 from ..module_utils._api import (
     collection_version,
     health,
@@ -459,6 +467,9 @@ def check_health(module: AnsibleModule, kubectl: Kubectl, disk: Disk, containers
         )
         state = poller.wait(module.params["timeout"])
         moved = poller.moved
+        if module.params["pod_traffic"] and len(state.nodes) > 1:
+            tested = [state.nodes[name] for name in required.nodes_ready]
+            PodTraffic(kubectl, SubprocessRunner()).verify(tested, required.pod_network, required.nodes_changed)
     if moved:
         result["moved"] = moved
     if required.needs_objects:
@@ -496,6 +507,7 @@ def main() -> None:
             "spread_coredns": {"type": "bool", "default": False},
             "cloud_timeout": {"type": "int", "default": 0},
             "daemon_set": {"type": "str", "default": ""},
+            "pod_traffic": {"type": "bool", "default": False},
             "kube_proxy": {"type": "bool", "default": False},
             "advance_kube_proxy": {"type": "bool", "default": False},
             "etcd": {"type": "bool", "default": False},

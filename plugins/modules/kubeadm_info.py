@@ -142,6 +142,13 @@ host:
     missing_kmsg:
       description: Whether the host lacks C(/dev/kmsg). Always false in a user namespace.
       type: bool
+    missing_cpu_flags:
+      description: The flags of x86-64-v2 that an x86 CPU lacks.
+      type: list
+      elements: str
+    is_container:
+      description: Whether the host is a container, such as one of LXC.
+      type: bool
     forwarding_overrides:
       description: The forwarding sysctls that another file turns off at each reload, each with that file.
       type: dict

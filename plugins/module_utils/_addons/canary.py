@@ -31,14 +31,15 @@ MIN_READY_SECONDS = 5
 PAUSED_ROLLOUT: WorkloadSpec = {"minReadySeconds": MIN_READY_SECONDS, "updateStrategy": {"type": "OnDelete"}}
 PROBE_SECONDS = 20.0
 PROBE_NAMESPACE, PROBE_POD = "kube-system", "quorum-network-probe"
+PROBE_LABEL = "quorum.kubernetes/network-probe"
 
 
-def probe_pod(node: str) -> dict[str, object]:
+def probe_pod(node: str, name: str = PROBE_POD) -> dict[str, object]:
     """A pod that needs no image: its container never starts, but its sandbox gets an address and answers packets."""
     return {
         "apiVersion": "v1",
         "kind": "Pod",
-        "metadata": {"name": PROBE_POD, "namespace": PROBE_NAMESPACE},
+        "metadata": {"name": name, "namespace": PROBE_NAMESPACE, "labels": {PROBE_LABEL: ""}},
         "spec": {
             "nodeName": node,
             "restartPolicy": "Never",

@@ -58,7 +58,9 @@ class Status(TypedDict, total=False):
 
 
 Taint = TypedDict("Taint", {"key": str, "value": str, "effect": str}, total=False)
-NodeSpec = TypedDict("NodeSpec", {"taints": list[Taint], "unschedulable": bool, "podCIDR": str}, total=False)
+NodeSpec = TypedDict(
+    "NodeSpec", {"taints": list[Taint], "unschedulable": bool, "podCIDR": str, "podCIDRs": list[str]}, total=False
+)
 NodeAddress = TypedDict("NodeAddress", {"type": str, "address": str}, total=False)
 NodeInfo = TypedDict("NodeInfo", {"kubeletVersion": str, "bootID": str}, total=False)
 DaemonEndpoint = TypedDict("DaemonEndpoint", {"Port": int}, total=False)
@@ -147,6 +149,7 @@ class ContainerStatus(TypedDict, total=False):
 class PodStatus(Status, total=False):
     phase: str
     podIP: str
+    podIPs: list[dict[str, str]]
     initContainerStatuses: list[ContainerStatus]
     containerStatuses: list[ContainerStatus]
 

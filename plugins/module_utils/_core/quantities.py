@@ -12,7 +12,7 @@ _UNITS = {
     **{unit: Decimal(1000) ** power for power, unit in enumerate(("n", "u", "m", "", *"kMGTPE"), -3)},
     **{f"{unit}i": Decimal(1024) ** power for power, unit in enumerate("KMGTPE", 1)},
 }
-_QUANTITY = re.compile(rf"(\+?(?:[0-9]+\.?[0-9]*|\.[0-9]+))(?:([eE][+-]?[0-9]{{1,2}})|({'|'.join(_UNITS)}))")
+_QUANTITY = re.compile(rf"(\+?(?:[0-9]+(?:\.[0-9]*)?|\.[0-9]+))(?:([eE][+-]?[0-9]{{1,2}})|({'|'.join(_UNITS)}))")
 
 
 def value(quantity: object) -> Decimal | None:

@@ -35,6 +35,7 @@ PACKAGES = (
 _UNIT_DIRECTORY = "/etc/systemd/system"
 _MOUNT_UNIT_PATH = re.compile(r"^Where=(/\S*)", re.MULTILINE)
 _CGROUP_CONTROLLERS = "/sys/fs/cgroup/cgroup.controllers"
+_X86_64_V2 = ("cx16", "lahf_lm", "popcnt", "pni", "sse4_1", "sse4_2", "ssse3")
 _REQUIRED_CGROUPS = ("cpu", "cpuset", "memory", "pids")  # kubeadm's preflight check SystemVerification
 _VERSION_OPTIONS = {"kubeadm": ("version", "--output=short")}
 _VERSION = re.compile(r"v?(\d+\.\d+\.\d+\S*)")
@@ -61,6 +62,8 @@ class Machine(TypedDict):
     cgroup_version: int
     missing_cgroups: list[str]
     missing_kmsg: bool
+    missing_cpu_flags: list[str]
+    is_container: bool
     forwarding_overrides: dict[str, str]
     apparmor: str
     python: str
@@ -106,6 +109,7 @@ def operating_system(disk: Disk) -> OperatingSystem:
 def machine(disk: Disk) -> Machine:
     uname = platform.uname()
     has_v2, controllers = disk.exists(_CGROUP_CONTROLLERS), disk.read(_CGROUP_CONTROLLERS).split()
+    flags = re.search(r"^flags\s*:(.*)", disk.read("/proc/cpuinfo"), re.MULTILINE)  # other architectures lack the line
     return {
         "machine_id": disk.read("/etc/machine-id").strip(),
         "arch": ARCHITECTURES.get(uname.machine, uname.machine),
@@ -116,6 +120,8 @@ def machine(disk: Disk) -> Machine:
         "cgroup_version": 2 if has_v2 else 1,
         "missing_cgroups": [name for name in _REQUIRED_CGROUPS if has_v2 and name not in controllers],
         "missing_kmsg": is_kmsg_missing(disk),
+        "missing_cpu_flags": [flag for flag in _X86_64_V2 if flags and flag not in flags[1].split()],
+        "is_container": disk.exists("/run/systemd/container"),
         "forwarding_overrides": forwarding_overrides(disk),
         "apparmor": apparmor.state(disk),
         "python": platform.python_version(),

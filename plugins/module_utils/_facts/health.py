@@ -215,6 +215,7 @@ def cluster_probes(
             "blocking_webhook", when_ready(lambda: health_api.blocking_webhook(admission_kubectl))
         ),
         unmanaged_cni=cluster_probe("unmanaged_cni", when_ready(lambda: pod_network.unmanaged_cni(kubectl))),
+        only_ping=cluster_probe("only_ping", when_ready(lambda: health_api.only_ping(kubectl, runner))),
         unenforced_policy=flannel_probe("unenforced", when_ready(lambda: pod_network.unenforced_policy(kubectl))),
         service=service_probe(
             "service", when_ready(lambda: service_path.examine(kubectl, options.service, *name_server))
@@ -357,17 +358,21 @@ def external_dns(config: KubeletConfig, resolvers: Sequence[str], name: str) -> 
 def probe_overlay(runner: Runner, state: overlay.State) -> Overlay:
     """Send small and large packets through the flannel network to three other nodes."""
 
-    def delivered_sizes(peer: str) -> str:
-        if not overlay.is_reachable(runner, peer):
+    def delivered(peer: str) -> str:
+        lost = overlay.lost_protocol(peer)
+        if lost == "TCP" and not overlay.pings(runner, peer):
             return "nothing"
-        return "all" if overlay.passes_full_mtu(runner, peer, state["mtu"]) else "small"
+        if not overlay.passes_full_mtu(runner, peer, state["mtu"]):
+            return "small"
+        return "ping" if lost else "all"
 
     peers = overlay.peers_to_probe(state["routes"], [state["address"]])
-    results = probe_peers({peer: partial(delivered_sizes, peer) for peer in peers}, "nothing")
+    results = probe_peers({peer: partial(delivered, peer) for peer in peers}, "nothing")
     return {
         **state,
         "unreachable": [peer for peer in peers if results[peer] == "nothing"],
         "mtu_too_large": [peer for peer in peers if results[peer] == "small"],
+        "only_ping": [peer for peer in peers if results[peer] == "ping"],
     }
 
 

@@ -25,10 +25,12 @@ from .._api.schema import (
 )
 from .._core import log_lines, versions
 from .._core.errors import QuorumError
+from .._core.runner import Runner
 from .._core.threads import parallel
 from .._encryption import secret_encryption
 from .._host import tcp
 from .._kubeadm import config_facts
+from .._network import overlay
 from .health_model import ApiObjects, FailingObject, NodeHealth, StaleLease
 
 PROBE_FAILED = "E2710"
@@ -180,6 +182,17 @@ def unreachable_kubelets(all_nodes: Sequence[Node]) -> list[str]:
         if summary["ready"] and summary["internal_ip"] and port:
             probes[summary["name"]] = partial(tcp.connect, summary["internal_ip"], port)
     return [name for name, error in probe_peers(probes).items() if error]
+
+
+def only_ping(kubectl: Kubectl, runner: Runner) -> list[str]:
+    """The nodes of the CoreDNS pods that respond to ping, but not to TCP or UDP. No host firewall filters a pod."""
+
+    def probe(address: str) -> str:
+        return lost if (lost := overlay.lost_protocol(address)) and overlay.pings(runner, address) else ""
+
+    ready = list(filter(pods.is_ready, kubectl.pods("kube-system", health.COREDNS_SELECTOR)))[: overlay.MAX_PEERS]
+    probes = {pods.node_name(pod): partial(probe, pod["status"]["podIP"]) for pod in ready}
+    return [name for name, lost in probe_peers(probes, "").items() if lost]
 
 
 def probe_peers(probes: Mapping[str, Callable[[], str]], on_timeout: str = "timed out") -> dict[str, str]:

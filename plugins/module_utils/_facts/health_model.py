@@ -68,10 +68,11 @@ class Certificate(TypedDict, total=False):
 
 
 class Overlay(overlay.State):
-    """This node's flannel state, and the probed peers that get no packets, or lose those of the full MTU."""
+    """This node's flannel state, and the probed peers that get no packets, none of the full MTU, or only ping."""
 
     unreachable: list[str]
     mtu_too_large: list[str]
+    only_ping: list[str]
 
 
 @dataclass(frozen=True)
@@ -152,6 +153,7 @@ class ClusterHealth:
     missing: Sequence[str] | Unknown = NOT_REPORTED  # objects of `kubeadm init` that do not exist
     pod_problems: Sequence[PodProblem] | Unknown = NOT_REPORTED
     blocking_webhook: FailingObject | Unknown | None = field(default=NOT_REPORTED, metadata=json_format(empty={}))
+    only_ping: Sequence[str] | Unknown = NOT_REPORTED  # nodes whose CoreDNS pod responds to ping, but not TCP or UDP
     unenforced_policy: str | Unknown = field(default=NOT_REPORTED, metadata=json_format("unenforced"))
     unmanaged_cni: UnmanagedCni | Unknown | None = field(default=NOT_REPORTED, metadata=json_format(empty={}))
     service: Diagnosis | Unknown = NOT_REPORTED

@@ -11,7 +11,7 @@ import socket
 import struct
 
 IPV4, IPV6, CLASS_IN = 1, 28, 1
-NO_ADDRESS = "no address"
+NO_ADDRESS, NO_RESPONSE = "no address", "no response"
 RECURSION_DESIRED = 0x0100
 # Response codes (RFC 1035, 4.1.1).
 RESPONSE_CODES = {1: "format error", 2: "server failure", 3: "no such name", 4: "not implemented", 5: "refused"}
@@ -50,7 +50,7 @@ def lookup_error(server: str, name: str, timeout: float = 2.0, tries: int = 2, p
                         break
                 return problem
         except socket.timeout:
-            problem = "no response"
+            problem = NO_RESPONSE
         except OSError as error:
             # kube-proxy rejects packets to a Service that has no ready endpoints.
             rejected = error.errno in (errno.EPERM, errno.ECONNREFUSED, errno.EHOSTUNREACH)

@@ -14,7 +14,7 @@ from .._inventory.variables import default_of
 from .._plan import addons
 from .common import Rule, about, is_host, is_url, nested, socket_path
 from .findings import Finding
-from .proposals import corrected
+from .proposals import corrected, short
 
 _CONFIGURATION = "kube_cluster_configuration"
 _REGISTRY = r"[a-z0-9]([a-z0-9.-]*[a-z0-9])?(:[0-9]{1,5})?"
@@ -211,7 +211,7 @@ def _suggested_url(text: str, scheme: str) -> str:
 
     Returns "" if that is unclear, or if the text could contain a password.
     """
-    found = re.search(r"(?:(https?)://)?([^\s/:]+\.[^\s/:]+(?:[:/]\S*)?)$", text.strip(_STRAY_CHARACTERS))
+    found = re.search(r"(?:(https?)://)?([^\s/:]+\.[^\s/:]+(?:[:/]\S*)?)$", short(text).strip(_STRAY_CHARACTERS))
     cleaned = f"{found[1] or scheme}://{found[2]}" if found and "@" not in text else ""
     return cleaned if is_url(cleaned) else ""
 

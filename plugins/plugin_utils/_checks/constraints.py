@@ -9,6 +9,7 @@ feature gate are omitted.
 """
 
 import re
+import string
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from fnmatch import fnmatchcase
@@ -309,7 +310,7 @@ def check_kubelet_sizes(inventory: Inventory) -> Iterator[Finding]:
 
 
 def _size_finding(inventory: Inventory, setting: Setting, field: str, name: str, size: str) -> Finding:
-    number, observed = re.sub("[A-Za-z]+$", "", size), f"{name} {show(size)}"
+    number, observed = size.rstrip(string.ascii_letters), f"{name} {show(size)}"
     if not size.endswith("m"):
         fix = f"use a unit, as in {number}Mi{' or 10%' if field.startswith('eviction') else ''}"
         return setting.finding(inventory, "W1177", "is less than 1 MiB", fix, observed)

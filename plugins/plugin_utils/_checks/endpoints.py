@@ -14,7 +14,7 @@ from .._plan import endpoint as plan_endpoint
 from .address_space import other_host_addresses
 from .common import Rule, about, is_host
 from .findings import Finding
-from .proposals import corrected, correction_fix
+from .proposals import corrected, correction_fix, short
 
 PORTS = ("kube_api_port", "kube_load_balancer_port", "kube_local_load_balancer_port")
 NODE_PORTS = {
@@ -67,7 +67,7 @@ def check_endpoint_syntax(inventory: Inventory) -> Iterator[Finding]:
 
 def _corrected_endpoint(inventory: Inventory, text: str) -> str:
     """The intended endpoint for a value with a scheme, a netmask or no port; "" if it cannot be guessed."""
-    found = re.search(r":([0-9]{3,5})(/.*)?[\s'\"]*$", text)
+    found = re.search(r":([0-9]{3,5})(/.*)?[\s'\"]*$", short(text))
     port = found[1] if found and int(found[1]) <= 65535 else str(inventory.number("kube_api_port"))
     hosts = (corrected(part, is_host) for part in (text[: found.start()] if found else text, text))
     return next((join_host_port(host, port) for host in hosts if host), "")
@@ -76,6 +76,8 @@ def _corrected_endpoint(inventory: Inventory, text: str) -> str:
 def check_ports(inventory: Inventory) -> Iterator[Finding]:
     """Check that ports are 1-65535 and do not collide with a Kubernetes component."""
     kind = plan_endpoint.kind_of(inventory)
+    if not 0 <= inventory.number("kube_network_port") <= 65535:
+        yield about(inventory, "E0403", "kube_network_port", "is not a valid port (1-65535)", "use a port such as 8473")
     for name in PORTS:
         port = inventory.number(name)
         if not 1 <= port <= 65535:

@@ -13,7 +13,7 @@ from ...module_utils._facts.model import HostFacts
 from ...module_utils._host.runtime import CONTAINERD
 from ...module_utils._kubeadm import defaults, disk_limits
 from ...module_utils._kubeadm.host_state import NONE
-from .._inventory.model import Inventory
+from .._inventory.model import IF_CLUSTER_IS_NEW, Inventory
 from .._inventory.values import show
 from .._plan import addons, data_directories, endpoint, etcd_settings, node_settings, predicates
 from . import settings
@@ -50,6 +50,15 @@ def check_operating_system(context: Context) -> Iterator[Finding]:
                 f"use a supported system ({_SUPPORTED_SYSTEMS_TEXT})",
                 host,
             )
+
+
+def check_cpu_level(context: Context) -> Iterator[Finding]:
+    """Check that a new node can run Calico's images, which are built for x86-64-v2."""
+    for host, facts in context.joining() if context.inventory.text("kube_network_plugin") == "calico" else ():
+        if facts.machine and (missing := facts.machine["missing_cpu_flags"]):
+            problem = f"lacks {', '.join(missing)} of x86-64-v2, which Calico needs"
+            fix = "give the VM a newer CPU type, such as host, or use flannel in a new cluster"
+            yield Finding("E0809", "CPU", "", problem, fix, host)
 
 
 def check_simulated_system(context: Context) -> Iterator[Finding]:
@@ -94,7 +103,14 @@ def check_swap(context: Context) -> Iterator[Finding]:
     for host, facts in context.joining():
         is_allowed = node_settings.kubelet_config(inventory, host).get("failSwapOn") is False
         devices = facts.machine["swap"] if facts.machine else []
-        if predicates.swap_blocks_kubelet(devices, is_allowed) and not inventory.flag("kube_swap_off", host):
+        turns_off = inventory.flag("kube_swap_off", host)
+        if devices and facts.machine and facts.machine["is_container"] and (turns_off or not is_allowed):
+            problem = "is active, and a container cannot turn off the swap of its host"
+            fix = (
+                "give the container no swap, or set kube_swap_off: false, and failSwapOn: false in kube_kubelet_config"
+            )
+            yield Finding("E0814", "swap", ", ".join(devices), problem, fix, host)
+        elif predicates.swap_blocks_kubelet(devices, is_allowed) and not turns_off:
             fix = "set kube_swap_off: true, or failSwapOn: false in kube_kubelet_config"
             yield Finding("E0814", "swap", ", ".join(devices), "is active, so the kubelet would not start", fix, host)
 
@@ -143,9 +159,13 @@ def check_cgroup_controllers(context: Context) -> Iterator[Finding]:
             )
 
 
-def check_kmsg(context: Context) -> Iterator[Finding]:
-    """Check that a new node has /dev/kmsg, which LXC containers lack by default."""
+def check_containers(context: Context) -> Iterator[Finding]:
+    """Check a new node for what LXC containers lack: /dev/kmsg, and a conntrack limit of their own."""
     for host, facts in context.joining():
+        if facts.machine and facts.machine["is_container"] and node_settings.proxy_sets_conntrack(context.inventory):
+            problem = "cannot raise the conntrack limit in a container, and exits if it has to"
+            fix = "set conntrack: {maxPerCore: 0} in kube_proxy_config, and nf_conntrack_max on the container's host"
+            yield Finding("E0892", "kube-proxy", "", problem, fix, host, blocks=IF_CLUSTER_IS_NEW)
         if facts.machine and facts.machine["missing_kmsg"]:
             fix = "pass the device into the container, or link /dev/kmsg to /dev/console at each boot"
             yield Finding("E0892", "/dev/kmsg", "", "does not exist, so the kubelet would not start", fix, host)
@@ -308,7 +328,8 @@ HOST_RULES = (
     HostRule("E0814", check_swap, runs_for={BUILD, UPGRADE, RESTORE}),
     HostRule("E0817", check_cgroups, runs_for={BUILD, UPGRADE, RESTORE}, looks_ahead=True),
     HostRule("E0862", check_cgroup_controllers, runs_for={BUILD, UPGRADE, RESTORE}),
-    HostRule("E0892", check_kmsg, runs_for={BUILD, UPGRADE, RESTORE}),
+    HostRule("E0809", check_cpu_level, runs_for={BUILD, UPGRADE, RESTORE}),
+    HostRule("E0892", check_containers, runs_for={BUILD, UPGRADE, RESTORE}),
     HostRule("W0863", check_forwarding_overrides, runs_for=ALL),
     HostRule("E0832", check_kernel, runs_for=ALL),
     HostRule("E0818", check_clocks, runs_for=ALL),

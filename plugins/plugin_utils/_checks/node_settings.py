@@ -10,7 +10,7 @@ from ...module_utils._host.runtime import CONTAINERD
 from .._inventory.model import Inventory
 from .._inventory.values import show
 from .._plan import runtimes
-from .._plan.node_settings import KUBELET_VARIABLE
+from .._plan.node_settings import KUBELET_VARIABLE, proxy_sets_conntrack
 from . import documents, records
 from .common import Rule, about, is_dns_name
 from .findings import Finding
@@ -103,9 +103,7 @@ def _sysctl_conflict(inventory: Inventory, name: str, value: object) -> tuple[st
         return "stops the node from forwarding pod traffic", "delete this entry"
     if not is_off and "ipv6" in families and re.fullmatch(r"net/ipv6/conf/(all|default)/disable_ipv6", path):
         return "disables IPv6, which the pods use", "delete this entry"
-    has_proxy = not inventory.nested("kube_cluster_configuration", "proxy.disabled")
-    proxy_sets_limit = has_proxy and inventory.nested("kube_proxy_config", "conntrack.maxPerCore") != 0
-    if proxy_sets_limit and path.endswith("/nf_conntrack_max"):
+    if proxy_sets_conntrack(inventory) and path.endswith("/nf_conntrack_max"):
         return "competes with the limit that kube-proxy sets", "set conntrack.min in kube_proxy_config instead"
     return None
 

@@ -13,10 +13,15 @@ _EXTRAS = (
 )
 
 
+def short(text: str) -> str:
+    """The text, or "" if it is too long to be a typo. The search for a correction takes more than linear time."""
+    return text if len(text) <= 512 else ""
+
+
 def corrected(text: str, is_valid: Callable[[str], bool]) -> str:
     """Strip extra parts from the text until it is valid; "" if it stays invalid."""
     for pattern in _EXTRAS:
-        text = re.sub(pattern, "", text)
+        text = re.sub(pattern, "", short(text))
         for candidate in (text, text.lower()):
             if is_valid(candidate):
                 return candidate

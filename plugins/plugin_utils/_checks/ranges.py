@@ -28,6 +28,7 @@ from .address_space import (
 )
 from .common import Rule, about, nested
 from .findings import Finding
+from .proposals import short
 
 _DEFAULT_PREFIX_LENGTHS = {POD: {4: 16, 6: 56}, SERVICE: {4: 12, 6: 112}}
 _UNIQUE_LOCAL = ipaddress.ip_network("fc00::/7")
@@ -71,7 +72,7 @@ def check_cidr_syntax(inventory: Inventory) -> Iterator[Finding]:
 
 def _syntax_problem(name: str, part: str) -> tuple[str, str] | None:
     """The syntax error in a CIDR, and the corrected CIDR if it can be guessed."""
-    stripped = re.sub(r"^['\" ]*([a-z]+://)?|[/.'\" ]+$", "", part)
+    stripped = re.sub(r"^['\" ]*([a-z]+://)?|[/.'\" ]+$", "", short(part))
     address, slash, length = stripped.partition("/")
     try:
         network = ipaddress.ip_network(stripped, strict=False)

@@ -14,7 +14,7 @@ from .._inventory.variables import default_of
 from .._plan import hardening
 from .common import Rule, about
 from .findings import Finding
-from .proposals import correction_fix
+from .proposals import correction_fix, short
 
 _UPGRADE_GUIDE = "https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-upgrade/"
 _MINOR_IN_URL = re.compile(r"/v(1\.\d+)(?:/|$)")
@@ -48,7 +48,7 @@ def check_kubernetes_version(inventory: Inventory) -> Iterator[Finding]:
     if not text:
         return
     if version is None:
-        found = re.search(r"\d+\.\d+(\.\d+)?", text)  # 1.36, v1.36.x or 1.36.3-1.1
+        found = re.search(r"\d+\.\d+(\.\d+)?", short(text))  # 1.36, v1.36.x or 1.36.3-1.1
         suggestion = found[0] if found else ""
         suggestion = versions.example(suggestion) if suggestion in versions.SUPPORTED else suggestion
         fix = f"use a version such as '{suggestion if _is_supported(suggestion) else versions.DEFAULT}'"

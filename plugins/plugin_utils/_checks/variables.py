@@ -14,13 +14,13 @@ from .._inventory.model import ALWAYS, IF_CLUSTER_IS_NEW, UNLESS_CLUSTER_EXISTS,
 from .._inventory.other_tools import IMMUTABLE, UNAMBIGUOUS_IMMUTABLE, equivalents, is_essential, replacement
 from .._inventory.reading import own_groups, strings
 from .._inventory.spelling import closest, is_about_kubernetes
-from .._inventory.values import WrongType, invalid_choice, misread, show, typed
+from .._inventory.values import TOO_DEEP, TOO_LARGE, WrongType, invalid_choice, may_be_null, misread, show, typed
 from .._inventory.variables import CIDR_VARIABLES, CLUSTER, GROUPS, VARIABLES, VERSIONS, Variable, default_of
 from .._plan import deadline, endpoint
 from .common import Rule, about
 from .etcd import for_stacked
 from .findings import Finding
-from .proposals import correction_fix
+from .proposals import correction_fix, short
 
 _ROLE_PREFIXES = ("kube_packages_",)  # variables of the kube_packages role
 
@@ -146,7 +146,9 @@ def check_broken_values(raw: RawInventory) -> Iterator[Finding]:
             secret = missing[0] if missing else "(the error is hidden because it may contain a secret)"
             problem = f"cannot be evaluated: {secret if name in raw.hidden else reason}"
             fix = f"define {missing[1] if missing else 'the variables that it uses'}, or correct the expression"
-            if "decrypt" in reason:
+            if limit := next(filter(reason.startswith, (TOO_LARGE, TOO_DEEP)), ""):
+                problem, fix = limit, "reduce the value"
+            elif "decrypt" in reason:
                 problem = "cannot be decrypted"
                 fix = "pass the vault password with --ask-vault-pass or --vault-password-file"
             elif "Unable to access the file" in reason:
@@ -226,10 +228,8 @@ def _yaml_parsing_problem(name: str, value: object) -> tuple[str, str, str, str]
 
 def _type_problem(name: str, value: object) -> tuple[str, str, str, str] | None:
     variable = VARIABLES[name]
-    if value is None and not variable.required:
+    if value is None and not may_be_null(variable):
         return "E0906", "", "is null", "set a value, or remove the line to get the default"
-    if value is None:
-        return None
     try:
         converted = typed(variable, value)
     except WrongType as error:
@@ -389,7 +389,7 @@ def _unit_file_findings(inventory: Inventory, name: str, path: str) -> Iterator[
 def _suggested_path(variable: Variable, text: str) -> str:
     """An absolute path to suggest. A relative path becomes one below inventory_dir, or on hosts the default."""
     on_hosts = variable.path_on == "hosts"
-    cleaned = posixpath.normpath(re.sub(r"^file://|[\s'\"]+$|^[\s'\"]+", "", text))
+    cleaned = posixpath.normpath(re.sub(r"^file://|[\s'\"]+$|^[\s'\"]+", "", short(text)))
     if cleaned.startswith("~") and not on_hosts:
         cleaned = posixpath.expanduser(cleaned)
     if _is_clean_absolute_path(cleaned):

@@ -4,10 +4,13 @@
 """Conditions of pod connectivity: the pod network, DNS, NetworkPolicies, and the Service in kube_check_service."""
 
 from collections.abc import Iterator
+from itertools import chain
 
 from ...module_utils._api.service_path import Diagnosis
 from ...module_utils._facts.health_model import Overlay
+from ...module_utils._host.dns import NO_RESPONSE
 from ...module_utils._kubeadm.cluster_objects import COREDNS
+from ...module_utils._network.overlay import FIX
 from .machines import NODE_CAUSES, NODE_SERVICES
 from .model import ERROR, WARNING, Cluster, Condition, Fault, common_hosts
 
@@ -21,11 +24,14 @@ def _overlays(cluster: Cluster) -> tuple[dict[str, Overlay], dict[str, str]]:
 def missing_routes(cluster: Cluster) -> Iterator[Fault]:
     """Nodes that cannot route to other nodes' pods, because an interface is down or a route is missing."""
     overlays, peers = _overlays(cluster)
+    # An unmanaged flannel may have a backend without a tunnel.
+    has_tunnel = cluster.inventory is not None and cluster.inventory.text("kube_network_plugin") == "flannel"
+    has_tunnel = has_tunnel and any(view.unmanaged_cni is None for view in cluster.views.values())
     for host, overlay in overlays.items():
         unrouted = [peer for address, peer in peers.items() if address not in (overlay["address"], *overlay["routes"])]
         if overlay["down"]:
             yield Fault(f"the pod network interface {', '.join(overlay['down'])} is down", (host,))
-        elif peers and not overlay["address"]:
+        elif not overlay["address"] and (peers or (has_tunnel and overlay["has_lease"])):
             yield Fault("the pod network interface is missing on this node", (host,))
         elif unrouted:
             yield Fault(f"there is no route to the pods of {', '.join(unrouted)}", (host,))
@@ -37,6 +43,12 @@ def broken_overlay(cluster: Cluster) -> Iterator[Fault]:
     if links := [{host, peers[ip]} for host, one in overlays.items() for ip in one["unreachable"] if ip in peers]:
         detail = "no packets get through flannel.1"
         yield Fault("pods cannot reach pods on other nodes", common_hosts(cluster, links), detail=detail)
+    # A host firewall may admit only ping to a tunnel address, so those probes count only if DNS queries are lost too.
+    links = [{host, *cluster.host_of(node)} for host, view in cluster.views.items() for node in view.only_ping or ()]
+    tunnels = {host: [{host, peers[ip]} for ip in one["only_ping"] if ip in peers] for host, one in overlays.items()}
+    if links or any(found and cluster.facts[host].dns_error == NO_RESPONSE for host, found in tunnels.items()):
+        hosts = common_hosts(cluster, [*links, *chain.from_iterable(tunnels.values())])
+        yield Fault("ping passes between pods on different nodes, but TCP or UDP does not", hosts)
     if links := [{host, peers[ip]} for host, one in overlays.items() for ip in one["mtu_too_large"] if ip in peers]:
         detail = "the MTU of flannel.1 is too large for the underlying network"
         yield Fault(
@@ -120,7 +132,7 @@ CONDITIONS = (
     Condition(
         "PodNetworkConnects",
         "Services work only for some pods, and DNS lookups fail intermittently.",
-        "check what blocks UDP port 8472 between these nodes, and the flannel pods' logs",
+        FIX,
         broken_overlay,
         (*NODE_CAUSES, "SystemPodsRun", "KernelForwards", "PodRoutesExist", "EtcdMembersConnect"),
     ),

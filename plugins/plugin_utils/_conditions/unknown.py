@@ -17,6 +17,7 @@ QUERIES: dict[str, tuple[str, Callable[[ClusterHealth], object]]] = {
     "missing": ("kubeadm's objects", lambda view: view.missing),
     "pod_problems": ("pods and events", lambda view: view.pod_problems),
     "blocking_webhook": ("pod admission", lambda view: view.blocking_webhook),
+    "only_ping": ("the CoreDNS pods", lambda view: view.only_ping),
     "unenforced": ("NetworkPolicies", lambda view: view.unenforced_policy),
     "service": ("the Service", lambda view: view.service),
 }

@@ -14,7 +14,7 @@ lazy from .kubernetes import CHANGES  # most inventories do not need this large 
 Table = Mapping[str, Mapping[str, str]]
 """The value type of each field or flag, by section and name. The data is in kubernetes.py."""
 
-_QUANTITY = r"[+-]?(\d+\.?\d*|\.\d+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?\d+)?"
+_QUANTITY = r"[+-]?(\d+(\.\d*)?|\.\d+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?\d+)?"
 
 
 class ValueType(NamedTuple):
@@ -28,7 +28,7 @@ class ValueType(NamedTuple):
 
 _DURATION_TYPE = ValueType("a duration", "30s, 4m or 24h", DURATION, (str,))
 VALUE_TYPES = {
-    "": ValueType("text", "text", r"(.|\n)*", (str,)),
+    "": ValueType("text", "text", r"(?s:.*)", (str,)),
     "bool": ValueType("true or false", "true or false", r"(?i:true|false|t|f)|1|0", (bool,)),
     "int": ValueType("a whole number", "10", r"[+-]?\d+(\.0)?", (int, float)),
     "float": ValueType("a number", "0.5", r"[+-]?\d+(\.\d+)?(e[+-]\d{2,})?", (int, float)),
@@ -43,7 +43,7 @@ VALUE_TYPES = {
 # Numbers on a command line have more spellings than in YAML: those of strconv.ParseInt with base 0, and of ParseFloat.
 _FLAG_FORMS = {
     "int": r"[+-]?(?i:[1-9](_?[0-9])*|0|0o?(_?[0-7])+|0x(_?[0-9a-f])+|0b(_?[01])+)",
-    "float": r"[+-]?([0-9]+\.?[0-9]*|\.[0-9]+)([eE][+-]?[0-9]+)?",
+    "float": r"[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([eE][+-]?[0-9]+)?",
 }
 
 # The minimum and maximum of each setting. Durations are in seconds.

@@ -184,6 +184,7 @@ FEATURES: dict[str, str] = {
     "etcd_metrics* etcd_election_timeout etcd_heartbeat_interval etcd_snapshot_count etcd_max_* etcd_extra_vars": (
         "set the matching flag in kube_etcd_config"
     ),
+    "flannel_vxlan_port calico_vxlan_port": "set kube_network_port",
     "flannel_backend_type flannel_vxlan_*": "use kube_network_manifests for anything but flannel's default VXLAN",
     "flannel_interface_regexp": "set kube_flannel_interface",
     "metallb_config metallb_ip_range metal_lb_ip_range": "set kube_load_balancer_addresses",

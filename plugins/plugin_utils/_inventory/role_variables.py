@@ -25,6 +25,7 @@ COPIES = {
     "network_plugin": "kube_network_plugin",
     "network_pod_subnet": "kube_pod_subnet",
     "network_dns_domain": "kube_dns_domain",
+    "network_tunnel_port": "kube_network_port",
     "node_pod_subnet": "kube_pod_subnet",
     "node_proxy_mode": "kube_proxy_mode",
     "cluster_dns_service_domain": "kube_dns_domain",

@@ -10,12 +10,15 @@ from typing import Self
 from .credentials import masked
 from .variables import CIDR_VARIABLES, VERSIONS, Variable
 
+MAX_VALUE_BYTES, MAX_DEPTH = 4 << 20, 100
+TOO_LARGE, TOO_DEEP = f"is larger than {MAX_VALUE_BYTES >> 20} MiB", f"is nested more than {MAX_DEPTH} levels deep"
+
 _NUMBER = re.compile(r"-?(0|[1-9][0-9]{0,17})")
 _BOOLEANS = {"true": True, "yes": True, "on": True, "false": False, "no": False, "off": False}
 _ARG_KEYS = frozenset(("name", "value"))
 _TAINT_KEYS = frozenset(("key", "value", "effect"))
 _URL_CREDENTIALS = re.compile(r"://[^\s/]+@")
-_COMMA_SEPARATED = (*CIDR_VARIABLES, "kube_node_ip", "kube_no_proxy", "kube_maintenance_hosts", "kube_remove_hosts")
+_COMMA_SEPARATED = (*CIDR_VARIABLES, "kube_node_ip", "kube_no_proxy")
 _STRING_KEYS = re.compile(r"version|tag$|label|annotation", re.IGNORECASE)
 _EFFECTS = ("NoSchedule", "PreferNoSchedule", "NoExecute")
 
@@ -63,15 +66,23 @@ def typed(variable: Variable, value: object) -> object:
     """Convert a value to the variable's type, or raise WrongType.
 
     INI files and `-e` produce strings, so `"6443"` counts as a number, `"false"` as a boolean and `"a,b"` as a list.
+    An AWX survey passes null for a blank text, a list for a multiple choice, and a final newline for a text area.
     """
+    if value is None and may_be_null(variable):
+        return ""
     if variable.name in _COMMA_SEPARATED and isinstance(value, list) and value:
         raise WrongType(f"expects a string, {_describe_actual(value)}", f"write '{','.join(map(str, value))}'")
-    if variable.name.endswith("_key_fingerprint") and isinstance(value, list):
+    if variable.name.endswith(("_key_fingerprint", "_maintenance_hosts", "_remove_hosts")) and isinstance(value, list):
         return ",".join(_to_string_list(value))
     converted = _CONVERTERS[variable.kind](value)
     if variable.name in VERSIONS:
-        return re.sub(r"^v(?=[0-9])", "", str(converted))
-    return re.sub(r"\s*(^|,|$)\s*", r"\1", str(converted)) if variable.name in CIDR_VARIABLES else converted
+        return re.sub(r"^v(?=[0-9])", "", str(converted).rstrip("\r\n"))
+    return ",".join(map(str.strip, str(converted).split(","))) if variable.name in CIDR_VARIABLES else converted
+
+
+def may_be_null(variable: Variable) -> bool:
+    """Whether null means the same as the default. A secret without a value is more likely a mistake."""
+    return variable.default == "" and not variable.secret
 
 
 def invalid_choice(variable: Variable, value: object) -> object:

@@ -146,6 +146,9 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             path_on="controller",
         ),
         Variable("kube_network_mtu", "int", 0, "MTU of pods, without tunnel headers. If 0, each node detects it."),
+        Variable(
+            "kube_network_port", "int", 0, "UDP [port of the tunnel](cni.md#tunnel-port). If 0, the plugin's default."
+        ),
         Variable("kube_flannel_version", "str", "0.29.0", "Version of flannel."),
         Variable(
             "kube_flannel_image",

@@ -130,6 +130,9 @@ def _flannel_diff(inventory: Inventory, settings: Mapping[str, str]) -> Iterator
     for key, running in settings.items():
         if key == "Backend.MTU":
             yield from _mtu_diff(inventory, key, running, overhead=50)
+        elif key == "Backend.Port" and running.isdecimal():
+            if int(running) != inventory.number("kube_network_port"):
+                yield Change(key, running, "kube_network_port", int(running))
         elif key != "--iface" or "," in running:
             yield Change(key, running)
         elif running != (inventory.text("kube_flannel_interface") or "$(NODE_IP)"):

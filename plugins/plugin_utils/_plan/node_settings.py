@@ -43,6 +43,12 @@ def _without_empty(settings: Mapping[str, object]) -> dict[str, object]:
     return {key: value for key, value in cleaned.items() if value not in (None, {})}
 
 
+def proxy_sets_conntrack(inventory: Inventory) -> bool:
+    """Whether kube-proxy sets nf_conntrack_max."""
+    has_proxy = not inventory.nested("kube_cluster_configuration", "proxy.disabled")
+    return has_proxy and inventory.nested("kube_proxy_config", "conntrack.maxPerCore") != 0
+
+
 def cni_modules(inventory: Inventory, facts: HostFacts | None) -> list[str]:
     """The kernel modules that a new node loads, so that a missing one stops the run before kubeadm.
 

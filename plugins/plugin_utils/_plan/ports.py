@@ -34,7 +34,7 @@ class Flow(NamedTuple):
 _DIRECT_API = Flow(
     "kube_api_port", "tcp", "API server, without load balancer hosts", CONTROL_PLANES, (CLIENTS,), optional=True
 )
-_TUNNEL = Flow(8472, "udp", "flannel or Cilium", NODES, (NODES,))
+_TUNNEL = Flow(8472, "udp", "the tunnel of flannel or Cilium; 4789 with Calico", NODES, (NODES,))
 FLOWS = (
     Flow("kube_api_port", "tcp", "API server", CONTROL_PLANES, (NODES, BALANCERS)),
     _DIRECT_API,
@@ -48,7 +48,6 @@ FLOWS = (
     Flow(10250, "tcp", "kubelet, with the metrics-server add-on", NODES, (NODES,), "metrics-server"),
     *(Flow(7946, one, "MetalLB, the load-balancer add-on", NODES, (NODES,), "load-balancer") for one in ("tcp", "udp")),
     _TUNNEL,
-    Flow(4789, "udp", "Calico", NODES, (NODES,)),
     Flow(4240, "tcp", "Cilium", NODES, (NODES,)),
     Flow(4244, "tcp", "Cilium, with `kube_cilium_hubble`", NODES, (NODES,)),
     *(
@@ -75,11 +74,10 @@ def host_groups(inventory: Inventory) -> dict[str, tuple[str, ...]]:
 
 def tunnel_port(inventory: Inventory, plugin: str) -> int:
     """The UDP port on which a CNI plugin receives encapsulated pod traffic, 0 if it is unknown."""
-    if plugin != "cilium":
-        return {"flannel": 8472, "calico": 4789}.get(plugin, 0)
-    values = inventory.mapping("kube_cilium_values")
-    port = str(values.get("tunnelPort"))
-    return (int(port) if port.isdecimal() else 0) or (6081 if values.get("tunnelProtocol") == "geneve" else 8472)
+    values = inventory.mapping("kube_cilium_values") if plugin == "cilium" else {}
+    defaults = {"flannel": 8472, "calico": 4789, "cilium": 6081 if values.get("tunnelProtocol") == "geneve" else 8472}
+    port = str(values.get("tunnelPort", inventory.number("kube_network_port")))
+    return (int(port) if port.isdecimal() else 0) or defaults.get(plugin, 0)
 
 
 def flows(inventory: Inventory, cni_file: str = "") -> Iterator[Flow]:
@@ -91,15 +89,14 @@ def flows(inventory: Inventory, cni_file: str = "") -> Iterator[Flow]:
     if plugin in ("none", "manifests"):
         plugin = next((name for name in ("flannel", "calico", "cilium") if name in cni_file), plugin)
     unused_ports: set[int | str] = set() if inventory.text("kube_api_vip") else {0}
-    cilium = {4240, 8472, *([4244] if inventory.flag("kube_cilium_hubble") else [])}
-    unused_ports |= {4240, 4244, 4789, 8472} - {"flannel": {8472}, "calico": {4789}, "cilium": cilium}.get(
-        plugin, set()
-    )
+    tunnel, is_cilium = tunnel_port(inventory, plugin), plugin == "cilium"
+    is_used = {_TUNNEL.port: tunnel, 4240: is_cilium, 4244: is_cilium and inventory.flag("kube_cilium_hubble")}
+    unused_ports |= {port for port in is_used if not is_used[port]}
     if inventory.nested("kube_cluster_configuration", "proxy.disabled"):
         unused_ports.add(metrics.PROXY_PORT)
     for flow in (flow for flow in FLOWS if not flow.switch or inventory.flag(flow.switch)):
         if flow is _DIRECT_API and inventory.load_balancers:
             continue
         if flow.port not in unused_ports and (not flow.addon or flow.addon in inventory.strings("kube_addons")):
-            port = tunnel_port(inventory, plugin) if flow is _TUNNEL else flow.port
+            port = tunnel if flow is _TUNNEL else flow.port
             yield flow._replace(port=port if isinstance(port, int) else inventory.number(port))

@@ -11,7 +11,7 @@ from ansible.errors import AnsibleError
 from ansible.parsing.dataloader import DataLoader
 
 from .._inventory.model import UNLESS_CLUSTER_EXISTS, SkippedSource
-from . import inventory_parser, lookalikes
+from . import file_sources, inventory_parser, limits, lookalikes
 from .ansible_types import TaskVars
 
 # Only unindented lines, because an indented one may be part of a block scalar.
@@ -19,8 +19,11 @@ _WRONG_SEPARATOR = re.compile(r"[A-Za-z_]\w*( *= *[^=\s]|:[!-~])")
 
 
 def find(task_vars: TaskVars, loader: DataLoader) -> Iterator[SkippedSource]:
-    """The variable files that Ansible would fail to load."""
+    """The variable files that Ansible would fail to load, or that exceed a limit."""
     for path, name in _variable_files(task_vars, loader):
+        if limit := file_sources.exceeded_limit(path, loader):
+            yield SkippedSource(name, 0, limit, limits.FIX)
+            continue
         try:
             content = loader.load_from_file(path, cache="none")
         except AnsibleError as error:

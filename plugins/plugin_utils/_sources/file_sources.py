@@ -10,6 +10,8 @@ from ansible.parsing.dataloader import DataLoader
 
 from ...module_utils._kubeadm.control_plane_files import MAX_BYTES
 from .._inventory.model import Source
+from .._inventory.values import TOO_DEEP
+from . import limits
 
 
 def read(values: Iterable[object], loader: DataLoader) -> dict[str, Source]:
@@ -25,8 +27,15 @@ def read_file(path: str, loader: DataLoader, max_bytes: int = MAX_BYTES) -> Sour
     if os.path.getsize(path) > max_bytes:
         return Source(problem=f"is larger than {max_bytes >> 20} MiB")
     try:
-        return Source(loader.get_text_file_contents(path).encode().decode())
+        text = loader.get_text_file_contents(path).encode().decode()
     except UnicodeError:
         return Source(problem="is not UTF-8 text")
     except AnsibleError as error:
         return Source(problem=f"cannot be read: {error}")
+    return Source(problem=limit) if (limit := limits.of_yaml(text)) else Source(text)
+
+
+def exceeded_limit(path: str, loader: DataLoader) -> str:
+    """The limit that a YAML file exceeds, or "". Other problems are left to its parser."""
+    problem = read_file(os.path.abspath(path), loader, limits.MAX_FILE_BYTES).problem
+    return problem if problem.startswith((limits.FILE_TOO_LARGE, TOO_DEEP)) else ""

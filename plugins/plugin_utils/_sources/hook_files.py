@@ -12,6 +12,7 @@ from ansible.plugins.loader import action_loader, module_loader
 
 from .._inventory import hooks
 from .._inventory.model import Source
+from . import file_sources
 
 _SECTIONS = ("block", "rescue", "always")
 _KEYWORDS = {*Handler.fattributes, "local_action", "static"}
@@ -28,6 +29,8 @@ def unusable(values: Iterable[Mapping[str, object]], loader: DataLoader) -> dict
 def _inspect(path: str, loader: DataLoader, seen: set[str]) -> Source:
     if not (os.path.isabs(path) and os.path.isfile(path)):
         return Source(problem="is not the absolute path of a file on the controller")
+    if limit := file_sources.exceeded_limit(path, loader):
+        return Source(problem=limit)
     try:
         tasks = loader.load_from_file(path, cache="none") or []
     except AnsibleError:  # its message may quote a secret

@@ -20,7 +20,7 @@ from .._inventory import credentials, other_tools, own_variables, reading, role_
 from .._inventory.model import Deferred, RawInventory
 from .._inventory.values import Misread, as_numbers, show
 from .._inventory.variables import VARIABLES, default_of
-from . import addons, connection_variables, file_sources, hook_files, manifest_files
+from . import addons, connection_variables, file_sources, hook_files, limits, manifest_files
 from .ansible_types import TaskVars
 from .expressions import Expressions, has_template
 from .origins import Origins
@@ -63,17 +63,29 @@ def read(
     by_host = {host: (variables_of or hostvars.raw_get)(host) for host in raw.groups.get("all", [])}
     # Hosts share the value objects of their groups, so inspect each object only once.
     unique = {(str(key), id(value)): (key, value) for variables in by_host.values() for key, value in variables.items()}
-    secrets = {name for (name, _id), (key, value) in unique.items() if origins.is_encrypted(value, key)}
+    oversized = {
+        key: limit for key, pair in unique.items() if key[0].startswith("kube_") and (limit := limits.of_value(pair[1]))
+    }
+    secrets = {
+        name
+        for (name, _id), (key, value) in unique.items()
+        if (name, _id) not in oversized and origins.is_encrypted(value, key)
+    }
     kube_vars = {name: pair for (name, _id), pair in unique.items() if name in VARIABLES}
     raw.repeated = {name: origins.file_of(*pair) for name, pair in kube_vars.items() if origins.is_repeated(*pair)}
     typos = connection_variables.misspelt({str(name) for name, _id in unique})
     expressions = Expressions()
     for host, variables in by_host.items():
-        _read_host(raw, host, {**variables, "hostvars": hostvars}, templar, expressions, origins)
+        refused = {name: limit for (name, key), limit in oversized.items() if id(variables.get(name)) == key}
+        usable = {**variables, **dict.fromkeys(refused), "hostvars": hostvars}
+        _read_host(raw, host, usable, templar, expressions, origins)
+        for name, limit in refused.items():
+            del raw.values[host][name]
+            raw.broken[host][name], raw.origins[host][name] = limit, origins.file_of(name, variables[name])
         raw.hidden.update(
             name
             for name in (raw.origins[host] if secrets else ())
-            if name in secrets or expressions.all_words(variables.get(name), variables) & secrets
+            if name in secrets or expressions.all_words(usable.get(name), usable) & secrets
         )
         host_typos = {
             name: correction for name, correction in typos.items() if name in variables and correction not in variables
@@ -161,6 +173,8 @@ def _read_host(
     def render(name: str, value: object) -> object:
         if has_template(value):
             value = _template(name, value, variables, templar)
+        if limit := limits.of_value(value):
+            raise ValueError(limit)
         converted, variable = _to_builtin(value, name, origins), VARIABLES.get(role_variables.NAMES.get(name, name))
         return as_numbers(variable, converted) if variable else converted
 

@@ -10,7 +10,7 @@ from yaml import MappingNode, Node, SequenceNode
 
 from .._inventory.model import SkippedSource
 from .._inventory.variables import GROUPS, VARIABLES
-from . import inventory_parser, lookalikes
+from . import inventory_parser, limits, lookalikes
 from .inventory_ini import HostValues
 
 _SECTIONS = ("hosts", "children", "vars")
@@ -21,6 +21,8 @@ def problems(path: str, text: str, defined_groups: Collection[str]) -> list[Skip
     """All problems, ordered by line. `defined_groups` are the groups already known to be defined."""
     if text.lstrip().startswith("{"):  # JSON may be indented with tabs, YAML may not
         text = text.replace("\t", " ")
+    if limit := limits.of_yaml(text):
+        return [SkippedSource(path, 0, limit, limits.FIX)]
     try:
         root = yaml.compose(text, SafeLoader)
     except (yaml.YAMLError, UnicodeError) as error:

@@ -14,8 +14,7 @@ from .._inventory import reading
 from .._inventory.model import Inventory, RawInventory, Source
 from .._plan import bootstrap, manifest_documents
 from . import file_sources, lookalikes
-
-MAX_BYTES = 32 << 20
+from .limits import MAX_FILE_BYTES
 
 
 def read(raw: RawInventory, loader: DataLoader) -> dict[str, Source]:
@@ -24,12 +23,12 @@ def read(raw: RawInventory, loader: DataLoader) -> dict[str, Source]:
     def paths(name: str) -> set[str]:
         return {path for values in raw.values.values() for path in reading.strings(values, name)}
 
-    sources = {path: file_sources.read_file(path, loader, MAX_BYTES) for path in paths("kube_network_manifests")}
+    sources = {path: file_sources.read_file(path, loader, MAX_FILE_BYTES) for path in paths("kube_network_manifests")}
     return sources | {path: _validated(path, loader) for path in paths("kube_manifests")}
 
 
 def _validated(path: str, loader: DataLoader) -> Source:
-    source = file_sources.read_file(path, loader, MAX_BYTES)
+    source = file_sources.read_file(path, loader, MAX_FILE_BYTES)
     if source.problem and ("*" in path or os.path.isdir(path)):
         return Source(problem="is a directory or a pattern; query('fileglob', PATTERN) | sort lists its files")
     return Source(source.text, source.problem or problem(source.text))
@@ -64,6 +63,6 @@ def contents(inventory: Inventory) -> list[str]:
     if inventory.text("kube_network_plugin") != "manifests":
         return texts
     for path in inventory.strings("kube_network_manifests"):
-        # A source is decrypted, but is empty for a file above MAX_BYTES.
+        # A source is decrypted, but is empty for a file above MAX_FILE_BYTES.
         texts.append(inventory.sources.get(path, Source()).text or Path(path).read_text(encoding="utf-8"))
     return texts

@@ -10,6 +10,6 @@ backup_more_secrets: {}
 backup_schedule: "{{ kube_etcd_snapshot_schedule }}"
 backup_snapshot_keep: "{{ kube_etcd_snapshot_keep }}"
 backup_external_etcd: "{{ quorum_plan.etcd.external | default(false) }}"
-backup_etcd_version: "{{ quorum_plan.etcd.version | default(kube_etcd_version) }}"
+backup_etcd_version: "{{ quorum_plan.etcd.version | default(kube_etcd_version) | default('', true) }}"
 backup_etcd_archive_url: "{{ kube_etcd_archive_url }}"
-backup_etcd_archive_checksum: "{{ kube_etcd_archive_checksum }}"
+backup_etcd_archive_checksum: "{{ kube_etcd_archive_checksum | default('', true) }}"

@@ -1,6 +1,6 @@
 ---
 # quorum_plan comes from the preflight role, which plans the run (see the cluster_plan module).
-check_version: "{{ quorum_plan.versions.kubernetes | default(kube_version) | default('', true) }}"
+check_version: "{{ quorum_plan.versions.kubernetes | default(kube_version) | default('', true) | trim }}"
 check_service: "{{ quorum_settings.kube_check_service }}"
 check_backup_directory: "{{ kube_backup_directory }}"
 check_cluster: "{{ kube_cluster_name if kube_cluster_name is defined and kube_cluster_name is string else '' }}"

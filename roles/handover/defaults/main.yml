@@ -8,6 +8,7 @@ handover_admin_endpoint: "{{ quorum_plan.admin_endpoint | default('') }}"
 handover_admin_host: "{{ quorum_plan.admin_host | default(inventory_hostname) }}"
 handover_timeout: 600
 handover_cloud_timeout: 300
+handover_verify_traffic: true
 handover_version: "{{ quorum_plan.versions.kubernetes | default(kube_version) }}"
 handover_network_plugin: "{{ kube_network_plugin }}"
 handover_cluster_name: "{{ kube_cluster_name }}"

@@ -35,6 +35,10 @@ argument_specs:
         type: int
         default: 300
         description: Seconds to wait until an external cloud provider has initialized all nodes. V(0) skips the wait.
+      handover_verify_traffic:
+        type: bool
+        default: true
+        description: Whether TCP and UDP must pass between the pod CIDRs of the nodes at the end of C(cluster.yml).
       handover_version:
         type: str
         description: Kubernetes version as C(MAJOR.MINOR.PATCH).

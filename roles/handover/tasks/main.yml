@@ -22,6 +22,7 @@
     spread_coredns: "{{ __handover_has_coredns and handover_network_plugin != 'none' }}"
     kube_proxy: "{{ __handover_has_network }}"
     daemon_set: "{{ __handover_cni_daemon_sets[handover_network_plugin] | default('') }}"
+    pod_traffic: "{{ handover_verify_traffic | bool and __handover_remaining | length > 0 }}"  # not in an upgrade
     cloud_timeout: "{{ handover_cloud_timeout | int if quorum_plan.cloud_provider | default(false) else 0 }}"
     record_version: true
     timeout: "{{ handover_timeout }}"

@@ -3,7 +3,7 @@
 maintenance_node_name: "{{ quorum_host.node_name | default(kube_node_name) | default(inventory_hostname, true) }}"
 # The control plane to which API calls are delegated.
 maintenance_speaker: "{{ quorum_plan.first_control_plane | default(inventory_hostname) }}"
-maintenance_hosts: "{{ kube_maintenance_hosts }}"
+maintenance_hosts: "{{ kube_maintenance_hosts | default('', true) }}"
 maintenance_nodes: []
 maintenance_control_planes: []
 maintenance_local_etcd: "{{ not quorum_plan.etcd.external | default(false) }}"

@@ -23,6 +23,9 @@ argument_specs:
       network_mtu:
         type: int
         description: MTU of pods, without tunnel headers. With 0, the CNI plugin detects the MTU.
+      network_tunnel_port:
+        type: int
+        description: UDP port of the tunnel. With 0, the CNI plugin uses its default.
       network_verify_traffic:
         type: bool
         default: true

@@ -10,6 +10,9 @@ __network_calico_pool:
 __network_calico_address:
   - name: IP_AUTODETECTION_METHOD
     value: "{{ network_calico_ip_autodetection }}"
+__network_calico_port:
+  - name: FELIX_VXLANPORT
+    value: "{{ network_tunnel_port | int | string }}"
 __network_calico_ipv6:
   - name: CALICO_IPV6POOL_CIDR
     value: "{{ __network_calico_cidrs | select('search', ':') | first | default('') }}"
@@ -26,7 +29,7 @@ __network_calico_ipv6:
     value: "{{ network_calico_ip_autodetection | regex_replace('^(cidr|can-reach)=.*', 'kubernetes-internal-ip') or 'first-found' }}"
 __network_calico_environment: >-
   {{ __network_calico_pool + (__network_calico_address if network_calico_ip_autodetection else [])
-     + (__network_calico_ipv6 if ':' in network_pod_subnet else []) }}
+     + (__network_calico_port if network_tunnel_port | int else []) + (__network_calico_ipv6 if ':' in network_pod_subnet else []) }}
 # The manifest's CNI configuration assigns only IPv4 addresses. It is a string, so a patch has to replace all of it.
 # The container install-cni substitutes the __NAMES__.
 __network_calico_dual_stack_cni:

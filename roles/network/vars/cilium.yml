@@ -11,6 +11,7 @@ __network_cilium_values:
     enabled: "{{ network_pod_subnet is search(':') }}"
   # Cilium expects the MTU of the node's interface, so add the VXLAN overhead. With 0 Cilium detects it.
   MTU: "{{ network_mtu | int + (50 if network_pod_subnet is search('[.]') else 70) if network_mtu | int > 0 else 0 }}"
+  tunnelPort: "{{ network_tunnel_port | int }}"
   kubeProxyReplacement: "{{ __network_without_proxy | string | lower }}"
   # Without kube-proxy, the kubernetes Service is unreachable until Cilium runs.
   k8sServiceHost: "{{ network_api_endpoint | regex_replace(':[0-9]+$|[][]', '') if __network_without_proxy else '' }}"

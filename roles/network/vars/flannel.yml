@@ -8,8 +8,9 @@ __network_ipv6: "{{ __network_cidrs | select('search', ':') | first | default(''
 # A flannel without the annotation pod-mtu lacks them. Its MTU is kept, because a larger one may not fit the network.
 __network_flannel_legacy_mtu: "{{ __network_info.host.cluster.flannel.legacy_mtu | default(quorum_plan.flannel_legacy_mtu) | default(0) }}"
 __network_flannel_adds_headers: "{{ network_mtu | int not in [0, __network_flannel_legacy_mtu] }}"
+# The default port is written too. Without a port, flannel would keep an interface that has another one.
 __network_flannel_backend: >-
-  {{ {'Type': 'vxlan'}
+  {{ {'Type': 'vxlan', 'Port': network_tunnel_port | int or 8472}
      | combine({'MTU': network_mtu | int + (50 if __network_flannel_adds_headers else 0)} if network_mtu | int > 0 else {}) }}
 __network_flannel_config: >-
   {{ {'Backend': __network_flannel_backend}

@@ -1,5 +1,5 @@
 ---
-remove_node_hosts: "{{ kube_remove_hosts }}"
+remove_node_hosts: "{{ kube_remove_hosts | default('', true) }}"
 remove_node_cluster_name: "{{ kube_cluster_name }}"
 remove_node_nodes: []
 # The healthy control planes that remain. API calls are delegated to the first one.

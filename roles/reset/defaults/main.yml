@@ -1,10 +1,10 @@
 ---
 reset_cluster_name: "{{ kube_cluster_name }}"
-reset_confirm: "{{ kube_confirm_reset }}"
+reset_confirm: "{{ kube_confirm_reset | default('', true) }}"
 reset_node: true
 reset_leave_cluster: true
 reset_load_balancer: true
-reset_vip: "{{ kube_api_vip }}"
+reset_vip: "{{ kube_api_vip | default('', true) }}"
 reset_packages: "{{ kube_reset_packages }}"
 reset_keep_snapshots: "{{ quorum_settings.kube_reset_keep_snapshots }}"
 reset_snapshot_directory: "{{ kube_backup_directory }}"

@@ -25,6 +25,6 @@ upgrade_gate_timeout: 300
 upgrade_snapshot: "{{ kube_upgrade_snapshot }}"
 upgrade_snapshot_directory: "{{ kube_backup_directory }}/upgrades"
 upgrade_snapshot_keep: "{{ kube_etcd_snapshot_keep }}"
-upgrade_etcd_version: "{{ quorum_plan.etcd.version | default(kube_etcd_version) }}"
+upgrade_etcd_version: "{{ quorum_plan.etcd.version | default(kube_etcd_version) | default('', true) }}"
 upgrade_etcd_archive_url: "{{ kube_etcd_archive_url }}"
-upgrade_etcd_archive_checksum: "{{ kube_etcd_archive_checksum }}"
+upgrade_etcd_archive_checksum: "{{ kube_etcd_archive_checksum | default('', true) }}"

@@ -75,6 +75,8 @@ def overlay(host: str) -> Facts:
         "routes": routes,
         "unreachable": [],
         "mtu_too_large": [],
+        "only_ping": [],
+        "has_lease": True,
     }
 
 

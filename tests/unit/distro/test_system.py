@@ -112,3 +112,17 @@ def test_only_the_last_sysctl_file_overrides_forwarding(
     for path, text in files.items():
         host.write(path, text)
     assert system.machine(host.disk)["forwarding_overrides"].get("net.ipv4.ip_forward") == culprit
+
+
+@pytest.mark.parametrize(
+    ("cpuinfo", "missing"),
+    [
+        ("flags\t\t: fpu pni cx16 lahf_lm\nvmx flags\t: ept\n", ["popcnt", "sse4_1", "sse4_2", "ssse3"]),
+        ("flags\t\t: pni ssse3 cx16 sse4_1 sse4_2 popcnt lahf_lm\n", []),
+        ("Features\t: fp asimd\n", []),
+    ],
+    ids=["kvm64", "x86-64-v2", "arm64"],
+)
+def test_an_old_cpu_in_a_container_is_recognized(tmp_path: Path, cpuinfo: str, missing: list[str]) -> None:
+    found = system.machine(Host(tmp_path).write("/proc/cpuinfo", cpuinfo).write("/run/systemd/container", "lxc").disk)
+    assert (found["missing_cpu_flags"], found["is_container"]) == (missing, True)

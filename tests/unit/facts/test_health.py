@@ -23,7 +23,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils._facts.records i
 from ansible_collections.quorum.kubernetes.plugins.module_utils._host.runtime import CONTAINERD
 from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm import kubelet_config
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import Host
-from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
+from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner, kubectl_of
 
 SHOWN = """\
 LoadState=loaded
@@ -96,6 +96,7 @@ def test_a_dead_api_is_a_fact(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -
         "missing": None,
         "blocking_webhook": None,
         "unmanaged_cni": None,
+        "only_ping": None,
         "static_pods": None,
         "pod_problems": None,
     }
@@ -206,10 +207,23 @@ def test_any_response_shows_that_a_name_server_works(monkeypatch: pytest.MonkeyP
 
 def test_a_node_reports_unreachable_peers_in_the_pod_network(monkeypatch: pytest.MonkeyPatch) -> None:
     state = {"address": "10.244.0.0", "mtu": 1450, "down": [], "routes": ["10.244.1.0", "10.244.2.0", "10.244.3.0"]}
-    monkeypatch.setattr(health.overlay, "is_reachable", lambda _runner, address: address != "10.244.1.0")
+    monkeypatch.setattr(health.overlay, "lost_protocol", {"10.244.1.0": "TCP", "10.244.3.0": "TCP"}.get)
+    monkeypatch.setattr(health.overlay, "pings", lambda _runner, address: address != "10.244.1.0")
     monkeypatch.setattr(health.overlay, "passes_full_mtu", lambda _runner, address, _mtu: address != "10.244.2.0")
     found = health.probe_overlay(FakeRunner(), state)
     assert (found["unreachable"], found["mtu_too_large"]) == (["10.244.1.0"], ["10.244.2.0"])
+    assert found["only_ping"] == ["10.244.3.0"]
+
+
+def test_coredns_pods_that_respond_only_to_ping(monkeypatch: pytest.MonkeyPatch) -> None:
+    ready = [{"type": "Ready", "status": "True"}]
+    pods = [
+        {"metadata": {}, "spec": {"nodeName": name}, "status": {"podIP": f"ip-{name}", "conditions": ready}}
+        for name in ("healthy", "down", "broken")
+    ]
+    monkeypatch.setattr(health.overlay, "lost_protocol", {"ip-down": "TCP", "ip-broken": "UDP"}.get)
+    runner = FakeRunner().on("get pods", Result(0, json.dumps({"items": pods}))).on("ping ip-broken")
+    assert health_api.only_ping(kubectl_of(runner), runner) == ["broken"]
 
 
 def test_kubelets_that_are_ready_but_unreachable(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -247,12 +261,12 @@ def test_a_refused_query_has_its_reason(tmp_path: Path, monkeypatch: pytest.Monk
     monkeypatch.setattr(health.cluster_facts, "etcd_status", lambda _manifest: None)
     runner = FakeRunner().on("kubectl", Result(1, "", "error: You must be logged in to the server (Unauthorized)"))
     failed = health.collect(runner, Host(tmp_path).control_plane().disk, Options([])).failed
-    queries = {"objects", "missing", "pod_problems", "blocking_webhook", "unmanaged_cni", "configuration"}
+    queries = {"objects", "missing", "pod_problems", "blocking_webhook", "unmanaged_cni", "only_ping", "configuration"}
     assert {name for name in failed if "Unauthorized" in failed[name]} == queries
 
 
 def test_a_probe_that_raises_blames_no_peer(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(health.overlay, "is_reachable", lambda *_unused: 1 / 0)
+    monkeypatch.setattr(health.overlay, "lost_protocol", lambda *_unused: 1 / 0)
     with pytest.raises(QuorumError, match="E2710"):
         health.probe_overlay(FakeRunner(), {"address": "10.244.0.0", "mtu": 1450, "routes": ["10.244.1.0"]})
 

@@ -37,6 +37,7 @@ PARAMS: dict[str, Any] = {
     "nodes_ready": ["a"],
     "nodes_changed": [],
     "kube_proxy": False,
+    "pod_traffic": False,
     "node_versions": {},
     "coredns": True,
     "spread_coredns": True,
@@ -371,3 +372,16 @@ def test_a_replica_stays_if_its_replacement_would_be_rejected(tmp_path, monkeypa
     monkeypatch.setattr(replacements, "rejection", lambda *_unused: "denied")
     runner = FakeRunner().on("get", listing(*COREDNS_ON_ONE_NODE)).on("delete")
     assert not check_health(tmp_path, runner)["changed"]
+
+
+@pytest.mark.parametrize(("names", "check", "tested"), [("ab", False, [["b"]]), ("b", False, []), ("ab", True, [])])
+def test_pod_traffic_is_verified_between_several_nodes(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, names: str, check: bool, tested: list[list[str]]
+) -> None:
+    calls: list[list[str]] = []
+    monkeypatch.setattr(
+        kube_health.PodTraffic, "verify", lambda _self, nodes, *_: calls.append([n["metadata"]["name"] for n in nodes])
+    )
+    runner = FakeRunner().on("get", listing(*map(node, names), coredns()))
+    check_health(tmp_path, runner, check, nodes_ready=["b"], pod_traffic=True)
+    assert calls == tested

@@ -57,9 +57,10 @@ def test_state_has_interfaces_and_routes(tmp_path: Path) -> None:
     host = Host(tmp_path).write("/proc/net/route", ROUTES)
     host.write("/sys/class/net/flannel.1/flags", "0x1043\n").write("/sys/class/net/cni0/flags", "0x1002\n")
     found = overlay.state(addresses, host.disk)
+    assert not found.pop("has_lease")
     assert found == {"address": "10.244.0.0", "mtu": 1450, "down": ["cni0"], "routes": ["10.244.1.0", "10.244.2.0"]}
-    nothing = overlay.state([], Host(tmp_path / "without").disk)
-    assert nothing == {"address": "", "mtu": 0, "down": [], "routes": []}
+    nothing = overlay.state([], Host(tmp_path / "without").write(overlay.LEASE, "FLANNEL_SUBNET=10.244.0.1/24").disk)
+    assert nothing == {"has_lease": True, "address": "", "mtu": 0, "down": [], "routes": []}
 
 
 def test_mtu_test_fails_only_if_small_packets_pass() -> None:
@@ -67,3 +68,14 @@ def test_mtu_test_fails_only_if_small_packets_pass() -> None:
     assert not overlay.passes_full_mtu(small, "10.244.1.0", 1450)
     assert overlay.passes_full_mtu(FakeRunner().on("ping", Result(1)), "10.244.1.0", 1450)
     assert overlay.passes_full_mtu(FakeRunner().on("ping", Result(0)), "10.244.1.0", 1450)
+
+
+def test_a_refusal_is_a_response_and_silence_is_a_loss(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(overlay, "TIMEOUT_SECONDS", 0.2)
+    with socket.socket(type=socket.SOCK_DGRAM) as silent:
+        silent.bind(("127.0.0.1", 0))
+        port = silent.getsockname()[1]
+        assert overlay.lost_protocol("127.0.0.1", port) == "UDP"
+    assert overlay.lost_protocol("127.0.0.1", port) == ""
+    monkeypatch.setattr(overlay.tcp, "connect", lambda *_unused: "timed out")
+    assert overlay.lost_protocol("127.0.0.1", port) == "TCP"

@@ -62,6 +62,7 @@ def flannel(*arguments: str, **backend: object) -> Any:
         (fact("calico", {"veth_mtu": "1380", "calico_backend": "vxlan"}), {"kube_network_mtu": 1380}),
         (flannel("--iface=eth1", MTU=1400), {"kube_network_mtu": 1350, "kube_flannel_interface": "eth1"}),
         (flannel("--iface", "eth1"), {"kube_flannel_interface": "eth1"}),
+        (flannel(Port=4789), {"kube_network_port": 4789}),
         (flannel(), {}),
         (flannel(VNI=1, DirectRouting=False), {}),
     ],
@@ -78,7 +79,7 @@ def test_the_advised_lines_keep_the_settings(cni: UnmanagedCni, lines: dict[str,
 @pytest.mark.parametrize(
     ("cni", "setting"),
     [
-        (flannel(Port=4789), "Backend.Port=4789"),
+        (flannel(VNI=4096), "Backend.VNI=4096"),
         (flannel("--iface-regex=^ens"), "--iface-regex=^ens"),
         (flannel("--iface=a", "--iface=b"), "--iface=a,b"),
         (fact("calico", {"calico_backend": "bird"}), "calico_backend=bird"),

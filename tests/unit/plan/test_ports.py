@@ -50,3 +50,12 @@ def test_the_tunnel_port_follows_the_values_of_cilium() -> None:
     ):
         made = world().set("kube_network_plugin", "cilium").set("kube_cilium_values", values)
         assert {number for number, protocol in used(made) if protocol == "udp"} == {port}
+
+
+def test_the_firewall_follows_the_tunnel_port_of_each_plugin() -> None:
+    for plugin in ("flannel", "calico", "cilium", "none"):
+        made = world().set("kube_network_plugin", plugin).set("kube_network_port", 8473)
+        assert {number for number, protocol in used(made) if protocol == "udp"} == {8473}
+        assert ports.tunnel_port(made.inventory, plugin) == 8473
+    made.set("kube_cilium_values", {"tunnelPort": 7000})
+    assert ports.tunnel_port(made.inventory, "cilium") == 7000

@@ -58,3 +58,11 @@ def test_an_unmanaged_cni_plugin_weakens_no_gate(planned: str, restored: str | N
     gates["restore"] = render("restore", verify["vars"]["__restore_nodes"].strip("{} "), **given)
     assert [name for name, is_on in gates.items() if bool(is_on) != bool(expected)] == []
     assert option("daemon_set", **given) == expected
+
+
+@pytest.mark.parametrize(
+    ("left", "verify", "expected"),
+    [({"changed": []}, True, True), ({"changed": []}, "false", False), ({}, True, False)],
+)
+def test_each_build_verifies_pod_traffic(left: Any, verify: object, expected: bool) -> None:
+    assert option("pod_traffic", quorum_plan={"left_to_hand_over": left}, handover_verify_traffic=verify) is expected

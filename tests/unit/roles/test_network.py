@@ -36,8 +36,8 @@ def _pod(**given: Any) -> dict[str, Any]:
 @pytest.mark.parametrize(
     ("pod_subnet", "mtu", "expected"),
     [
-        ("10.244.0.0/16", 0, {"Network": "10.244.0.0/16", "Backend": {"Type": "vxlan"}}),
-        ("10.244.0.0/16", 1400, {"Network": "10.244.0.0/16", "Backend": {"Type": "vxlan", "MTU": 1450}}),
+        ("10.244.0.0/16", 0, {"Network": "10.244.0.0/16", "Backend": {"Type": "vxlan", "Port": 8472}}),
+        ("10.244.0.0/16", 1400, {"Network": "10.244.0.0/16", "Backend": {"Type": "vxlan", "Port": 8472, "MTU": 1450}}),
         (
             "10.244.0.0/16, fd00:10::/56",
             0,
@@ -45,13 +45,18 @@ def _pod(**given: Any) -> dict[str, Any]:
                 "Network": "10.244.0.0/16",
                 "EnableIPv6": True,
                 "IPv6Network": "fd00:10::/56",
-                "Backend": {"Type": "vxlan"},
+                "Backend": {"Type": "vxlan", "Port": 8472},
             },
         ),
         (
             "fd00:10::/56",
             0,
-            {"EnableIPv4": False, "EnableIPv6": True, "IPv6Network": "fd00:10::/56", "Backend": {"Type": "vxlan"}},
+            {
+                "EnableIPv4": False,
+                "EnableIPv6": True,
+                "IPv6Network": "fd00:10::/56",
+                "Backend": {"Type": "vxlan", "Port": 8472},
+            },
         ),
     ],
     ids=["IPv4", "MTU", "dual stack", "IPv6"],
@@ -273,3 +278,11 @@ def test_calico_assigns_both_families_with_dual_stack(cidrs: str) -> None:
     env = {one["name"]: one["value"] for one in daemon_set["spec"]["template"]["spec"]["containers"][0]["env"]}
     assert (env["CALICO_IPV4POOL_CIDR"], env["CALICO_IPV6POOL_CIDR"]) == ("10.1.0.0/16", "fd00:1::/56")
     assert (env["FELIX_IPV6SUPPORT"], env["IP6_AUTODETECTION_METHOD"]) == ("true", "kubernetes-internal-ip")
+
+
+def test_each_plugin_gets_the_tunnel_port() -> None:
+    data = _objects(kube_network_port="8473")["ConfigMap"]["data"]
+    assert json.loads(data["net-conf.json"])["Backend"]["Port"] == 8473
+    assert render("network", "__network_cilium_values.tunnelPort", "cilium.yml", kube_network_port=8473) == 8473
+    calico = render("network", "__network_calico_environment", "calico.yml", kube_network_port=8473)
+    assert {"name": "FELIX_VXLANPORT", "value": "8473"} in calico

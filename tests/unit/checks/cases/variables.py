@@ -177,7 +177,7 @@ WRONG = [
         "is unset or empty",
         fix=value("kube_version", "1.37.1"),
     ),
-    Case("E0906", value("kube_api_endpoint", None), "kube_api_endpoint", "null"),
+    *(Case("E0906", value(name, None), name, "null") for name in ("kube_cluster_name", "kube_backup_passphrase")),
     Case("W0908", value("kube_basic_auth", True), "kube_basic_auth", "has no effect"),
     Case(
         "W0908",

@@ -48,7 +48,21 @@ def policies(world: World) -> None:
     world.on_control_planes("unenforced", "shop/deny-all")
 
 
+def only_ping(world: World) -> None:
+    """Only ping leaves w1, as with a NIC that writes wrong checksums."""
+    cut(("w1", "cp1"), ("w1", "w2"), fact="only_ping")(world)
+    world.facts["w1"]["dns"] = "no response"
+
+
+def only_ping_to_coredns(world: World) -> None:
+    """The same with any CNI plugin, as a control plane sees it."""
+    world.facts["cp1"]["cluster"]["only_ping"] = ["w1", "w2"]
+    world.facts["cp1"]["dns"] = "no response"
+
+
 CASES = (
+    Case("PodNetworkConnects", "w1", "ping passes", only_ping, effects="DnsAnswers"),
+    Case("PodNetworkConnects", "cp1", "ping passes", only_ping_to_coredns, effects="DnsAnswers"),
     Case("PodNetworkConnects", "w1", "other nodes", cut(("w1", "cp1"), ("cp3", "w1"))),
     Case("PodNetworkConnects", "cp2 w1", "other nodes", cut(("w1", "cp2"))),
     Case("PodNetworkConnects", "cp1 cp2 cp3 w1", "other nodes", cut(("w1", "cp2"), ("cp1", "cp3"))),
