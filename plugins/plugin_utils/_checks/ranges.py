@@ -54,7 +54,7 @@ def check_cidr_syntax(inventory: Inventory) -> Iterator[Finding]:
     """Check that each variable has one CIDR, or one for each IP family."""
     for name in CIDR_VARIABLES:
         parts = split_list(inventory.text(name))
-        for part in parts:
+        for part in parts[:3]:  # more than two are an error of their own
             problem = _syntax_problem(name, part)
             if problem:
                 message, corrected = problem
