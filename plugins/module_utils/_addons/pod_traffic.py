@@ -82,14 +82,14 @@ class PodTraffic:
     def _losses(self, addresses: Mapping[str, Sequence[str]]) -> dict[str, str]:
         """What is lost on the way to each node that has a loss."""
 
-        def loss(ips: Sequence[str]) -> str:
+        def first_loss(ips: Sequence[str]) -> str:
             for ip in ips:
                 if protocol := overlay.lost_protocol(ip):
                     lost = f"{protocol} over IPv6" if ":" in ip else protocol
                     return f"ping passes, but {lost} does not" if overlay.pings(self.runner, ip) else f"{lost} fails"
             return ""
 
-        jobs = {name: partial(loss, ips) for name, ips in addresses.items()}
+        jobs = {name: partial(first_loss, ips) for name, ips in addresses.items()}
         results, failed, _timed_out = parallel(jobs, POD_SECONDS, MAX_SOCKETS / max(len(jobs), MAX_SOCKETS))
         return {name: loss for name in jobs if (loss := failed.get(name) or results[name])}
 
