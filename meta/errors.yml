@@ -769,9 +769,7 @@ Networking, components and operating system:
     explanation: Large packets from pods on a node with a larger MTU may be dropped on their way to the other nodes.
   E0892:
     title: A container is not prepared to be a node
-    explanation: >-
-      The kubelet reads OOM kills from `/dev/kmsg`, and exits without it. LXC containers lack it by default. The conntrack limit
-      belongs to the container's host, and kube-proxy exits if it cannot raise it.
+    explanation: The kubelet reads OOM kills from `/dev/kmsg`, and exits without it. LXC containers lack it by default.
   W0894:
     title: A node runs without its data disk
     explanation: >-
@@ -780,6 +778,9 @@ Networking, components and operating system:
   W0895:
     title: A download may fill a file system
     explanation: The sizes are estimates. The run continues, because it may be a repair, or may download less.
+  W0896:
+    title: kube-proxy may exit in a container
+    explanation: The conntrack limit belongs to the container's host, and kube-proxy exits if it has to raise it.
 
 Variables and their values:
   E0901:

@@ -13,7 +13,7 @@ from ...module_utils._facts.model import HostFacts
 from ...module_utils._host.runtime import CONTAINERD
 from ...module_utils._kubeadm import defaults, disk_limits
 from ...module_utils._kubeadm.host_state import NONE
-from .._inventory.model import IF_CLUSTER_IS_NEW, Inventory
+from .._inventory.model import Inventory
 from .._inventory.values import show
 from .._plan import addons, data_directories, endpoint, etcd_settings, node_settings, predicates
 from . import settings
@@ -166,7 +166,7 @@ def check_containers(context: Context) -> Iterator[Finding]:
         if facts.machine and facts.machine["is_container"] and node_settings.proxy_sets_conntrack(context.inventory):
             problem = "cannot raise the conntrack limit in a container, and exits if it has to"
             fix = "set conntrack: {maxPerCore: 0} in kube_proxy_config, and nf_conntrack_max on the container's host"
-            yield Finding("E0892", "kube-proxy", "", problem, fix, host, blocks=IF_CLUSTER_IS_NEW)
+            yield Finding("W0896", "kube-proxy", "", problem, fix, host)
         if facts.machine and facts.machine["missing_kmsg"]:
             fix = "pass the device into the container, or link /dev/kmsg to /dev/console at each boot"
             yield Finding("E0892", "/dev/kmsg", "", "does not exist, so the kubelet would not start", fix, host)

@@ -19,6 +19,7 @@ _ARG_KEYS = frozenset(("name", "value"))
 _TAINT_KEYS = frozenset(("key", "value", "effect"))
 _URL_CREDENTIALS = re.compile(r"://[^\s/]+@")
 _COMMA_SEPARATED = (*CIDR_VARIABLES, "kube_node_ip", "kube_no_proxy")
+_JOINED = ("_key_fingerprint", "_maintenance_hosts", "_remove_hosts", "_rebuild_hosts", "_confirm_powered_off")
 _STRING_KEYS = re.compile(r"version|tag$|label|annotation", re.IGNORECASE)
 _EFFECTS = ("NoSchedule", "PreferNoSchedule", "NoExecute")
 
@@ -72,7 +73,7 @@ def typed(variable: Variable, value: object) -> object:
         return ""
     if variable.name in _COMMA_SEPARATED and isinstance(value, list) and value:
         raise WrongType(f"expects a string, {_describe_actual(value)}", f"write '{','.join(map(str, value))}'")
-    if variable.name.endswith(("_key_fingerprint", "_hosts", "_powered_off")) and isinstance(value, list):
+    if variable.name.endswith(_JOINED) and isinstance(value, list):
         return ",".join(_to_string_list(value))
     converted = _CONVERTERS[variable.kind](value)
     if variable.name in VERSIONS:

@@ -30,7 +30,7 @@ WRONG = [
         fix=fact("w1", "missing_kmsg", False),
     ),
     Case(
-        "E0892",
+        "W0896",
         fact("w1", "is_container", True),
         "w1 kube-proxy",
         "maxPerCore: 0",
