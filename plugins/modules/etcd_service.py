@@ -137,7 +137,7 @@ from ..module_utils._core.paths import ETCD_CHECKPOINT_NAME, ETCD_DATA, EXTERNAL
 from ..module_utils._core.runner import Runner, SubprocessRunner
 from ..module_utils._core.waiter import wait_until
 from ..module_utils._etcd import bootstrap as etcd_bootstrap
-from ..module_utils._etcd import corruption, data_directory, data_guard
+from ..module_utils._etcd import corruption, data_directory, data_guard, raft_snapshot
 from ..module_utils._etcd import options as etcd_options
 from ..module_utils._etcd import release as etcd_release
 from ..module_utils._etcd.members import ClusterView, disagreements
@@ -298,13 +298,22 @@ class LocalMember:
         new_files = pending(self.files)
         # In check mode, the members that a real run would have started or added by now are still missing.
         if not (new_files and self._membership.dry_run):
-            self._check_version()
+            installed = self._check_version()
             self._membership.wait_until_restart_is_safe(self._peer_url)
+            if not (self._membership.dry_run or installed.startswith(raft_snapshot.AFFECTED)):
+                self._ensure_raft_snapshot()
             if len(self._params["members"]) > 1:
                 self.steps += self._membership.follow(*self._identifiers).steps
         self._settings.apply(new_files)
         self.steps.append("restart the member")
         self._wait_until_healthy()
+
+    def _ensure_raft_snapshot(self) -> None:
+        own = self._membership.query().find(self._peer_url)
+        if own and own.view and own.view.version.startswith(raft_snapshot.AFFECTED):
+            gateway = etcd_options.gateway_of({**self._params, "request_timeout": 30})
+            raft_snapshot.ensure(Disk(), self._params["data_directory"], gateway, own.client_urls[0])
+            self._membership.wait_until_restart_is_safe(self._peer_url)  # it may have taken minutes
 
     def _decide_start(self) -> etcd_bootstrap.Start:
         all_members_empty = self._params["all_members_empty"]
@@ -335,11 +344,12 @@ class LocalMember:
         if not self._membership.dry_run:
             self._service.control(verb)
 
-    def _check_version(self) -> None:
-        """Refuse if the installed binary is too new for the version that any member still runs."""
+    def _check_version(self) -> str:
+        """Return the installed version. Refuse if it is too new for the version that any member still runs."""
         installed = etcd_release.installed_version(self._runner, "/usr/local/bin/etcd")
         for version in sorted({view.version for view in self._membership.query().views}):
             etcd_release.require_upgradable(version, installed or version)
+        return installed
 
     def _wait_until_healthy(self) -> None:
         """Wait until the new process is ready and etcd is healthy. The old process may still respond briefly."""

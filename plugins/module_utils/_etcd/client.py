@@ -126,6 +126,11 @@ class HttpGateway:
             while line := response.readline(MAX_LINE):
                 yield decode_chunk(line, endpoint)
 
+    def repeat(self, endpoint: str, path: str, body: Mapping[str, object], times: int) -> None:
+        """Send a request several times over one connection, and discard the responses."""
+        with self._post(endpoint, path, body, times):
+            pass
+
     def _connection(self, endpoint: str, timeout: float) -> http.client.HTTPConnection:
         host, port = split_endpoint(endpoint)
         # Loaded on first use, because a new host has no certificate yet.
@@ -133,16 +138,20 @@ class HttpGateway:
         return http.client.HTTPSConnection(host, port, timeout=timeout, context=self._context)
 
     @contextlib.contextmanager
-    def _post(self, endpoint: str, path: str, body: Mapping[str, object]) -> Iterator[http.client.HTTPResponse]:
-        """Yield the open response. Errors in reading or parsing it become QuorumError too."""
+    def _post(
+        self, endpoint: str, path: str, body: Mapping[str, object], times: int = 1
+    ) -> Iterator[http.client.HTTPResponse]:
+        """Yield the last response, still open. Errors in reading or parsing it become QuorumError too."""
         connection = self._connection(endpoint, max(self.timeout, LONG_TIMEOUTS.get(path, 0.0)))
         try:
-            connection.request("POST", path, json.dumps(body), {"Content-Type": "application/json"})
-            response = connection.getresponse()
-            if response.status != http.client.OK:
-                raise QuorumError(
-                    "E2302", f"etcd at {endpoint} rejected {path}: {error_message(response.read())}", CHECK_LOGS
-                )
+            for remaining in reversed(range(times)):
+                connection.request("POST", path, json.dumps(body), {"Content-Type": "application/json"})
+                response = connection.getresponse()
+                if response.status != http.client.OK:
+                    problem = f"etcd at {endpoint} rejected {path}: {error_message(response.read())}"
+                    raise QuorumError("E2302", problem, CHECK_LOGS)
+                if remaining:
+                    response.read()
             yield response
         except (OSError, http.client.HTTPException, ValueError) as error:
             raise unreachable(endpoint, error) from error
