@@ -986,7 +986,7 @@ The existing cluster:
     title: A data disk is not mounted
     explanation: fstab or a mount unit lists it. Without it, etcd, the kubelet or containerd would start with an empty data directory.
   W1033:
-    title: An etcd member has lost its data and rejoins
+    title: An etcd member has lost its data or is unusable, and rejoins
     explanation: The run removes the member and adds it again, provided that the other members have quorum.
   W1034:
     title: Changed settings are deferred to the next run

@@ -334,6 +334,7 @@ plan:
         moves_endpoint: {type: bool, description: "Whether the user's static pods can move the endpoint's address away
           from this host."}
         keeps_node: {type: bool, description: "Whether only the node's etcd member has to be replaced."}
+        unusable_member: {type: bool, description: "Whether its etcd member serves no reads, and may be replaced."}
         containerd_snapshotter: {type: str, description: "containerd's current snapshotter, unless it is the default or
           in the inventory."}
         containerd_directories: {type: dict, description: "containerd's current C(root) and C(state), unless they are

@@ -79,6 +79,10 @@ options:
         description: Its content.
         type: str
         required: true
+  unusable:
+    description: Whether the member's data counts as lost unless the member serves reads, so that it joins again.
+    type: bool
+    default: false
   ignore_nospace:
     description: Whether members with a NOSPACE alarm count as healthy. Use it to restart them with a larger quota.
     type: bool
@@ -176,6 +180,8 @@ class LocalMember:
             return ""
         if cause := self._service.crash_cause(self._params["data_directory"]):
             return cause
+        if self._params["unusable"] and not self._settings.responds():
+            return data_guard.UNUSABLE
         members = self._membership.observe().as_dict()["members"] if self._service.state.ready else []
         is_alarmed = any(self._peer_url in one["peer_urls"] for one in corruption.replaceable(members))
         return corruption.ALARMED if is_alarmed else ""
@@ -311,7 +317,7 @@ class LocalMember:
     def _ensure_raft_snapshot(self) -> None:
         own = self._membership.query().find(self._peer_url)
         if own and own.view and own.view.version.startswith(raft_snapshot.AFFECTED):
-            gateway = etcd_options.gateway_of({**self._params, "request_timeout": 30})
+            gateway = etcd_options.gateway_of({**self._params, "request_timeout": raft_snapshot.REQUEST_SECONDS})
             raft_snapshot.ensure(Disk(), self._params["data_directory"], gateway, own.client_urls[0])
             self._membership.wait_until_restart_is_safe(self._peer_url)  # it may have taken minutes
 
@@ -413,6 +419,7 @@ def main() -> None:
                 "default": [],
                 "options": {"path": {"type": "path", "required": True}, "content": {"type": "str", "required": True}},
             },
+            "unusable": {"type": "bool", "default": False},
             "ignore_nospace": {"type": "bool", "default": False},
             "timeout": {"type": "float", "default": 120},
         },

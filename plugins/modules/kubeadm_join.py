@@ -207,7 +207,8 @@ def join(params: Params, check_mode: bool, runner: Runner, disk: Disk, long_comm
         from ..module_utils._rotation import joining  # ordinary joins need not compile it
 
         refuse_foreign_etcd_data(on_disk, [*params["ca_cert_hashes"], *joining.ca_hashes(disk)], check_mode)
-        cleanup.refuse_voting_member(disk)
+        if not params["removed_from_etcd"]:  # a broken member may not learn of its removal
+            cleanup.refuse_voting_member(disk)
         from ..module_utils._lifecycle import member_replacement  # a first join need not compile it
 
         if params.get("keep_node") and runs_etcd and member_replacement.is_sufficient(runner, on_disk):

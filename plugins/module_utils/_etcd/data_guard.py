@@ -57,6 +57,7 @@ _EXPECTED_ENTRIES = ("lost+found", "member", WAL)
 
 REJOIN_FIX = "no action is needed if the other members have quorum: the member is removed and added again automatically"
 STALE_DATA = "has stale data (its Raft log lacks entries that it has acknowledged)"
+UNUSABLE = "serves no reads, and its replacement is confirmed"
 CRASH_CAUSES = (STALE_DATA, corruption.DATABASE, corruption.WAL)
 POD_LOGS = "/var/log/pods"
 _STATIC_POD = re.compile(r"kube-system_etcd-.+_[^-]+")  # the UID of any other pod has hyphens
@@ -119,15 +120,20 @@ def data_problem(disk: Disk, manifest: str) -> str:
     return _crash_loop_cause(disk)
 
 
+def pod_logs(disk: Disk) -> list[str]:
+    """The log files of the member's containers, the newest last."""
+    pods = [f"{POD_LOGS}/{name}/etcd" for name in disk.names(POD_LOGS) if _STATIC_POD.fullmatch(name)]
+    logs = [f"{pod}/{name}" for pod in pods for name in disk.names(pod) if name.endswith(".log")]
+    return sorted(logs, key=disk.modified)
+
+
 def _crash_loop_cause(disk: Disk) -> str:
     """The `crash_cause` in the log of the member's container.
 
     A container that has just restarted may not have reached the leader yet, so the previous log is read too,
     unless it is older than the manifest: a replacement of the member writes that anew.
     """
-    pods = [f"{POD_LOGS}/{name}/etcd" for name in disk.names(POD_LOGS) if _STATIC_POD.fullmatch(name)]
-    logs = [f"{pod}/{name}" for pod in pods for name in disk.names(pod) if name.endswith(".log")]
-    latest = sorted(logs, key=disk.modified)[-2:]
+    latest = pod_logs(disk)[-2:]
     if not latest:
         return ""
     previous, current = disk.modified(latest[0]), disk.modified(latest[-1])

@@ -16,13 +16,11 @@ from concurrent.futures import ThreadPoolExecutor
 from .._core import progress
 from .._core.disk import Disk
 from .._core.errors import QuorumError
-from .._core.paths import ETCD_DATA
-from .._kubeadm import pod_manifest
-from . import data_guard
-from .client import ALARM, Credentials, HttpGateway, read_members
+from .client import ALARM, HttpGateway, read_members
 
 AFFECTED = "3.5."
 CONNECTIONS, REQUESTS = 20, 50  # in each round
+REQUEST_SECONDS = 30.0
 MAX_ENTRIES = 100_000  # the default of --snapshot-count in 3.5; kubeadm sets 10,000
 
 # A snapshot contains the v2 store as JSON.
@@ -51,12 +49,3 @@ def ensure(disk: Disk, data_directory: str, gateway: HttpGateway, endpoint: str)
                 return
     problem = f"etcd needs a Raft snapshot before its upgrade, but wrote none to {directory} in {MAX_ENTRIES} entries"
     raise QuorumError("E2305", problem, "run again, until the log has reached --snapshot-count")
-
-
-def ensure_for_pod(disk: Disk) -> None:
-    """The same for this host's static pod, if it has an affected one."""
-    manifest = disk.read(data_guard.MANIFEST)
-    if re.search(f":v?{re.escape(AFFECTED)}", pod_manifest.first_image(manifest)):
-        flags = pod_manifest.flags(manifest)
-        directory = data_guard.to_host_path(flags.get("data-dir", ETCD_DATA), data_guard.host_mounts(manifest))
-        ensure(disk, directory, HttpGateway(Credentials(), 30), flags.get("advertise-client-urls", "").split(",")[0])

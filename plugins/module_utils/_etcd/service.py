@@ -35,8 +35,11 @@ class Service:
 
     def exit_reason(self) -> str:
         """The line in the log of the last process that best explains its exit."""
-        log = self._journal(f"_SYSTEMD_INVOCATION_ID={self._properties.get('InvocationID')}")
-        return log_lines.exit_reason(log.splitlines())
+        return log_lines.exit_reason(self.process_log())
+
+    def process_log(self) -> list[str]:
+        """The last lines that the current or last process has logged."""
+        return self._journal(f"_SYSTEMD_INVOCATION_ID={self._properties.get('InvocationID')}").splitlines()
 
     def crash_cause(self, data_directory: str) -> str:
         """The `data_guard.crash_cause` of a service that is down, from its log since the current data was created."""

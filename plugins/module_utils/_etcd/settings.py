@@ -71,7 +71,7 @@ class Settings:
         previous = checkpoint.load(Disk(), self.checkpoint_path)
         if previous is None:
             return []
-        responds = self._responds()
+        responds = self.responds()
         works = responds and not self.service.is_older_than([file.path for file in previous.files])
         if not works:
             self._restore_files(previous)
@@ -85,7 +85,7 @@ class Settings:
 
     def _roll_back(self, previous: checkpoint.Checkpoint) -> None:
         if self._restore_files(previous):
-            if self._responds():  # another member may have failed meanwhile
+            if self.responds():  # another member may have failed meanwhile
                 self.membership.wait_until_restart_is_safe(self.peer_url)
             self._restart()
         if missing := [file.path for file in previous.files if file.content is None]:
@@ -132,7 +132,7 @@ class Settings:
         new_alarms = set(member.alarms).difference(*(one.alarms for one in before.members))
         return disagreements(ClusterView((replace(member, alarms=tuple(sorted(new_alarms))),)))
 
-    def _responds(self) -> bool:
+    def responds(self) -> bool:
         member = self.membership.observe().find(self.peer_url)
         return member is not None and member.responds
 

@@ -25,7 +25,7 @@ from .._core.disk import Disk
 from .._core.errors import QuorumError
 from .._core.runner import Runner, run_checked
 from .._distro import kubespray, os_family, package_backends, system, updates
-from .._etcd import data_directory
+from .._etcd import data_directory, data_guard
 from .._etcd.service import Service
 from .._host import apparmor, dns, network, services
 from .._host.kernel import KernelView
@@ -107,6 +107,7 @@ def collect(runner: Runner, disk: Disk, options: Options) -> HealthFacts:
     # kubespray's etcd has no metrics port by default.
     has_metrics = disk.has_content(f"{paths.ETCD_DATA}/member/snap/db") and not kubespray.runs_etcd(disk)
     etcd_probe = _only_if(has_metrics, probe)
+    member_probe = _only_if(disk.exists(data_guard.MANIFEST) or disk.exists(data_directory.ENVIRONMENT), probe)
     repository_probe = _only_if(options.repository, control_plane_probe)
     in_pod_probe = _only_if(is_node and options.probe and pod_probe.is_supported(disk), probe)
     # kubeadm points the kubelet of a control plane at its own API server, which the cluster probes cover.
@@ -144,6 +145,7 @@ def collect(runner: Runner, disk: Disk, options: Options) -> HealthFacts:
             etcd_data_problem=_only_if(disk.exists(data_directory.ENVIRONMENT), probe)(
                 "etcd_data_problem", lambda: external_etcd_data_problem(runner, disk)
             ),
+            etcd_log=member_probe("etcd_log", lambda: etcd_log(runner, disk)),
             reboot_reason=probe("reboot_reason", lambda: packages.reboot_reason(disk)),
             runtime_versions=node_probe("runtime_versions", lambda: updates.runtime_versions(packages)),
             containers=node_probe("containers", lambda: containers(runner, disk)),
@@ -284,6 +286,18 @@ def external_etcd_data_problem(runner: Runner, disk: Disk) -> str:
     if not disk.names(f"{directory}/{data_directory.MEMBER}"):
         return f"has no data in {directory}"
     return Service(runner, "etcd").crash_cause(disk.path(directory))
+
+
+def etcd_log(runner: Runner, disk: Disk) -> str:
+    """The member's last error, which may be the cause, and its last warning, which shows the symptom."""
+    if disk.exists(data_guard.MANIFEST):
+        lines = [
+            line for path in data_guard.pod_logs(disk)[-1:] for line in crashes.parse_log(disk.tail(path, 1 << 20))
+        ]
+    else:
+        lines = Service(runner, "etcd").process_log()
+    levels = ([line for line in lines if line.startswith(f'{{"level":"{level}"')] for level in ("error", "warn"))
+    return "; ".join(log_lines.exit_reason(found[-1:]) for found in levels if found)
 
 
 def certificate_expiry(disk: Disk) -> list[Certificate]:

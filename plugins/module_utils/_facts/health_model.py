@@ -185,6 +185,7 @@ class HealthFacts:
     haproxy_servers: Mapping[str, bool] | Unknown = NOT_REPORTED
     slow_writes: float | Unknown = NOT_REPORTED  # the fraction of etcd's WAL fsyncs that were slow
     etcd_data_problem: str | Unknown = NOT_REPORTED  # of an external member; `kubeadm` has that of a stacked one
+    etcd_log: str | Unknown = NOT_REPORTED  # the last error and warning of this host's member
     reboot_reason: str | Unknown = NOT_REPORTED  # "" if no reboot is pending
     # Only on nodes:
     runtime_versions: RuntimeVersions | Unknown = NOT_REPORTED

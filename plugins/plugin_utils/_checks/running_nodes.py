@@ -14,11 +14,11 @@ from ...module_utils._kubeadm.host_state import COMPLETE, EMBEDDED_CERTIFICATE, 
 from .._inventory.model import split_list
 from .._inventory.values import show
 from .._plan import bootstrap, node_settings
+from .._plan.quorum_loss import CONFIRM_REJOIN
 from .context import ALL, BUILD, Context, HostRule
 from .findings import Finding
 from .scope import AFTER_RESTORE
 
-CONFIRM_REJOIN = "kube_confirm_rejoin"
 _USE_ROTATED_CERTIFICATE = (
     "replace client-certificate-data and client-key-data in kubelet.conf with client-certificate and client-key, "
     f"both set to {paths.KUBELET_CERTIFICATE}, and restart the kubelet"

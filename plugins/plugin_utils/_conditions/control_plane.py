@@ -4,10 +4,11 @@
 """Conditions of the control plane: etcd, the API servers, and the API endpoint."""
 
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from itertools import chain
 
 from ...module_utils._backup import monitoring
-from ...module_utils._core.advice import Advice, Run, advise
+from ...module_utils._core.advice import Advice, Route, Run, advise
 from ...module_utils._etcd import corruption
 from ...module_utils._etcd.members import MemberStatus
 from ...module_utils._etcd.quorum import NOSPACE_FIX, majority
@@ -165,6 +166,26 @@ def partitioned_members(cluster: Cluster) -> Iterator[Fault]:
         yield Fault(f"etcd is running but cut off from {others}, which may have quorum", hosts)
     elif len(broken_links) > 1:
         yield Fault(message, common_hosts(cluster, broken_links))
+
+
+def with_rejoin(cluster: Cluster, condition: Condition, fault: Fault) -> Fault:
+    """Add to a fault of an unusable member its log, and the command that replaces it whatever the cause."""
+    if condition.name not in ("EtcdRuns", "EtcdMembersConnect", "EtcdMembersWork") or cluster.kubespray:
+        return fault
+    hosts = [host for host in cluster.etcd_hosts or cluster.control_planes if _is_replaceable(cluster, host)]
+    if not fault.hosts or not set(fault.hosts) <= set(hosts):
+        return fault
+    log = condition.name != "EtcdRuns" and cluster.facts[fault.hosts[0]].etcd_log  # a crash has its own
+    rejoin = Route(Run("cluster", {quorum_loss.CONFIRM_REJOIN: ",".join(hosts)}), when="to replace the member")
+    detail = "; ".join(filter(None, [fault.detail, log and f"its log: {log}"]))
+    return replace(fault, detail=detail, fix=f"{fault.fix or condition.fix}; or {rejoin}")
+
+
+def _is_replaceable(cluster: Cluster, host: str) -> bool:
+    reports = [view.etcd["members"] for view in cluster.views.values() if view.etcd]
+    has_data = host in cluster.facts and not _lacks_data(cluster, host)
+    has_member = has_data and (host in cluster.etcd_hosts or cluster.has_etcd_pod(host))
+    return has_member and quorum_loss.is_replaceable(reports, lambda one: host in cluster.host_of_member(one))
 
 
 def failing_snapshots(cluster: Cluster) -> Iterator[Fault]:

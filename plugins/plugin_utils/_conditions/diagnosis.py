@@ -112,7 +112,7 @@ def diagnose(cluster: Cluster, accepted: Collection[str] = ()) -> list[Problem]:
 def _faults(condition: Condition, cluster: Cluster) -> Iterator[Fault]:
     """The faults of a condition. An exception must not hide the results of the other conditions."""
     try:
-        for one in condition.faults(cluster):
+        for one in (control_plane.with_rejoin(cluster, condition, fault) for fault in condition.faults(cluster)):
             yield replace(
                 one,
                 message=log_lines.printable(one.message),

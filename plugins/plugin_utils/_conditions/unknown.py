@@ -32,6 +32,7 @@ _PROBE_SUBJECTS = {
     "disk": "free disk space",
     "dns": "the cluster DNS",
     "endpoint": "the API endpoint",
+    "etcd_log": "etcd's log",
     "external_dns": "external name resolution",
     "forwarding": "IP forwarding",
     "haproxy_servers": "HAProxy's backend servers",

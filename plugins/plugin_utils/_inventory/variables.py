@@ -341,7 +341,8 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "kube_confirm_rejoin",
             "str",
             "",
-            "Comma-separated nodes that may be reset in order to rejoin (E1038, E1390). Pass it with `-e`.",
+            "Comma-separated hosts that may rejoin (E1038, E1390), also to replace an unusable etcd member. "
+            "Pass it with `-e`.",
             needed_by=None,
         ),
         Variable(

@@ -4,18 +4,22 @@
 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
+from functools import partial
 from typing import cast
 
 from ...module_utils._core import versions
 from ...module_utils._core.addresses import etcd_client_url, etcd_peer_url
+from ...module_utils._core.paths import ETCD_MANIFEST
 from ...module_utils._drain.batches import ZONE
 from ...module_utils._etcd.corruption import ALARMED
+from ...module_utils._etcd.data_guard import UNUSABLE
+from ...module_utils._etcd.members import MemberStatus
 from ...module_utils._facts.model import HostFacts
 from ...module_utils._kubeadm import drift
 from ...module_utils._kubeadm.host_state import COMPLETE, CONTROL_PLANE, NONE, PARTIAL
 from ...module_utils._runtime.images import missing_images
 from .._inventory import cis, hooks
-from .._inventory.model import Inventory
+from .._inventory.model import Inventory, split_list
 from . import (
     addons,
     api_server_files,
@@ -40,6 +44,7 @@ from . import (
     node_settings,
     packages,
     proxy,
+    quorum_loss,
     renewal,
     repair,
     rotation,
@@ -95,6 +100,8 @@ def correct_states(inventory: Inventory, facts: Mapping[str, HostFacts]) -> dict
     A complete host whose Node object or etcd member is gone has to rejoin, and counts as partial. This does not apply
     if kubeadm was still running on the host (`waited`): it may have joined after the first control plane was queried.
     """
+    confirmed = split_list(inventory.text(quorum_loss.CONFIRM_REJOIN))
+    facts = {host: _without_unusable_member(host, facts) if host in confirmed else one for host, one in facts.items()}
     first_cp = next(
         (facts[host] for host in existing_control_planes(inventory, facts) if facts[host].cluster_nodes), None
     )
@@ -120,6 +127,17 @@ def correct_states(inventory: Inventory, facts: Mapping[str, HostFacts]) -> dict
     return result
 
 
+def _without_unusable_member(host: str, facts: Mapping[str, HostFacts]) -> HostFacts:
+    """The facts of a host that may rejoin. If its etcd member is unusable, its data counts as lost."""
+    own, reports = facts[host], [one.etcd_members for one in facts.values()]
+    is_stacked = own.state == COMPLETE and ETCD_MANIFEST in own.manifests
+    is_own = partial(_is_member_of, own.node_name if is_stacked else host, own)
+    if not ((is_stacked or own.etcd_member) and quorum_loss.is_replaceable(reports, is_own)):
+        return own
+    own = replace(own, data_loss=UNUSABLE)
+    return replace(own, state=PARTIAL, reasons=(f"its etcd member {UNUSABLE}",)) if is_stacked else own
+
+
 def _lost_etcd_membership(host_facts: HostFacts, name: str, first_cp: HostFacts) -> bool:
     """Whether this control plane has been removed from stacked etcd, according to all members.
 
@@ -134,9 +152,13 @@ def _lost_etcd_membership(host_facts: HostFacts, name: str, first_cp: HostFacts)
 
 
 def _lists_member(source: HostFacts, name: str, host_facts: HostFacts) -> bool:
-    """Whether the etcd member list in the facts `source` includes the host, by name or by peer URL."""
+    """Whether the etcd member list in the facts `source` includes the host."""
+    return bool(name) and any(_is_member_of(name, host_facts, one) for one in source.etcd_members)
+
+
+def _is_member_of(name: str, host_facts: HostFacts, member: MemberStatus) -> bool:
     urls = {etcd_peer_url(one.address) for one in host_facts.addresses or ()}
-    return bool(name) and any(one["name"] == name or urls.intersection(one["peer_urls"]) for one in source.etcd_members)
+    return member["name"] == name or not urls.isdisjoint(member["peer_urls"])
 
 
 def _node_names(facts: HostFacts) -> set[str]:
@@ -472,6 +494,7 @@ class _Planner:
             "adopts_runtime": runtime_ownership.is_handed_over(inventory, host, host_facts),
             "moves_endpoint": unmanaged.can_move_endpoint(inventory, self.facts, host),
             "keeps_node": clean and self._keeps_node(host),
+            "unusable_member": host_facts is not None and host_facts.data_loss == UNUSABLE,
             "containerd_snapshotter": data_directories.snapshotter(inventory, host, host_facts),
             "containerd_directories": data_directories.containerd_settings(host_facts),
             "mount_guards": data_directories.mount_guards(inventory, host, host_facts),

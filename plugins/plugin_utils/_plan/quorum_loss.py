@@ -6,8 +6,9 @@ from collections.abc import Callable, Iterable, Sequence
 
 from ...module_utils._core.advice import Advice, HostAction, Route, Run, advise, restore_backup
 from ...module_utils._etcd.members import MemberStatus
+from ...module_utils._etcd.quorum import majority
 
-FROM_MEMBER = "kube_backup_from_member"
+FROM_MEMBER, CONFIRM_REJOIN = "kube_backup_from_member", "kube_confirm_rejoin"
 RECONNECT = "check what blocks TCP ports 2379 and 2380 between that host and the other etcd members and control planes"
 
 
@@ -30,6 +31,13 @@ def cut_off(
         return any(one["version"] for one in same) or is_running(member)
 
     return list(filter(is_cut_off, with_quorum))
+
+
+def is_replaceable(reports: Sequence[Sequence[MemberStatus]], is_own: Callable[[MemberStatus], bool]) -> bool:
+    """Whether a majority of the voters serves reads, while no control plane gets one from this host's member."""
+    serving = ([not one["error"] for one in report if not one["is_learner"]] for report in reports)
+    has_quorum = any(sum(voters) >= majority(len(voters)) for voters in serving)
+    return has_quorum and all(one["error"] for report in reports for one in report if is_own(one))
 
 
 def advice(cluster_name: str, survivors: Sequence[str], unreachable: Sequence[str]) -> Advice:

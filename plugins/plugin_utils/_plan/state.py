@@ -200,7 +200,7 @@ def hosts_to_repair(inventory: Inventory, facts: Facts) -> list[str]:
         lacks_haproxy = not isinstance(found.load_balancer, Unknown) and not found.load_balancer["binds"]
         return (
             (host in nodes and found.state != COMPLETE)
-            or (host in inventory.etcd_hosts and lacks_etcd)
+            or (host in inventory.etcd_hosts and (lacks_etcd or bool(found.data_loss)))
             or (host in inventory.load_balancers and lacks_haproxy)
             or bool(found.rotation and found.rotation.joining)
         )

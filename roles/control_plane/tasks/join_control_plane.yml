@@ -24,7 +24,7 @@
       register: __control_plane_members
 
     # The member is removed before the health check, because that check fails on a learner or on a member that never started.
-    - name: Join | Remove the stale etcd member left by an interrupted join or a lost disk
+    - name: Join | Remove the stale or unusable etcd member
       quorum.kubernetes.etcd_member:
         name: "{{ control_plane_node_name }}"
         peer_urls: ["{{ __control_plane_peer_url }}"]
@@ -33,6 +33,7 @@
       when:
         - __control_plane_replaces_member
         - __control_plane_current_facts.host.kubeadm.state in (['none', 'partial'] if control_plane_clean | bool else ['none'])
+          or quorum_host.unusable_member | default(false)
       register: __control_plane_member_removal
 
     - name: Join | Wait until etcd and the API server are healthy

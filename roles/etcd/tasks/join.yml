@@ -6,6 +6,7 @@
     members: "{{ etcd_members }}"
     token: "{{ etcd_token }}"
     data_directory: "{{ etcd_data_directory }}"
+    unusable: "{{ quorum_host.unusable_member | default(false) }}"
     ca_cert: "{{ __etcd_pki }}/ca.crt"
     client_cert: "{{ __etcd_pki }}/client.crt"
     client_key: "{{ __etcd_pki }}/client.key"

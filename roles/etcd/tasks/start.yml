@@ -10,6 +10,7 @@
     data_directory: "{{ etcd_data_directory }}"
     files: "{{ __etcd_setting_files }}"
     restart_on: "{{ __etcd_restart_on }}"
+    unusable: "{{ quorum_host.unusable_member | default(false) }}"
     ca_cert: "{{ __etcd_pki }}/ca.crt"
     client_cert: "{{ __etcd_pki }}/client.crt"
     client_key: "{{ __etcd_pki }}/client.key"

@@ -8,6 +8,7 @@ instances, except during a switchover. The playbooks' logs are in build/database
 
 import contextlib
 import json
+import re
 from concurrent.futures import ThreadPoolExecutor, wait
 
 import pytest
@@ -81,6 +82,17 @@ def test_upgrade(site, survived):
     with survived("upgrade"):
         site.succeed("upgrade.yml", ACCEPTED, minutes=25)
     site.wait_for_versions()
+
+
+def test_every_etcd_member_knows_all_voters_after_two_more_restarts(site):
+    """The upgrade has taken a young cluster from etcd 3.5 to 3.6."""
+    for host in site.inventory.control_planes:
+        for _ in range(2):
+            remote.output(host, "crictl stop --timeout=30 $(crictl ps -q --name '^etcd$')")
+            site.wait_healthy()
+        log = remote.output(host, "crictl logs $(crictl ps -q --name '^etcd$') 2>&1")
+        assert len(re.findall(r"voters=\(([\d ]*)\)", log)[-1].split()) == len(site.inventory.control_planes)
+        assert "Validation on configuration change failed" not in log
 
 
 def test_patch_with_reboots(site, survived):

@@ -267,3 +267,18 @@ def test_a_control_plane_reports_the_newest_upload(tmp_path: Path, monkeypatch: 
     facts = health.collect(runner, disk, Options([], repository=repository, cluster="k"))
     assert facts.upload == {"last": 2 * 86400, "error": ""}
     assert "upload" not in health.collect(runner, disk, Options([])).to_json()
+
+
+def test_the_log_of_an_etcd_member_has_its_last_error_and_warning(tmp_path: Path) -> None:
+    entries = [
+        {"level": "error", "msg": "Validation failed", "error": "ID exists"},
+        *({"level": "warn", "msg": f"read {number} timed out"} for number in range(2000)),
+        {"level": "info", "msg": "trace", "error": "fatal"},
+    ]
+    lines = [json.dumps(entry, separators=(",", ":")) for entry in entries]
+    stacked = Host(tmp_path / "stacked").control_plane()
+    stacked.write("/var/log/pods/kube-system_etcd-cp1_0a/etcd/2.log", "".join(f"T stderr F {one}\n" for one in lines))
+    runner = FakeRunner().on("systemctl show", Result(0, "")).on("journalctl", Result(0, "\n".join(lines)))
+    expected = "Validation failed: ID exists; read 1999 timed out"
+    assert health.etcd_log(FakeRunner(), stacked.disk) == expected
+    assert health.etcd_log(runner, Host(tmp_path / "external").disk) == expected

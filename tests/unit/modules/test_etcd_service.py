@@ -12,6 +12,8 @@ from typing import Any
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd import raft_snapshot, release
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd.client import STATUS
 from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd.membership import Membership
 from ansible_collections.quorum.kubernetes.plugins.modules.etcd_service import peer_endpoints, run
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.etcd import FakeEtcd
@@ -85,6 +87,7 @@ class Host:
             ],
             "all_members_empty": False,
             "in_use": False,
+            "unusable": False,
             "token": "test",
             "data_directory": str(self.folder / "data"),
             "bootstrap_file": str(self.bootstrap_file),
@@ -315,3 +318,40 @@ def test_an_unhealthy_member_restarts_first_if_the_others_have_quorum(host, down
         host.etcd.member(name).up = False
     assert host.apply("started")["needs"] == needs
     assert host.systemctl() == ([] if needs else ["restart"])
+
+
+def test_an_unusable_member_keeps_a_copy_and_rejoins_once(host: Host) -> None:
+    host.give_data()
+    host.running, host.etcd.member("etcd3").up = True, False
+    assert host.apply("started", unusable=True)["needs"] == "join"
+    assert host.apply("joined", unusable=True)["steps"][0] == "remove etcd3"
+    assert len(list(host.folder.rglob("member.before-*/wal/*.wal"))) == 1
+    assert host.apply("joined", unusable=True)["steps"] == []
+
+
+def test_an_unusable_member_keeps_its_data_without_a_quorum_of_the_others(host: Host) -> None:
+    host.give_data()
+    host.running, host.etcd.member("etcd2").up, host.etcd.member("etcd3").up = True, False, False
+    with pytest.raises(QuorumError, match="E2307"):
+        host.apply("joined", unusable=True)
+    assert (host.systemctl(), host.etcd.changes()) == ([], [])
+
+
+@pytest.mark.parametrize(
+    ("running", "installed", "dry_run", "expected"),
+    [
+        ("3.5.37", "3.6.18", False, [[]]),
+        ("3.5.37", "3.6.18", True, []),
+        ("3.5.32", "3.5.37", False, []),
+        ("3.6.18", "3.7.0", False, []),
+    ],
+)
+def test_a_raft_snapshot_precedes_only_the_step_to_3_6(host, monkeypatch, running, installed, dry_run, expected):
+    host.give_data()
+    host.running, earlier_restarts = True, []
+    monkeypatch.setattr(release, "installed_version", lambda *_arguments: installed)
+    for member in host.etcd.members:
+        host.etcd.overrides[member.name, STATUS] = {**host.etcd._status(member), "version": running}
+    monkeypatch.setattr(raft_snapshot, "ensure", lambda *_arguments: earlier_restarts.append(host.systemctl()))
+    host.apply("restarted", dry_run, ca_cert="", client_cert="", client_key="")
+    assert earlier_restarts == expected

@@ -5,7 +5,7 @@ from unittest.mock import Mock
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.disk import Disk
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
-from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd import client
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd import client, raft_snapshot
 from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd import membership as etcd_membership
 from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm.drift import Configuration
 from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm.journal import Journal
@@ -72,3 +72,12 @@ def test_the_stored_tag_is_set_or_removed(old, new):
     host = Mock()
     assert module.store(new.get("imageTag", ""), False, host, before)["changed"] == (old != new)
     assert [call.args[1] for call in host.change.call_args_list] == [after] * (old != new)
+
+
+@pytest.mark.parametrize(("tag", "expected"), [("3.5.21-0", 1), ("v3.5.21", 1), ("3.6.8-0", 0)])
+def test_a_member_of_3_5_writes_a_raft_snapshot_before_its_restart(disk, membership, monkeypatch, tag, expected):
+    host = Mock()
+    Journal(disk).write(module.MANIFEST, MANIFEST.format(tag))
+    monkeypatch.setattr(raft_snapshot, "ensure", host.ensure)
+    module.restart_member(params("3.6.11-0"), False, host, disk)
+    assert [call[0] for call in host.mock_calls] == ["ensure"] * expected + ["edit_manifest"]

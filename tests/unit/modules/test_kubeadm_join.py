@@ -359,3 +359,11 @@ def test_a_node_with_further_damage_joins_again(tmp_path, missing, is_kubelet_ac
     host = without_etcd_data(tmp_path)
     host.disk.remove(missing)
     assert "systemctl stop kubelet.service" in replace_member(host, FakeLongCommand(), is_kubelet_active)
+
+
+def test_a_removed_member_that_still_lists_itself_rejoins(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    members = [{"name": f"cp{n}", "peer_urls": [f"https://10.0.0.1{n}:2380"], "is_learner": False} for n in (1, 2)]
+    monkeypatch.setattr(etcd_client, "describe", lambda *_unused, **_also: {"members": members})
+    host, command = Host(tmp_path).control_plane(), FakeLongCommand()
+    (tmp_path / paths.ADMIN_CONF.lstrip("/")).unlink()
+    assert join_host(host, command=command, removed_from_etcd=True)["kept"]

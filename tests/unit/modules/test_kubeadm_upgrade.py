@@ -17,6 +17,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils._core.disk impor
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.long_command import LongCommand, Outcome
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd import raft_snapshot
 from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm import (
     cluster_facts,
     config_facts,
@@ -525,3 +526,18 @@ def test_a_wrong_correction_cannot_stop_the_kubelet_while_static_pods_are_replac
             kubelet={"flags": [{"name": "v", "value": "high"}], "patch": {}},
         )
     assert disk.read(paths.KUBELET_FLAGS) == old
+
+
+def test_etcd_3_5_writes_a_raft_snapshot_before_kubeadm_runs(tmp_path, monkeypatch):
+    host, calls = FakeHost(tmp_path), []
+    host.stacked()
+    (tmp_path / "etc/kubernetes/manifests/etcd.yaml").write_text(
+        "    command:\n    - --advertise-client-urls=https://10.0.0.1:2379\n    image: registry.k8s.io/etcd:3.5.21-0\n"
+    )
+    command = FakeCommand(host, Outcome("success", ""))
+    monkeypatch.setattr(
+        raft_snapshot, "ensure", lambda _disk, data, _gateway, url: calls.append((data, url, command.ran))
+    )
+    host.run(command, check_mode=True)
+    host.run(command)
+    assert calls == [("/var/lib/etcd", "https://10.0.0.1:2379", [])]

@@ -135,11 +135,13 @@ def test_a_member_is_removed_only_from_a_host_that_is_still_what_the_plan_said(
         "control_plane_clean": clean,
         "control_plane_etcd_endpoints": [],
         "ansible_check_mode": False,
+        "quorum_host": {"unusable_member": False},
     }
     values["__control_plane_replaces_member"] = render("control_plane", "__control_plane_replaces_member", **values)
     looked = {"host": {"kubeadm": {"state": now}}}
     values["__control_plane_current_facts"] = looked if _holds(look["when"], values) else {"skipped": True}
     assert _holds(removal["when"], values) is removed
+    assert _holds(removal["when"], {**values, "quorum_host": {"unusable_member": True}}) is forget
 
 
 @pytest.mark.parametrize(
