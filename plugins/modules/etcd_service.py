@@ -144,6 +144,7 @@ from ..module_utils._etcd import bootstrap as etcd_bootstrap
 from ..module_utils._etcd import corruption, data_directory, data_guard, raft_snapshot
 from ..module_utils._etcd import options as etcd_options
 from ..module_utils._etcd import release as etcd_release
+from ..module_utils._etcd.client import HttpGateway
 from ..module_utils._etcd.members import ClusterView, disagreements
 from ..module_utils._etcd.membership import Membership
 from ..module_utils._etcd.quorum import Step, decide
@@ -185,6 +186,12 @@ class LocalMember:
         members = self._membership.observe().as_dict()["members"] if self._service.state.ready else []
         is_alarmed = any(self._peer_url in one["peer_urls"] for one in corruption.replaceable(members))
         return corruption.ALARMED if is_alarmed else ""
+
+    @property
+    def _gateway(self) -> HttpGateway:
+        gateway = etcd_options.gateway_of(self._params)
+        gateway.timeout = raft_snapshot.REQUEST_SECONDS
+        return gateway
 
     @property
     def _has_wal(self) -> bool:
@@ -272,6 +279,9 @@ class LocalMember:
         self._control_service("start the member", "restart" if self._service.state.running else "start")
         self._promote()
         self._wait_until_healthy()
+        if (own := self._membership.query().find(self._peer_url)) and own.view:
+            directory = self._params["data_directory"]
+            raft_snapshot.ensure_after_join(Disk(), directory, own.view.version, self._gateway, own.client_urls[0])
 
     def _promote(self) -> None:
         try:
@@ -306,7 +316,7 @@ class LocalMember:
         if not (new_files and self._membership.dry_run):
             installed = self._check_version()
             self._membership.wait_until_restart_is_safe(self._peer_url)
-            if not (self._membership.dry_run or installed.startswith(raft_snapshot.AFFECTED)):
+            if not (self._membership.dry_run or installed.startswith(raft_snapshot.OLD)):
                 self._ensure_raft_snapshot()
             if len(self._params["members"]) > 1:
                 self.steps += self._membership.follow(*self._identifiers).steps
@@ -316,9 +326,8 @@ class LocalMember:
 
     def _ensure_raft_snapshot(self) -> None:
         own = self._membership.query().find(self._peer_url)
-        if own and own.view and own.view.version.startswith(raft_snapshot.AFFECTED):
-            gateway = etcd_options.gateway_of({**self._params, "request_timeout": raft_snapshot.REQUEST_SECONDS})
-            raft_snapshot.ensure(Disk(), self._params["data_directory"], gateway, own.client_urls[0])
+        if own and own.view and own.view.version.startswith(raft_snapshot.OLD):
+            raft_snapshot.ensure(Disk(), self._params["data_directory"], self._gateway, own.client_urls[0])
             self._membership.wait_until_restart_is_safe(self._peer_url)  # it may have taken minutes
 
     def _decide_start(self) -> etcd_bootstrap.Start:

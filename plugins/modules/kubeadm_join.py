@@ -138,9 +138,9 @@ from ..module_utils._core.long_command import LongCommand, Outcome, failure
 from ..module_utils._core.module import Json, Result
 from ..module_utils._core.runner import Runner
 from ..module_utils._etcd import client as etcd_client
-from ..module_utils._etcd import data_directory, data_guard
+from ..module_utils._etcd import data_directory, data_guard, raft_snapshot
 from ..module_utils._facts import current_state
-from ..module_utils._kubeadm import disk_facts, documents, host_state, trial
+from ..module_utils._kubeadm import disk_facts, documents, host_state, pod_manifest, trial
 from ..module_utils._kubeadm.command import CommonParams, common_options, ignore_flag, run_module
 from ..module_utils._lifecycle import cleanup, join_order
 from ..module_utils._lifecycle.discovery import with_endpoint_advice
@@ -224,7 +224,19 @@ def join(params: Params, check_mode: bool, runner: Runner, disk: Disk, long_comm
         run(params, runner, disk, long_command, runs_etcd, meanwhile=first_start.poll)
         if "controlPlane" in document:
             first_start.restart_once()
+        if runs_etcd:
+            ensure_raft_snapshot(disk)
     return result
+
+
+def ensure_raft_snapshot(disk: Disk) -> None:
+    manifest = disk.read(data_guard.MANIFEST)
+    tag, urls = (
+        pod_manifest.first_image(manifest).rpartition(":")[2],
+        pod_manifest.flags(manifest).get("advertise-client-urls", ""),
+    )
+    gateway = etcd_client.HttpGateway(etcd_client.Credentials(), raft_snapshot.REQUEST_SECONDS)
+    raft_snapshot.ensure_after_join(disk, paths.ETCD_DATA, tag, gateway, urls.split(",")[0])
 
 
 def replace_member(params: Params, runner: Runner, disk: Disk, long_command: LongCommand) -> str:
@@ -241,6 +253,7 @@ def replace_member(params: Params, runner: Runner, disk: Disk, long_command: Lon
     if not outcome.ok:
         raise with_endpoint_advice(failure(TITLE, outcome, long_command.log_path, "E2111"), outcome.log)
     member_replacement.restart_api_server(runner, disk, params["timeout"])
+    ensure_raft_snapshot(disk)
     return kept
 
 

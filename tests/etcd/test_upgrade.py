@@ -15,15 +15,15 @@ import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.disk import Disk
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.waiter import wait_until
-from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd import raft_snapshot
-from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd.client import ALARM, HttpGateway, current_revision
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd import data_directory, raft_snapshot
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd.client import HttpGateway, current_revision
 from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd.membership import Membership
 
 from lab import build, sources
 from tests.etcd.cluster import RealEtcd
 
 NAMES = ("a", "b", "c")
-COUNT = 1500  # --snapshot-count
+COUNT = 1200  # --snapshot-count
 PATIENCE = 120
 
 
@@ -32,7 +32,10 @@ def release(version: str) -> Path:
 
 
 def start(etcd: RealEtcd, name: str, count: int) -> None:
-    etcd.start(name, *etcd.nodes, state="existing" if len(etcd.nodes) > 1 else "new", snapshot_count=str(count))
+    state = "existing" if len(etcd.nodes) > 1 else "new"
+    etcd.start(
+        name, *etcd.nodes, state=state, snapshot_count=str(count), election_timeout="2000", unsafe_no_fsync="true"
+    )
 
 
 def join(etcd: RealEtcd, name: str, count: int) -> None:
@@ -52,7 +55,8 @@ def young_cluster(version: str, directory: Path, count: int = COUNT, entries: in
         etcd.settle(PATIENCE)
         join(etcd, "b", count)
         etcd.settle(PATIENCE)
-        etcd.gateway.repeat(url, ALARM, {"action": "GET"}, entries + 1)
+        while entries > 0:
+            entries -= raft_snapshot.append_entries(etcd.gateway, url)
         etcd.gateway.repeat(url, "/v3/kv/put", {"key": "a2V5", "value": value}, 30)
         join(etcd, "c", count)
         etcd.settle(PATIENCE)
@@ -88,6 +92,10 @@ def voters_after_upgrade(etcd: RealEtcd, version: str, prepare: Callable[[RealEt
         restart(etcd, name)
     raised = f'"to":"{version.rpartition(".")[0]}"'
     wait_until(lambda: [] if raised in log(etcd, "b") else ["the cluster version is old"], list, PATIENCE, "E2305")
+    return voters_after_restarts(etcd)
+
+
+def voters_after_restarts(etcd: RealEtcd) -> int:
     etcd.gateway.timeout = 3
     restart(etcd, "b")
     restart(etcd, "b")
@@ -102,17 +110,21 @@ def last_index(etcd: RealEtcd) -> int:
     return max(view.raft_index for view in etcd.look().views)
 
 
-def test_without_a_snapshot_3_6_loses_a_voter(tmp_path: Path) -> None:
+AT_RISK = pytest.mark.parametrize(
+    ("count", "entries"),
+    [(COUNT, 0), (2 * COUNT, 4000)],
+    ids=["no snapshot yet", "a snapshot before the last join, and a lower snapshot-count in the new version"],
+)
+
+
+@AT_RISK
+def test_without_a_snapshot_3_6_loses_a_voter(tmp_path: Path, count: int, entries: int) -> None:
     """If this fails with a later release of 3.6, etcd has fixed the defect."""
-    with young_cluster("3.5.37", tmp_path) as etcd:
+    with young_cluster("3.5.37", tmp_path, count, entries) as etcd:
         assert voters_after_upgrade(etcd, sources.ETCD_BEFORE) == 2
 
 
-@pytest.mark.parametrize(
-    ("count", "entries"),
-    [(COUNT, 0), (COUNT, COUNT), (3 * COUNT, COUNT)],
-    ids=["no snapshot yet", "a snapshot before the last join", "the new version has a lower snapshot-count"],
-)
+@AT_RISK
 def test_with_a_snapshot_3_6_keeps_all_voters(tmp_path: Path, count: int, entries: int) -> None:
     with young_cluster("3.5.37", tmp_path, count, entries) as etcd:
         revision = current_revision(etcd.gateway, etcd.endpoints[0])
@@ -121,8 +133,27 @@ def test_with_a_snapshot_3_6_keeps_all_voters(tmp_path: Path, count: int, entrie
         assert current_revision(etcd.gateway, etcd.endpoints[0]) == revision
 
 
+def test_the_replacement_of_a_member_that_lost_a_voter_keeps_all_voters(tmp_path: Path) -> None:
+    with young_cluster("3.5.37", tmp_path) as etcd:
+        assert voters_after_upgrade(etcd, sources.ETCD_BEFORE) == 2
+        Membership(etcd.gateway, etcd.endpoints, PATIENCE).remove("b")
+        etcd.kill("b")
+        directory, etcd.gateway.timeout = str(etcd.nodes["b"].directory), 30
+        data_directory.set_aside(Disk(), directory)
+        join(etcd, "b", COUNT)
+        etcd.settle(PATIENCE)
+        raft_snapshot.ensure_after_join(
+            Disk(), directory, sources.ETCD_BEFORE, etcd.gateway, etcd.nodes["b"].client_url
+        )
+        assert voters_after_restarts(etcd) == 3
+        etcd.settle(PATIENCE)
+
+
 def test_3_7_needs_no_snapshot(tmp_path: Path) -> None:
     with young_cluster(sources.ETCD_BEFORE, tmp_path) as etcd:
+        node = etcd.nodes["c"]  # nor does a member of a cluster that began with 3.6
+        raft_snapshot.ensure_after_join(Disk(), str(node.directory), sources.ETCD_BEFORE, etcd.gateway, node.client_url)
+        assert last_index(etcd) < COUNT
         assert voters_after_upgrade(etcd, sources.release_of(sources.DEFAULT_KUBERNETES).etcd) == 3
         etcd.settle(PATIENCE)
 
@@ -132,6 +163,7 @@ def test_entries_are_appended_only_until_there_is_a_snapshot(tmp_path: Path, mon
         monkeypatch.setattr(raft_snapshot, "MAX_ENTRIES", 0)
         with pytest.raises(QuorumError, match="E2305"):
             ensure_snapshot(etcd, "a")
+        monkeypatch.undo()
         ensure_snapshot(etcd, "a")
         index = last_index(etcd)
         for name in NAMES:

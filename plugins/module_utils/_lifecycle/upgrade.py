@@ -72,7 +72,7 @@ def manifest_tag(text: str) -> str:
 def ensure_raft_snapshot(disk: Disk) -> None:
     """Call this before the image of this host's etcd member changes."""
     manifest = disk.read(data_guard.MANIFEST)
-    if manifest_tag(manifest).lstrip("v").startswith(raft_snapshot.AFFECTED):
+    if manifest_tag(manifest).lstrip("v").startswith(raft_snapshot.OLD):
         flags, gateway = pod_manifest.flags(manifest), HttpGateway(Credentials(), raft_snapshot.REQUEST_SECONDS)
         directory = data_guard.to_host_path(flags.get("data-dir", ETCD_DATA), data_guard.host_mounts(manifest))
         raft_snapshot.ensure(disk, directory, gateway, flags.get("advertise-client-urls", "").split(",")[0])

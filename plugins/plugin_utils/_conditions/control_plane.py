@@ -177,7 +177,7 @@ def with_rejoin(cluster: Cluster, condition: Condition, fault: Fault) -> Fault:
         return fault
     log = condition.name != "EtcdRuns" and cluster.facts[fault.hosts[0]].etcd_log  # a crash has its own
     rejoin = Route(Run("cluster", {quorum_loss.CONFIRM_REJOIN: ",".join(hosts)}), when="to replace the member")
-    detail = "; ".join(filter(None, [fault.detail, log and f"its log: {log}"]))
+    detail = "; ".join(filter(None, [fault.detail, f"its log: {log}" if log else ""]))
     return replace(fault, detail=detail, fix=f"{fault.fix or condition.fix}; or {rejoin}")
 
 

@@ -21,7 +21,7 @@ mv db db.moved
 mkdir db
 systemctl kill --signal=KILL etcd || crictl stop --timeout=0 $(crictl ps -q --name '^etcd$')
 """
-CAUSE = "is a directory"
+CAUSE = "failed to open database"
 
 
 def test_the_printed_command_replaces_an_unusable_member(inventory: Inventory, scenario_directory: Path) -> None:

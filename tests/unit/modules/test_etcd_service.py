@@ -88,6 +88,8 @@ class Host:
             "all_members_empty": False,
             "in_use": False,
             "unusable": False,
+            **dict.fromkeys(("ca_cert", "client_cert", "client_key"), ""),
+            "request_timeout": 5,
             "token": "test",
             "data_directory": str(self.folder / "data"),
             "bootstrap_file": str(self.bootstrap_file),
@@ -320,13 +322,18 @@ def test_an_unhealthy_member_restarts_first_if_the_others_have_quorum(host, down
     assert host.systemctl() == ([] if needs else ["restart"])
 
 
-def test_an_unusable_member_keeps_a_copy_and_rejoins_once(host: Host) -> None:
+def test_an_unusable_member_keeps_a_copy_and_rejoins_once(host: Host, monkeypatch: pytest.MonkeyPatch) -> None:
+    joined = []
+    monkeypatch.setattr(
+        raft_snapshot, "ensure_after_join", lambda _disk, _data, version, *_rest: joined.append(version)
+    )
     host.give_data()
     host.running, host.etcd.member("etcd3").up = True, False
     assert host.apply("started", unusable=True)["needs"] == "join"
     assert host.apply("joined", unusable=True)["steps"][0] == "remove etcd3"
     assert len(list(host.folder.rglob("member.before-*/wal/*.wal"))) == 1
     assert host.apply("joined", unusable=True)["steps"] == []
+    assert joined == ["3.7.0"]
 
 
 def test_an_unusable_member_keeps_its_data_without_a_quorum_of_the_others(host: Host) -> None:
@@ -353,5 +360,5 @@ def test_a_raft_snapshot_precedes_only_the_step_to_3_6(host, monkeypatch, runnin
     for member in host.etcd.members:
         host.etcd.overrides[member.name, STATUS] = {**host.etcd._status(member), "version": running}
     monkeypatch.setattr(raft_snapshot, "ensure", lambda *_arguments: earlier_restarts.append(host.systemctl()))
-    host.apply("restarted", dry_run, ca_cert="", client_cert="", client_key="")
+    host.apply("restarted", dry_run)
     assert earlier_restarts == expected

@@ -367,3 +367,19 @@ def test_a_removed_member_that_still_lists_itself_rejoins(tmp_path: Path, monkey
     host, command = Host(tmp_path).control_plane(), FakeLongCommand()
     (tmp_path / paths.ADMIN_CONF.lstrip("/")).unlink()
     assert join_host(host, command=command, removed_from_etcd=True)["kept"]
+
+
+@pytest.mark.parametrize(
+    ("tag", "log", "expected"), [("3.6.18-0", "PUT /0/version", 1), ("3.6.18-0", "", 0), ("3.5.37-0", "/0/version", 0)]
+)
+def test_a_member_of_3_6_that_got_a_log_of_3_5_writes_a_raft_snapshot(tmp_path, monkeypatch, tag, log, expected):
+    host, calls = Host(tmp_path), []
+
+    def run(*_arguments, **_options):
+        host.write(f"{paths.MANIFESTS}/etcd.yaml", f"    image: registry.k8s.io/etcd:{tag}\n")
+        host.write(f"{paths.ETCD_DATA}/member/wal/0000000000000000-0000000000000000.wal", log)
+
+    monkeypatch.setattr(kubeadm_join, "run", run)
+    monkeypatch.setattr(kubeadm_join.raft_snapshot, "ensure", lambda *arguments: calls.append(arguments))
+    join_host(host)
+    assert len(calls) == expected
