@@ -16,14 +16,14 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils._core.disk impor
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.waiter import wait_until
 from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd import data_directory, raft_snapshot
-from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd.client import HttpGateway, current_revision
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd.client import ALARM, HttpGateway, current_revision
 from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd.membership import Membership
 
 from lab import build, sources
 from tests.etcd.cluster import RealEtcd
 
 NAMES = ("a", "b", "c")
-COUNT = 1200  # --snapshot-count
+COUNT = 200  # --snapshot-count
 PATIENCE = 120
 
 
@@ -55,8 +55,8 @@ def young_cluster(version: str, directory: Path, count: int = COUNT, entries: in
         etcd.settle(PATIENCE)
         join(etcd, "b", count)
         etcd.settle(PATIENCE)
-        while entries > 0:
-            entries -= raft_snapshot.append_entries(etcd.gateway, url)
+        while last_index(etcd) < entries:
+            etcd.gateway.repeat(url, ALARM, {"action": "GET"}, 50)
         etcd.gateway.repeat(url, "/v3/kv/put", {"key": "a2V5", "value": value}, 30)
         join(etcd, "c", count)
         etcd.settle(PATIENCE)
@@ -112,7 +112,7 @@ def last_index(etcd: RealEtcd) -> int:
 
 AT_RISK = pytest.mark.parametrize(
     ("count", "entries"),
-    [(COUNT, 0), (2 * COUNT, 4000)],
+    [(COUNT, 0), (3 * COUNT, 4 * COUNT + 50)],
     ids=["no snapshot yet", "a snapshot before the last join, and a lower snapshot-count in the new version"],
 )
 
@@ -159,7 +159,7 @@ def test_3_7_needs_no_snapshot(tmp_path: Path) -> None:
 
 
 def test_entries_are_appended_only_until_there_is_a_snapshot(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    with young_cluster("3.5.37", tmp_path) as etcd:
+    with young_cluster("3.5.37", tmp_path, 1900) as etcd:
         monkeypatch.setattr(raft_snapshot, "MAX_ENTRIES", 0)
         with pytest.raises(QuorumError, match="E2305"):
             ensure_snapshot(etcd, "a")
