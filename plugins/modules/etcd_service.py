@@ -79,6 +79,10 @@ options:
         description: Its content.
         type: str
         required: true
+  unusable:
+    description: Whether the member's data counts as lost unless the member serves reads, so that it joins again.
+    type: bool
+    default: false
   ignore_nospace:
     description: Whether members with a NOSPACE alarm count as healthy. Use it to restart them with a larger quota.
     type: bool
@@ -137,9 +141,10 @@ from ..module_utils._core.paths import ETCD_CHECKPOINT_NAME, ETCD_DATA, EXTERNAL
 from ..module_utils._core.runner import Runner, SubprocessRunner
 from ..module_utils._core.waiter import wait_until
 from ..module_utils._etcd import bootstrap as etcd_bootstrap
-from ..module_utils._etcd import corruption, data_directory, data_guard
+from ..module_utils._etcd import corruption, data_directory, data_guard, raft_snapshot
 from ..module_utils._etcd import options as etcd_options
 from ..module_utils._etcd import release as etcd_release
+from ..module_utils._etcd.client import HttpGateway
 from ..module_utils._etcd.members import ClusterView, disagreements
 from ..module_utils._etcd.membership import Membership
 from ..module_utils._etcd.quorum import Step, decide
@@ -176,9 +181,17 @@ class LocalMember:
             return ""
         if cause := self._service.crash_cause(self._params["data_directory"]):
             return cause
+        if self._params["unusable"] and not self._settings.responds():
+            return data_guard.UNUSABLE
         members = self._membership.observe().as_dict()["members"] if self._service.state.ready else []
         is_alarmed = any(self._peer_url in one["peer_urls"] for one in corruption.replaceable(members))
         return corruption.ALARMED if is_alarmed else ""
+
+    @property
+    def _gateway(self) -> HttpGateway:
+        gateway = etcd_options.gateway_of(self._params)
+        gateway.timeout = raft_snapshot.REQUEST_SECONDS
+        return gateway
 
     @property
     def _has_wal(self) -> bool:
@@ -266,6 +279,9 @@ class LocalMember:
         self._control_service("start the member", "restart" if self._service.state.running else "start")
         self._promote()
         self._wait_until_healthy()
+        if (own := self._membership.query().find(self._peer_url)) and own.view:
+            directory = self._params["data_directory"]
+            raft_snapshot.ensure_after_join(Disk(), directory, own.view.version, self._gateway, own.client_urls[0])
 
     def _promote(self) -> None:
         try:
@@ -298,13 +314,21 @@ class LocalMember:
         new_files = pending(self.files)
         # In check mode, the members that a real run would have started or added by now are still missing.
         if not (new_files and self._membership.dry_run):
-            self._check_version()
+            installed = self._check_version()
             self._membership.wait_until_restart_is_safe(self._peer_url)
+            if not (self._membership.dry_run or installed.startswith(raft_snapshot.OLD)):
+                self._ensure_raft_snapshot()
             if len(self._params["members"]) > 1:
                 self.steps += self._membership.follow(*self._identifiers).steps
         self._settings.apply(new_files)
         self.steps.append("restart the member")
         self._wait_until_healthy()
+
+    def _ensure_raft_snapshot(self) -> None:
+        own = self._membership.query().find(self._peer_url)
+        if own and own.view and own.view.version.startswith(raft_snapshot.OLD):
+            raft_snapshot.ensure(Disk(), self._params["data_directory"], self._gateway, own.client_urls[0])
+            self._membership.wait_until_restart_is_safe(self._peer_url)  # it may have taken minutes
 
     def _decide_start(self) -> etcd_bootstrap.Start:
         all_members_empty = self._params["all_members_empty"]
@@ -335,11 +359,12 @@ class LocalMember:
         if not self._membership.dry_run:
             self._service.control(verb)
 
-    def _check_version(self) -> None:
-        """Refuse if the installed binary is too new for the version that any member still runs."""
+    def _check_version(self) -> str:
+        """Return the installed version. Refuse if it is too new for the version that any member still runs."""
         installed = etcd_release.installed_version(self._runner, "/usr/local/bin/etcd")
         for version in sorted({view.version for view in self._membership.query().views}):
             etcd_release.require_upgradable(version, installed or version)
+        return installed
 
     def _wait_until_healthy(self) -> None:
         """Wait until the new process is ready and etcd is healthy. The old process may still respond briefly."""
@@ -403,6 +428,7 @@ def main() -> None:
                 "default": [],
                 "options": {"path": {"type": "path", "required": True}, "content": {"type": "str", "required": True}},
             },
+            "unusable": {"type": "bool", "default": False},
             "ignore_nospace": {"type": "bool", "default": False},
             "timeout": {"type": "float", "default": 120},
         },

@@ -78,6 +78,7 @@ from ..module_utils._host.options import ImageOptions
 from ..module_utils._kubeadm import config_facts, disk_facts, drift, pod_manifest
 from ..module_utils._kubeadm.command import run_module
 from ..module_utils._lifecycle.reconfiguration import Host
+from ..module_utils._lifecycle.upgrade import ensure_raft_snapshot
 from ..module_utils._runtime.images import parse_reference
 from ..module_utils._runtime.pulls import pull_missing
 
@@ -134,6 +135,7 @@ def restart_member(params: Params, check_mode: bool, host: Host, disk: Disk) -> 
     if current == desired:
         return changed([])
     if not check_mode:
+        ensure_raft_snapshot(disk)
         prepare_pod_stop(pod_manifest.flags(manifest), params["timeout"])
         host.edit_manifest(drift.ETCD, manifest.replace(current, desired))
     return changed([f"restart etcd with {desired}"])

@@ -295,6 +295,7 @@ def run(
         if cluster_objects.COREDNS not in skipped:
             dns_patch.protect_corefile(DirectKubectl(runner))
     if upgrade_plan.ETCD in versions.manifests:
+        kubeadm_upgrade.ensure_raft_snapshot(disk)
         data_guard.protect(disk)
     node_name.pin(disk)  # the kubelet restarts after the upgrade
     upgrade_kubelet.save(disk, versions.kubelet, version)
