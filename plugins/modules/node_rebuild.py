@@ -62,7 +62,8 @@ from ..module_utils._kubeadm import pod_manifest
 from ..module_utils._lifecycle import node_state
 from ..module_utils._runtime.pulls import pull_missing
 
-PEER_SECONDS, PREVIOUS_RUN_SECONDS = 180, 900
+PEER_SECONDS = 180
+PREVIOUS_RUN_SECONDS = 900
 
 
 def protect_control_plane(disk: Disk, rollout: probes.Options) -> None:

@@ -64,6 +64,7 @@ kube_local_load_balancer_port: 8443
 kube_api_on_localhost: false
 kube_confirm_endpoint: ''
 kube_confirm_rejoin: ''
+kube_rebuild_hosts: ''
 kube_certificate_authorities: {}
 kube_cert_extra_sans: []
 kube_image_repository: registry.k8s.io
@@ -166,6 +167,7 @@ kube_reboot: needed
 kube_reboot_timeout: 900
 kube_hooks: {}
 kube_maintenance_hosts: ''
+kube_confirm_powered_off: ''
 kube_remove_hosts: ''
 kube_renew_days: 90
 kube_renew_schedule: daily
@@ -272,6 +274,7 @@ quorum_settings:
   kube_api_on_localhost: "{{ False if 'kube_api_on_localhost' in __quorum_own_variables else kube_api_on_localhost }}"
   kube_confirm_endpoint: "{{ '' if 'kube_confirm_endpoint' in __quorum_own_variables or kube_confirm_endpoint is none else kube_confirm_endpoint }}"
   kube_confirm_rejoin: "{{ '' if 'kube_confirm_rejoin' in __quorum_own_variables or kube_confirm_rejoin is none else kube_confirm_rejoin }}"
+  kube_rebuild_hosts: "{{ '' if 'kube_rebuild_hosts' in __quorum_own_variables or kube_rebuild_hosts is none else kube_rebuild_hosts }}"
   kube_certificate_authorities: "{{ {} if 'kube_certificate_authorities' in __quorum_own_variables else kube_certificate_authorities }}"
   kube_registries: "{{ {} if 'kube_registries' in __quorum_own_variables else kube_registries }}"
   kube_trusted_cas: "{{ '' if 'kube_trusted_cas' in __quorum_own_variables or kube_trusted_cas is none else kube_trusted_cas }}"
@@ -322,6 +325,7 @@ quorum_settings:
   kube_reboot: "{{ 'needed' if 'kube_reboot' in __quorum_own_variables else kube_reboot }}"
   kube_reboot_timeout: "{{ 900 if 'kube_reboot_timeout' in __quorum_own_variables else kube_reboot_timeout }}"
   kube_hooks: "{{ {} if 'kube_hooks' in __quorum_own_variables else kube_hooks }}"
+  kube_confirm_powered_off: "{{ '' if 'kube_confirm_powered_off' in __quorum_own_variables or kube_confirm_powered_off is none else kube_confirm_powered_off }}"
   kube_renew_schedule: "{{ 'daily' if 'kube_renew_schedule' in __quorum_own_variables else kube_renew_schedule }}"
   kube_check_accept: "{{ '' if 'kube_check_accept' in __quorum_own_variables or kube_check_accept is none else kube_check_accept }}"
   kube_check_strict: "{{ False if 'kube_check_strict' in __quorum_own_variables else kube_check_strict }}"

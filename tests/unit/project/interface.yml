@@ -48,9 +48,9 @@ playbooks:
   upgrade.yml: [plan]
 variables: {kube_version: str, kube_cluster_name: str, kube_dns_domain: str, kube_kubeconfig_path: str, kube_kubeconfig_endpoint: str,
   kube_pod_subnet: str, kube_service_subnet: str, kube_node_cidr_mask: int, kube_node_cidr_mask_ipv6: int, kube_network_plugin: str,
-  kube_network_manifests: list, kube_network_mtu: int, kube_flannel_version: str, kube_flannel_image: str, kube_flannel_cni_plugin_image: str,
-  kube_flannel_interface: str, kube_network_policies: bool, kube_network_policies_image: str, kube_calico_version: str,
-  kube_calico_vxlan: str, kube_calico_ip_autodetection: str, kube_calico_manifest_url: str, kube_calico_manifest_checksum: str,
+  kube_network_manifests: list, kube_network_mtu: int, kube_network_port: int, kube_flannel_version: str, kube_flannel_image: str,
+  kube_flannel_cni_plugin_image: str, kube_flannel_interface: str, kube_network_policies: bool, kube_network_policies_image: str,
+  kube_calico_version: str, kube_calico_vxlan: str, kube_calico_ip_autodetection: str, kube_calico_manifest_url: str, kube_calico_manifest_checksum: str,
   kube_cilium_version: str, kube_cilium_hubble: bool, kube_cilium_values: dict, kube_cilium_chart_url: str, kube_cilium_chart_checksum: str,
   kube_helm_version: str, kube_helm_archive_url: str, kube_helm_archive_checksum: str, kube_proxy_mode: str, kube_dns_upstreams: list,
   kube_dns_zones: dict, kube_dns_hosts: dict, kube_dns_corefile: str, kube_dns_replicas: int, kube_dns_resources: dict,
@@ -59,38 +59,40 @@ variables: {kube_version: str, kube_cluster_name: str, kube_dns_domain: str, kub
   kube_kustomize_version: str, kube_kustomize_archive_url: str, kube_kustomize_archive_checksum: str, kube_api_port: int,
   kube_api_endpoint: str, kube_api_vip: str, kube_api_vip_interface: str, kube_api_vip_router_id: int, kube_load_balancer_port: int,
   kube_local_load_balancer_port: int, kube_api_on_localhost: bool, kube_confirm_endpoint: str, kube_confirm_rejoin: str,
-  kube_certificate_authorities: dict, kube_cert_extra_sans: list, kube_image_repository: str, kube_sandbox_image: str, kube_registry_mirrors: dict,
-  kube_registries: dict, kube_trusted_cas: str, kube_package_repository: str, kube_package_key_url: str, kube_package_key_fingerprint: str,
-  kube_containerd_version: str, kube_containerd_repository: dict, kube_containerd_key_url: str, kube_containerd_key_fingerprint: str,
-  kube_downloads_directory: str, kube_downloads_os_family: str, kube_bundle: str, kube_bundle_checksum: str, kube_bundle_systems: list,
-  kube_bundle_images: list, kube_http_proxy: str, kube_https_proxy: str, kube_no_proxy: str, kube_node_ip: str, kube_node_name: str,
-  kube_node_labels: dict, kube_node_taints: taints, kube_swap_off: bool, kube_host_packages: list, kube_firewall: str, kube_firewall_api_clients: list,
-  kube_host_protections: list, kube_time_sync: bool, kube_runtimes: dict, kube_node_kubelet_config: dict, kube_adopt_containerd: bool,
-  kube_containerd_config: dict, kube_container_runtime: str, kube_docker_config: dict, kube_cri_dockerd_version: str, kube_cri_dockerd_archive_url: str,
-  kube_cri_dockerd_archive_checksum: str, kube_apiserver_extra_args: args, kube_controller_manager_extra_args: args, kube_scheduler_extra_args: args,
-  kube_kubelet_extra_args: args, kube_kubelet_config: dict, kube_proxy_config: dict, kube_cluster_configuration: dict, kube_leader_election: dict,
-  kube_timeouts: dict, kube_ignore_preflight_errors: list, kube_encrypt_secrets: bool, kube_verify_kubelets: bool, kube_audit: bool,
-  kube_audit_policy: dict, kube_oidc: records, kube_hardening: str, kube_hardening_skip: list, kube_hardening_pod_security: str,
-  kube_allow_pod_security_violations: bool, kube_control_plane_files: records, kube_etcd_snapshot_schedule: str, kube_etcd_snapshot_keep: int,
-  kube_etcd_version: str, kube_stacked_etcd_version: str, kube_etcd_archive_url: str, kube_etcd_archive_checksum: str, kube_etcd_data_directory: str,
+  kube_rebuild_hosts: str, kube_certificate_authorities: dict, kube_cert_extra_sans: list, kube_image_repository: str, kube_sandbox_image: str,
+  kube_registry_mirrors: dict, kube_registries: dict, kube_trusted_cas: str, kube_package_repository: str, kube_package_key_url: str,
+  kube_package_key_fingerprint: str, kube_containerd_version: str, kube_containerd_repository: dict, kube_containerd_key_url: str,
+  kube_containerd_key_fingerprint: str, kube_downloads_directory: str, kube_downloads_os_family: str, kube_bundle: str,
+  kube_bundle_checksum: str, kube_bundle_systems: list, kube_bundle_images: list, kube_http_proxy: str, kube_https_proxy: str,
+  kube_no_proxy: str, kube_node_ip: str, kube_node_name: str, kube_node_labels: dict, kube_node_taints: taints, kube_swap_off: bool,
+  kube_host_packages: list, kube_firewall: str, kube_firewall_api_clients: list, kube_host_protections: list, kube_time_sync: bool,
+  kube_runtimes: dict, kube_node_kubelet_config: dict, kube_adopt_containerd: bool, kube_containerd_config: dict, kube_container_runtime: str,
+  kube_docker_config: dict, kube_cri_dockerd_version: str, kube_cri_dockerd_archive_url: str, kube_cri_dockerd_archive_checksum: str,
+  kube_apiserver_extra_args: args, kube_controller_manager_extra_args: args, kube_scheduler_extra_args: args, kube_kubelet_extra_args: args,
+  kube_kubelet_config: dict, kube_proxy_config: dict, kube_cluster_configuration: dict, kube_leader_election: dict, kube_timeouts: dict,
+  kube_ignore_preflight_errors: list, kube_encrypt_secrets: bool, kube_verify_kubelets: bool, kube_audit: bool, kube_audit_policy: dict,
+  kube_oidc: records, kube_hardening: str, kube_hardening_skip: list, kube_hardening_pod_security: str, kube_allow_pod_security_violations: bool,
+  kube_control_plane_files: records, kube_etcd_snapshot_schedule: str, kube_etcd_snapshot_keep: int, kube_etcd_version: str,
+  kube_stacked_etcd_version: str, kube_etcd_archive_url: str, kube_etcd_archive_checksum: str, kube_etcd_data_directory: str,
   kube_etcd_quota_mib: int, kube_etcd_compaction_retention: str, kube_etcd_config: dict, kube_metrics: bool, kube_check_metrics: str,
   kube_drain_timeout: int, kube_drain_empty_dir: bool, kube_drain_unmanaged: bool, kube_drain_ignore_budgets: list, kube_confirm_stranded_data: str,
   kube_allow_workload_downtime: bool, kube_drain_policy: str, kube_upgrade_batch: str, kube_stop_after: str, kube_allow_removed_apis: bool,
   kube_upgrade_snapshot: bool, kube_upgrade_trial: bool, kube_upgrade_via: list, kube_upgrade_from: str, kube_confirm_upgrade: str,
-  kube_reboot: str, kube_reboot_timeout: int, kube_hooks: dict, kube_maintenance_hosts: str, kube_remove_hosts: str, kube_renew_days: int,
-  kube_renew_schedule: str, kube_check_accept: str, kube_check_strict: bool, kube_check_timeout: int, kube_check_json: str,
-  kube_check_service: str, kube_check_page: str, kube_support_bundle: str, kube_break_lock: str, kube_confirm_reset: str,
-  kube_reset_packages: bool, kube_reset_keep_snapshots: bool, kube_backup_directory: str, kube_backup_from_member: str,
-  kube_backup_keep: int, kube_backup_passphrase: str, kube_backup_fetch_directory: str, kube_backup_repository: str, kube_backup_repository_password: str,
-  kube_backup_repository_environment: dict, kube_backup_repository_ca_cert: str, kube_backup_repository_ssh_key: str, kube_backup_repository_known_hosts: str,
-  kube_backup_repository_keep: dict, kube_backup_repository_max_age_hours: int, kube_restore_from_repository: str, kube_restore_backup: str,
-  kube_restore_snapshot: str, kube_restore_keep_etcd: bool, kube_confirm_restore: str, kube_confirm_lost: str, kube_rotate: str,
-  kube_confirm_rotate: str, kube_rotate_restart_workloads: bool, kube_rotate_jwks_pause: str, kube_rotate_abandon: bool,
-  kube_user: str, kube_user_role: str, kube_user_namespace: str, kube_user_lifetime: str, kube_user_revoke: bool, kube_own_variables: list,
-  kube_own_groups: list, kube_allow_many_control_planes: bool, kube_allow_single_endpoint: bool, kube_allow_resolver_in_ranges: bool,
-  kube_allow_interfaces_in_ranges: bool, kube_allow_vip_outside_subnet: bool, kube_allow_vip_in_use: bool, kube_allow_untested_version: bool,
-  kube_allow_untested_containerd: bool, kube_allow_untested_os: bool, kube_allow_time_difference: bool, kube_allow_ports_in_use: bool,
-  kube_allow_small_disk: bool, kube_allow_local_resolver: bool, kube_allow_closed_ports: bool, kube_allow_not_ready: bool}
+  kube_reboot: str, kube_reboot_timeout: int, kube_hooks: dict, kube_maintenance_hosts: str, kube_confirm_powered_off: str,
+  kube_remove_hosts: str, kube_renew_days: int, kube_renew_schedule: str, kube_check_accept: str, kube_check_strict: bool,
+  kube_check_timeout: int, kube_check_json: str, kube_check_service: str, kube_check_page: str, kube_support_bundle: str,
+  kube_break_lock: str, kube_confirm_reset: str, kube_reset_packages: bool, kube_reset_keep_snapshots: bool, kube_backup_directory: str,
+  kube_backup_from_member: str, kube_backup_keep: int, kube_backup_passphrase: str, kube_backup_fetch_directory: str, kube_backup_repository: str,
+  kube_backup_repository_password: str, kube_backup_repository_environment: dict, kube_backup_repository_ca_cert: str, kube_backup_repository_ssh_key: str,
+  kube_backup_repository_known_hosts: str, kube_backup_repository_keep: dict, kube_backup_repository_max_age_hours: int,
+  kube_restore_from_repository: str, kube_restore_backup: str, kube_restore_snapshot: str, kube_restore_keep_etcd: bool,
+  kube_confirm_restore: str, kube_confirm_lost: str, kube_rotate: str, kube_confirm_rotate: str, kube_rotate_restart_workloads: bool,
+  kube_rotate_jwks_pause: str, kube_rotate_abandon: bool, kube_user: str, kube_user_role: str, kube_user_namespace: str,
+  kube_user_lifetime: str, kube_user_revoke: bool, kube_own_variables: list, kube_own_groups: list, kube_allow_many_control_planes: bool,
+  kube_allow_single_endpoint: bool, kube_allow_resolver_in_ranges: bool, kube_allow_interfaces_in_ranges: bool, kube_allow_vip_outside_subnet: bool,
+  kube_allow_vip_in_use: bool, kube_allow_untested_version: bool, kube_allow_untested_containerd: bool, kube_allow_untested_os: bool,
+  kube_allow_time_difference: bool, kube_allow_ports_in_use: bool, kube_allow_small_disk: bool, kube_allow_local_resolver: bool,
+  kube_allow_closed_ports: bool, kube_allow_not_ready: bool}
 codes: [E0101, E0103, E0110, E0111, E0112, E0113, E0116, E0117, E0118, E0119, E0120, E0124, E0201, E0202, E0203, E0204,
   E0206, E0207, E0208, E0209, E0210, E0211, E0212, E0213, E0214, E0215, E0301, E0302, E0303, E0304, E0306, E0307, E0308,
   E0309, E0310, E0311, E0312, E0313, E0314, E0315, E0316, E0401, E0402, E0403, E0404, E0405, E0406, E0407, E0408, E0409,
@@ -117,23 +119,23 @@ codes: [E0101, E0103, E0110, E0111, E0112, E0113, E0116, E0117, E0118, E0119, E0
   E2365, E2366, E2367, E2368, E2369, E2370, E2371, E2372, E2398, E2401, E2402, E2403, E2404, E2405, E2406, E2407, E2408,
   E2411, E2412, E2413, E2415, E2416, E2417, E2418, E2419, E2420, E2421, E2422, E2423, E2424, E2425, E2426, E2427, E2428,
   E2430, E2431, E2440, E2441, E2442, E2444, E2445, E2446, E2447, E2448, E2449, E2455, E2456, E2457, E2458, E2459, E2463,
-  E2472, E2501, E2502, E2503, E2504, E2505, E2507, E2508, E2510, E2511, E2512, E2520, E2521, E2522, E2530, E2531, E2532,
-  E2533, E2540, E2541, E2542, E2543, E2544, E2545, E2546, E2547, E2550, E2551, E2560, E2561, E2562, E2563, E2564, E2565,
-  E2566, E2567, E2569, E2570, E2571, E2572, E2573, E2574, E2575, E2576, E2577, E2578, E2579, E2580, E2581, E2582, E2590,
-  E2591, E2592, E2593, E2594, E2595, E2650, E2651, E2652, E2653, E2654, E2700, E2701, E2710, E2750, E2751, E2752, E2753,
-  E2754, E2760, E2761, E2762, E2763, E2764, E2765, E2766, E2767, E2768, E2769, E2770, E2800, E2801, E2802, E2803, E2804,
-  E2805, E2806, E2807, E2808, E2810, E2840, E2841, E2842, E2860, E2861, E2862, E2865, E2866, E2870, E2880, E2901, E2902,
-  E2910, E2911, E2912, E2913, E2914, E2915, E2916, E2917, E2918, E2919, E2920, E2921, E2930, E2931, E2932, E2933, E2935,
-  E2941, E2942, E2950, E2951, E2952, E2970, E2971, E2972, E2973, E2981, E2983, E2984, E2985, E2987, E2988, W0102, W0104,
-  W0123, W0125, W0126, W0127, W0216, W0217, W0317, W0318, W0414, W0417, W0418, W0441, W0442, W0455, W0475, W0477, W0506,
-  W0509, W0514, W0516, W0518, W0523, W0528, W0531, W0532, W0602, W0611, W0616, W0617, W0707, W0711, W0724, W0754, W0755,
-  W0756, W0757, W0758, W0802, W0807, W0819, W0823, W0829, W0838, W0851, W0852, W0855, W0857, W0858, W0859, W0861, W0863,
-  W0890, W0891, W0894, W0895, W0908, W0918, W0921, W0925, W0927, W0940, W0942, W0943, W0944, W0945, W0946, W0947, W1011,
-  W1016, W1025, W1027, W1033, W1034, W1036, W1037, W1039, W1040, W1043, W1051, W1056, W1057, W1058, W1060, W1062, W1064,
-  W1071, W1073, W1074, W1075, W1082, W1083, W1093, W1121, W1122, W1123, W1144, W1145, W1147, W1148, W1151, W1152, W1173,
-  W1176, W1177, W1207, W1209, W1232, W1233, W1234, W1250, W1272, W1290, W1291, W1341, W1349, W1352, W1380, W1381, W1391,
-  W1393, W2016, W2373, W2374, W2429, W2460, W2461, W2462, W2467, W2468, W2469, W2506, W2509, W2514, W2515, W2568, W2809,
-  W2811, W2812, W2843, W2867, W2881, W2900, W2922, W2923, W2924, W2934, W2940, W2953, W2980, W2982]
+  E2472, E2501, E2502, E2503, E2504, E2505, E2507, E2508, E2510, E2511, E2512, E2516, E2517, E2520, E2521, E2522, E2530,
+  E2531, E2532, E2533, E2540, E2541, E2542, E2543, E2544, E2545, E2546, E2547, E2550, E2551, E2560, E2561, E2562, E2563,
+  E2564, E2565, E2566, E2567, E2569, E2570, E2571, E2572, E2573, E2574, E2575, E2576, E2577, E2578, E2579, E2580, E2581,
+  E2582, E2590, E2591, E2592, E2593, E2594, E2595, E2650, E2651, E2652, E2653, E2654, E2700, E2701, E2710, E2750, E2751,
+  E2752, E2753, E2754, E2760, E2761, E2762, E2763, E2764, E2765, E2766, E2767, E2768, E2769, E2770, E2800, E2801, E2802,
+  E2803, E2804, E2805, E2806, E2807, E2808, E2810, E2840, E2841, E2842, E2860, E2861, E2862, E2865, E2866, E2870, E2880,
+  E2901, E2902, E2910, E2911, E2912, E2913, E2914, E2915, E2916, E2917, E2918, E2919, E2920, E2921, E2930, E2931, E2932,
+  E2933, E2935, E2941, E2942, E2950, E2951, E2952, E2970, E2971, E2972, E2973, E2981, E2983, E2984, E2985, E2987, E2988,
+  W0102, W0104, W0123, W0125, W0126, W0127, W0216, W0217, W0317, W0318, W0414, W0417, W0418, W0441, W0442, W0455, W0475,
+  W0477, W0506, W0509, W0514, W0516, W0518, W0523, W0528, W0531, W0532, W0602, W0611, W0616, W0617, W0707, W0711, W0724,
+  W0754, W0755, W0756, W0757, W0758, W0802, W0807, W0819, W0823, W0829, W0838, W0851, W0852, W0855, W0857, W0858, W0859,
+  W0861, W0863, W0890, W0891, W0894, W0895, W0896, W0908, W0918, W0921, W0925, W0927, W0940, W0942, W0943, W0944, W0945,
+  W0946, W0947, W1011, W1016, W1025, W1027, W1033, W1034, W1036, W1037, W1039, W1040, W1043, W1051, W1056, W1057, W1058,
+  W1060, W1062, W1064, W1071, W1073, W1074, W1075, W1082, W1083, W1093, W1121, W1122, W1123, W1144, W1145, W1147, W1148,
+  W1151, W1152, W1173, W1176, W1177, W1207, W1209, W1232, W1233, W1234, W1250, W1272, W1290, W1291, W1341, W1349, W1352,
+  W1380, W1381, W1391, W1393, W2016, W2373, W2374, W2429, W2460, W2461, W2462, W2467, W2468, W2469, W2506, W2509, W2514,
+  W2515, W2568, W2809, W2811, W2812, W2843, W2867, W2881, W2900, W2922, W2923, W2924, W2934, W2940, W2953, W2980, W2982]
 conditions: [AddressIsHeld, AdoptionFinished, ApiAnswers, ApiServersAreReady, ApisAreServed, ApisStay, ApplicationsRun,
   BalancersServeAll, CertificatesAreValid, ClocksAgree, CniIsManaged, ComponentsRun, ConnectionsHaveRoom, ContainerdIsCurrent,
   ContainerdRuns, ContainersCanSignal, ControllersWork, DisksHaveRoom, DisksMounted, DnsAnswers, DnsHasNoLoop, EndpointAnswers,
@@ -195,8 +197,8 @@ roles:
       etcd_certificate_days: int, etcd_renew_days: int, etcd_only_nodes: list, etcd_timeout: int}
   handover:
     main: {handover_nodes: list, handover_dns_disabled: bool, handover_endpoint: str, handover_former_endpoints: list, handover_admin_endpoint: str,
-      handover_admin_host: str, handover_timeout: int, handover_cloud_timeout: int, handover_version: str, handover_network_plugin: str
-        flannel calico cilium manifests none, handover_cluster_name: str, handover_kubeconfig_path: path}
+      handover_admin_host: str, handover_timeout: int, handover_cloud_timeout: int, handover_verify_traffic: bool, handover_version: str,
+      handover_network_plugin: str flannel calico cilium manifests none, handover_cluster_name: str, handover_kubeconfig_path: path}
   hooks:
     main: {hooks_files: dict, hooks_point: str before_drain after_drain before_uncordon after_join, hooks_operation: str,
       hooks_node_name: str, hooks_control_plane: str}
@@ -239,9 +241,10 @@ roles:
   manifests:
     main: {manifests_files: list, manifests_overwrite: bool, manifests_timeout: int}
   network:
-    main: {network_plugin: str flannel calico cilium manifests none, network_manifests: list, network_pod_subnet: str, network_dns_domain: str,
-      network_mtu: int, network_verify_traffic: bool, network_flannel_version: str, network_flannel_image: str, network_flannel_cni_plugin_image: str,
-      network_flannel_interface: str, network_calico_version: str, network_calico_vxlan: str Always CrossSubnet, network_calico_ip_autodetection: str,
+    main: {network_plugin: str flannel calico cilium manifests none, network_manifests: list, network_pod_subnet: str, network_service_subnet: str,
+      network_dns_domain: str, network_mtu: int, network_tunnel_port: int, network_verify_traffic: bool, network_flannel_version: str,
+      network_flannel_image: str, network_flannel_cni_plugin_image: str, network_flannel_interface: str, network_policies: bool,
+      network_policies_image: str, network_calico_version: str, network_calico_vxlan: str Always CrossSubnet, network_calico_ip_autodetection: str,
       network_calico_manifest_url: str, network_calico_manifest_checksum: str, network_cilium_version: str, network_cilium_hubble: bool,
       network_cilium_values: dict, network_cilium_chart_url: str, network_cilium_chart_checksum: str, network_overwrite_manual_changes: bool,
       network_helm_version: str, network_helm_archive_url: str, network_helm_archive_checksum: str, network_kubernetes_version: str,
@@ -538,7 +541,7 @@ modules:
   etcd_service:
     options: {state: str started joined restarted, name: str required, members: list required, all_members_empty: bool,
       in_use: bool, token: str, data_directory: path, bootstrap_file: path, service: str, restart_on: list, files: list,
-      ignore_nospace: bool, timeout: float, ca_cert: path, client_cert: path, client_key: path, request_timeout: float,
+      unusable: bool, ignore_nospace: bool, timeout: float, ca_cert: path, client_cert: path, client_key: path, request_timeout: float,
       control_planes: list}
     returns: [needs, pending_files, steps]
   etcd_snapshot:
@@ -601,9 +604,9 @@ modules:
       timeout: int, verify_traffic: bool}
     returns: [applied, removed]
   kube_drain:
-    options: {node: str required, state: str required cordoned drained schedulable recovered admitted recorded steered absent,
-      batch: list, pending: list, purpose: str run maintenance, own_cordon_only: bool, wait_for_workloads: bool, timeout: int,
-      recovery_timeout: int, kubeconfig: path, empty_dir: bool, unmanaged: bool, allow_downtime: bool, ignore_budgets: list}
+    options: {node: str required, state: str required cordoned drained schedulable recovered admitted recorded powered_off
+        steered absent, batch: list, pending: list, purpose: str run maintenance, own_cordon_only: bool, wait_for_workloads: bool,
+      timeout: int, recovery_timeout: int, kubeconfig: path, empty_dir: bool, unmanaged: bool, allow_downtime: bool, ignore_budgets: list}
     returns: [blockers, pods, steps]
   kube_drain_plan:
     options: {nodes: list required, restart_batch: str, recheck: bool, kubeconfig: path, ignore_budgets: list}
@@ -614,8 +617,8 @@ modules:
     returns: [content, needs_purge]
   kube_health:
     options: {api_ready: bool, api_servers: list, nodes_ready: list, nodes_changed: list, node_versions: dict, coredns: bool,
-      spread_coredns: bool, cloud_timeout: int, daemon_set: str, kube_proxy: bool, advance_kube_proxy: bool, etcd: bool,
-      static_pods: bool, record_version: bool, all_nodes: bool, timeout: int, kubeconfig: path}
+      spread_coredns: bool, cloud_timeout: int, daemon_set: str, pod_traffic: bool, kube_proxy: bool, advance_kube_proxy: bool,
+      etcd: bool, static_pods: bool, record_version: bool, all_nodes: bool, timeout: int, kubeconfig: path}
     returns: [elapsed, missing, moved, next, nodes]
   kube_lock:
     options: {state: str present absent, lease: int, keep_alive: bool, required: bool, wait: bool, break_lock: str, shared: bool,
@@ -720,6 +723,9 @@ modules:
     options: {step: str required inspect keys write, name: str required, cluster: str required, directory: path, passphrase: str,
       host_archives: dict, control_plane: dict, revisions: dict, binaries: path}
     returns: [control_plane, manifest, newest_renewal, path, revisions]
+  node_rebuild:
+    options: {images: dict required, rollout: dict}
+    returns: [directories]
   pod_security_info:
     options: {level: str required baseline restricted, exempt: list, fail: bool, kubeconfig: path}
     returns: [violations]
