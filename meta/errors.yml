@@ -802,7 +802,8 @@ Variables and their values:
     explanation: It has no default, so the inventory must set it.
   E0906:
     title: A variable is null
-    explanation: This happens when a YAML key has no value. Remove the line to get the default. A string that is empty by default may be null.
+    explanation: >-
+      This happens when a YAML key has no value. Remove the line to get the default. A string that is empty by default may be null.
   E0907:
     title: A variable has its name from another collection or an older version
     explanation: This collection would ignore it and use the default of its own variable.

@@ -71,7 +71,7 @@ def protect_control_plane(disk: Disk, rollout: probes.Options) -> None:
     flags = pod_manifest.flags(disk.read(f"{paths.MANIFESTS}/{paths.ETCD_MANIFEST}"))
     urls = flags.get("advertise-client-urls", "")
     members = client.describe(urls.split(","), client.Credentials())["members"] if urls else []
-    if any(member["name"] == flags.get("name") and member["responds"] for member in members):
+    if any(member["name"] == flags.get("name") and not member["error"] for member in members):
         membership.prepare_pod_stop(flags, PEER_SECONDS)
     if rollout["api_server"]:
         api = probes.Probe(probes.API_SERVER, lambda _since: probes.api_ready(rollout["api_server"]))

@@ -103,8 +103,8 @@ def test_nothing_is_moved_under_a_running_container(host, name, text):
     assert (raised.value.code, host.files()) == ("E2120", STATE | KEPT)
 
 
-@pytest.mark.parametrize(("responds", "is_guarded"), [(True, True), (False, False)])
-def test_only_a_serving_etcd_member_waits_for_the_quorum_rule(host, monkeypatch, responds, is_guarded):
+@pytest.mark.parametrize(("error", "is_guarded"), [("", True), ("timed out", False)])
+def test_only_a_serving_etcd_member_waits_for_the_quorum_rule(host, monkeypatch, error, is_guarded):
     def refuse(_flags, _timeout):
         raise QuorumError("E2305", "no quorum", "")
 
@@ -112,7 +112,7 @@ def test_only_a_serving_etcd_member_waits_for_the_quorum_rule(host, monkeypatch,
         "spec:\n  containers:\n  - command:\n    - --name=cp1\n    - --advertise-client-urls=https://10.0.0.1:2379\n"
     )
     host.write("etc/kubernetes/manifests/etcd.yaml", flags)
-    members = [{"name": "cp1", "responds": responds}, {"name": "cp2", "responds": True}]
+    members = [{"name": "cp1", "error": error}, {"name": "cp2", "error": ""}]
     monkeypatch.setattr(node_rebuild.client, "describe", lambda *_arguments: {"members": members})
     monkeypatch.setattr(node_rebuild.membership, "prepare_pod_stop", refuse)
     with pytest.raises(QuorumError) if is_guarded else contextlib.nullcontext():
