@@ -11,7 +11,7 @@ BOOT_SECTOR = "/usr/lib/grub/i386-pc/boot.img"
 # timers, to save context switches.
 _COMMAND_LINE = (
     "root=/dev/vda1 rw console=ttyS0 net.ifnames=0 quiet mitigations=off tsc=reliable no5lvl "
-    "apparmor=0 audit=0 random.trust_cpu=on norandmaps highres=off"
+    "random.trust_cpu=on norandmaps highres=off"
 )
 # Debian's kernel packages maintain these two links. The 16-bit loader needs no video device.
 SCRIPT = f"set root=hd0,msdos1\nlinux16 /vmlinuz {_COMMAND_LINE}\ninitrd16 /initrd.img\nboot\n"

@@ -19,7 +19,7 @@ from lab.vm.disk import Layout
 USER = "vagrant"
 _LAYOUT = Layout(size_mib=12 * 1024, swap_mib=512)
 _BOX_VAGRANTFILE = Path(__file__).with_name("box.rb")
-_PACKAGES = (*HOST_PACKAGES, "initramfs-tools", "ifupdown", "isc-dhcp-client")
+_PACKAGES = (*HOST_PACKAGES, "apparmor", "initramfs-tools", "ifupdown", "isc-dhcp-client")
 KERNEL = "linux-image-cloud-amd64"
 
 # Only the modules for the root file system. With all of them, the initrd would be ten times larger.
