@@ -2,8 +2,9 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """A random sequence of events happens to a real cluster. Then an administrator follows the printed advice.
 
-Five events of tests/dead_ends are drawn, and runs are killed at random tasks. The cluster has the applications of
-tests/support/tenants, without their PodDisruptionBudgets if it has two nodes. The test checks that:
+Five events of tests/dead_ends are drawn, and runs are killed at random tasks. After the recovery, all hosts lose power,
+which damages the state of one node. The cluster has the applications of tests/support/tenants, without their
+PodDisruptionBudgets if it has two nodes. The test checks that:
 
 - no acknowledged Secret is lost, except those written after a restored backup began
 - there is one etcd cluster after every run
@@ -17,6 +18,7 @@ restores a backup from before it. SEED=rotation replaces one in the middle of a 
 """
 
 import os
+import random
 import shutil
 
 import pytest
@@ -60,6 +62,7 @@ def test_advice_leads_to_a_healthy_cluster(site):
             site.happen(event, kill)
         print("recovery:")
         recover(site)
+        site.lose_power(random.Random(SEED))
     print(f"{len(site.ledger.acknowledged)} writes, of which restores rolled back {len(site.ledger.rolled_back)}")
     assert site.ledger.lost(site.api) == set()
     print(f"the applications work after {Tenants(site.api).wait_working():.0f} s")

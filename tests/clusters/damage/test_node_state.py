@@ -2,33 +2,16 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """After each damage that a power loss can do to a worker, the advice of check.yml alone leads to a healthy cluster."""
 
-import json
-import re
-import shlex
-
 import pytest
 
 from tests.support.clients.pods import IMAGE
+from tests.support.failures.power_loss import DAMAGE, cut_power, first_error, follow
 from tests.support.hosts import remote
 from tests.support.sites.site import Site
 from tests.support.waiting import wait_until
 
 SET = "/apis/apps/v1/namespaces/default/statefulsets/db"
 POD = "/api/v1/namespaces/default/pods/db-0"
-GARBLE = (
-    "for f in {}; do dd if=/dev/urandom of=$f bs=4096 seek=2 count=$(($(stat -c %s $f) / 4096 - 2)) conv=notrunc; done"
-)
-TRUNCATE = "for f in {}; do truncate -c -s $(($(stat -c %s $f) / 2)) $f; done"
-DAMAGE = {
-    "containerd-metadata": GARBLE.format("/var/lib/containerd/io.containerd.metadata.v1.bolt/meta.db"),
-    "containerd-snapshots": GARBLE.format("/var/lib/containerd/io.containerd.snapshotter.v1.*/metadata.db"),
-    "containerd-layers": "find /var/lib/containerd/*.snapshotter.*/snapshots -type f -exec truncate -s 0 {} +",
-    "kubelet-checkpoints": TRUNCATE.format("/var/lib/kubelet/*_state"),
-    "kubelet-config": TRUNCATE.format("/var/lib/kubelet/config.yaml"),
-    "kubelet-client": TRUNCATE.format("$(realpath /var/lib/kubelet/pki/kubelet-client-current.pem)"),
-    "kubelet-server": TRUNCATE.format("$(realpath /var/lib/kubelet/pki/kubelet-server-current.pem)"),
-    "cni": TRUNCATE.format("$(find /var/lib/cni /etc/cni/net.d -type f)"),
-}
 
 
 @pytest.fixture(scope="module")
@@ -57,29 +40,13 @@ def running_pod(site, but_on=None):
     return site.api.get(POD)
 
 
-def first_error(site):
-    """The first error of check.yml, or None."""
-    report = site.folder / "damage.json"
-    site.run("check.yml", f"--extra-vars=kube_check_json={report}")
-    return next((one for one in json.loads(report.read_text())["troubles"] if one["state"] == "error"), None)
-
-
-def follow(site, trouble):
-    command = re.findall(r"run (\w+\.yml(?: -e \S+?=[\w,]+)*)", trouble["fix"])
-    assert command, trouble
-    return site.run(*shlex.split(command[-1].replace("HOST", ",".join(trouble["hosts"]))))
-
-
 @pytest.mark.parametrize("name", DAMAGE)
 def test_the_advice_repairs_it_and_keeps_the_volumes(site, lab, figure, name):
     pod = running_pod(site)
     host = site.inventory.hosts[pod["spec"]["nodeName"]]
     mark = f"/var/lib/kubelet/pods/{pod['metadata']['uid']}/volumes/kubernetes.io~empty-dir/data/{name}"
-    stop = "systemctl stop kubelet containerd; systemctl kill --signal=KILL kubepods.slice"
-    remote.output(host, f"set -e; touch {mark}; {stop}; {DAMAGE[name]}; sync")
-    lab.node("kill", host.name)
-    remote.forget(host)
-    lab.node("start", host.name)
+    remote.output(host, f"touch {mark}")
+    cut_power(lab, [host], host, name)
     if trouble := first_error(site):
         assert host.name in trouble["hosts"], trouble
         outcome, errors = follow(site, trouble)

@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import json
+import random
 import re
 import signal
 import time
@@ -17,6 +18,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils._core.advice imp
 
 from tests.support.clients import etcd
 from tests.support.clients.kube_api import KubeApi, nodes_missing, read_kubeconfig
+from tests.support.failures import power_loss
 from tests.support.figures import Figure
 from tests.support.hosts import remote
 from tests.support.hosts.inventory import Host, kubeconfig_path, part_of_inventory, read_inventory
@@ -33,6 +35,7 @@ from tests.support.sites.site import MINUTE, Site
 #: What the lab's inventory sets along with kube_version.
 _VERSION_VARIABLES = ("kube_package_key_url", "kube_etcd_version", "kube_etcd_archive_checksum")
 _RUN_SECONDS = 20 * MINUTE
+_BOOT_SECONDS = 2 * MINUTE  # in which the undamaged nodes return by themselves
 #: The first play of restore.yml in which the API servers can serve the restored data.
 _RESTORED = "PLAY [Start the control planes]"
 
@@ -75,6 +78,21 @@ class LabSite:
             outcome = self._run(step, kill) if isinstance(step, Run) else self.do(step)
             if outcome is None or outcome.errors:
                 return
+
+    def lose_power(self, dice: random.Random) -> None:
+        """Cut the power of all hosts, damage the state of one node, and follow the advice of check.yml.
+
+        The model has no such state, so the cluster must be healthy before.
+        """
+        damaged, kind = dice.choice(self._running("cp", "w")), dice.choice(list(power_loss.DAMAGE))
+        self._report(f"event: a power loss damages {kind} on {damaged.name}")
+        power_loss.cut_power(self._lab, self._running(), damaged, kind)
+        time.sleep(_BOOT_SECONDS)
+        if trouble := power_loss.first_error(self._site):
+            self._report(f"  {trouble['message']} Fix: {trouble['fix']}")
+            assert power_loss.follow(self._site, trouble)[1] == ""
+        assert power_loss.first_error(self._site) is None
+        assert self.problems() == []
 
     def do(self, step) -> Outcome:
         if isinstance(step, Run):

@@ -1,0 +1,47 @@
+# Copyright: (c) 2026, quorum.kubernetes contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""What a power loss does to a node's state, and an administrator who follows the advice of check.yml."""
+
+import json
+import re
+import shlex
+
+from tests.support.hosts import remote
+
+GARBLE = (
+    "for f in {}; do dd if=/dev/urandom of=$f bs=4096 seek=2 count=$(($(stat -c %s $f) / 4096 - 2)) conv=notrunc; done"
+)
+TRUNCATE = "for f in {}; do truncate -c -s $(($(stat -c %s $f) / 2)) $f; done"
+DAMAGE = {
+    "containerd-metadata": GARBLE.format("/var/lib/containerd/io.containerd.metadata.v1.bolt/meta.db"),
+    "containerd-snapshots": GARBLE.format("/var/lib/containerd/io.containerd.snapshotter.v1.*/metadata.db"),
+    "containerd-layers": "find /var/lib/containerd/*.snapshotter.*/snapshots -type f -exec truncate -s 0 {} +",
+    "kubelet-checkpoints": TRUNCATE.format("/var/lib/kubelet/*_state"),
+    "kubelet-config": TRUNCATE.format("/var/lib/kubelet/config.yaml"),
+    "kubelet-client": TRUNCATE.format("$(realpath /var/lib/kubelet/pki/kubelet-client-current.pem)"),
+    "kubelet-server": TRUNCATE.format("$(realpath /var/lib/kubelet/pki/kubelet-server-current.pem)"),
+    "cni": TRUNCATE.format("$(find /var/lib/cni /etc/cni/net.d -type f)"),
+}
+
+
+def cut_power(lab, hosts, damaged, kind):
+    """Kill these hosts, and start them again. The files of this kind on the host `damaged` do not survive it."""
+    stop = "systemctl stop kubelet containerd; systemctl kill --signal=KILL kubepods.slice"
+    remote.output(damaged, f"set -e; {stop}; {DAMAGE[kind]}; sync")
+    for action in ("kill", "start"):
+        for host in hosts:
+            lab.node(action, host.name)
+            remote.forget(host)
+
+
+def first_error(site):
+    """The first error of check.yml, or None."""
+    report = site.folder / "damage.json"
+    site.run("check.yml", f"--extra-vars=kube_check_json={report}")
+    return next((one for one in json.loads(report.read_text())["troubles"] if one["state"] == "error"), None)
+
+
+def follow(site, trouble):
+    command = re.findall(r"run (\w+\.yml(?: -e \S+?=[\w,]+)*)", trouble["fix"])
+    assert command, trouble
+    return site.run(*shlex.split(command[-1].replace("HOST", ",".join(trouble["hosts"]))))
