@@ -93,8 +93,9 @@ TOPOLOGIES = {
         ),
         Topology(
             "balanced",
-            "two load balancers with a virtual IP, a control plane, a worker",
+            "two load balancers with a virtual IP, a control plane, a worker, sudo with a password",
             _nodes("lb", 2, LOAD_BALANCER) + _nodes("cp", 1, CONTROL_PLANE) + _nodes("w", 1, WORKER),
+            sudo_password=True,
             virtual_ip=True,
         ),
         Topology(

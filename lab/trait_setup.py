@@ -41,7 +41,8 @@ def apply(cluster: Cluster, node: Node, allowed: Sequence[isolation.Destination]
     if cluster.second_network:
         networks.connect_second(cluster.name, container, address(cluster.second_network, node.host_number))
     packages = [package for trait in cluster.traits for package in trait.packages]
-    setup = [f"{_INSTALL} {' '.join(packages)} </dev/null" if packages else "", *(one.setup for one in cluster.traits)]
+    install = f"{_INSTALL} {' '.join(packages)} </dev/null" if packages else ""
+    setup = [*(one.prepare for one in cluster.traits), install, *(one.setup for one in cluster.traits)]
     boot = [f". {_ENVIRONMENT}", *(trait.boot for trait in cluster.traits), ""]
     _run(container, "\n".join([f". {_ENVIRONMENT}", *setup, _ENABLE]), "\n".join(boot))
     nodes.stop(container, kill=False)

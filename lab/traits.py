@@ -13,15 +13,16 @@ DOMAIN = "lab.test"
 
 @dataclass(frozen=True)
 class Trait:
-    """`setup` runs once on a fresh node, after `packages` are installed. `boot` runs early in each boot.
+    """A fresh node runs `prepare`, installs `packages`, and runs `setup`. `boot` runs early in each boot.
 
-    Both are shell scripts with the variables of `trait_setup.environment`. Traits with the same `slot` exclude each
+    All are shell scripts with the variables of `trait_setup.environment`. Traits with the same `slot` exclude each
     other. A trait without scripts changes the inventory or the networks.
     """
 
     name: str
     about: str
     packages: tuple[str, ...] = ()
+    prepare: str = ""
     setup: str = ""
     boot: str = ""
     slot: str = ""
@@ -86,6 +87,82 @@ WantedBy=multi-user.target
 END
 systemctl enable lab-updates.service
 """  # noqa: E501 - a unit file's command is one line
+
+_RUST_COREUTILS = "ln -s /usr/lib/cargo/bin/coreutils/* /usr/local/bin"
+# /sys and the devices are this machine's, so no udev may run. networkd waits for udev unless /sys is read-only.
+_WITHOUT_UDEV = """
+systemctl mask systemd-udevd systemd-udevd-control.socket systemd-udevd-kernel.socket systemd-udev-trigger
+mkdir -p /etc/systemd/system/systemd-networkd.service.d
+printf '[Service]\\nBindReadOnlyPaths=/sys\\n' >/etc/systemd/system/systemd-networkd.service.d/lab.conf
+"""
+_NETPLAN = """
+cat >/etc/netplan/50-lab.yaml <<END
+network:
+  version: 2
+  ethernets:
+    eth0:
+      addresses: [$(ip -4 -brief address show eth0 | awk '{print $3}')]
+      routes: [{to: default, via: $GATEWAY}]
+END
+chmod 600 /etc/netplan/50-lab.yaml
+systemctl enable systemd-networkd.service
+"""
+# The only data source is a directory, so cloud-init queries no metadata service. The disks are this machine's.
+_CLOUD_INIT = """
+mkdir -p /etc/cloud/cloud.cfg.d /var/lib/cloud/seed/nocloud
+cat >/etc/cloud/cloud.cfg.d/99-lab.cfg <<END
+datasource_list: [NoCloud]
+network: {config: disabled}
+growpart: {mode: "off"}
+resize_rootfs: false
+END
+cd /var/lib/cloud/seed/nocloud
+printf 'instance-id: %s\\nlocal-hostname: %s\\n' $NODE $NODE >meta-data
+cat >user-data <<END
+#cloud-config
+manage_etc_hosts: true
+ssh_deletekeys: false
+users: []
+apt: {preserve_sources_list: true}
+END
+"""
+
+#: What Ubuntu 26.04 has and Debian lacks, from the packages of Debian 13. They are tested together, not in pairs.
+_OF_UBUNTU = (
+    Trait(
+        "sudo-rs",
+        "sudo is sudo-rs",
+        packages=("sudo-rs",),
+        setup="dpkg-divert --local --rename /usr/bin/sudo; ln -s sudo-rs /usr/bin/sudo",
+    ),
+    Trait(
+        "rust-coreutils", "uutils precede GNU coreutils in PATH", packages=("rust-coreutils",), setup=_RUST_COREUTILS
+    ),
+    Trait(
+        "netplan",
+        "netplan and systemd-networkd configure the interface",
+        packages=("netplan.io",),
+        prepare=_WITHOUT_UDEV,
+        setup=_NETPLAN,
+    ),
+    Trait(
+        "cloud-init",
+        "cloud-init sets the host name and rewrites /etc/hosts at each boot",
+        packages=("cloud-init",),
+        prepare=_WITHOUT_UDEV + _CLOUD_INIT,
+    ),
+    Trait(
+        "needrestart",
+        "unattended-upgrades, after which needrestart restarts services without asking",
+        packages=("needrestart", "unattended-upgrades"),
+        setup="""echo '$nrconf{restart} = "a";' >/etc/needrestart/conf.d/automatic.conf""",
+    ),
+    Trait(
+        "no-recommends",
+        "apt installs no recommended packages",
+        setup="""echo 'APT::Install-Recommends "false";' >/etc/apt/apt.conf.d/80no-recommends""",
+    ),
+)
 
 #: The scripts run in this order.
 TRAITS = {
@@ -152,10 +229,12 @@ TRAITS = {
         Trait("hardened", "umask 077, noexec mounts, strict sysctls and a login banner", setup=_HARDEN, boot=_NOEXEC),
         Trait("locale", "German messages, and Indian time", packages=("locales", "tzdata"), setup=_LOCALIZE),
         Trait("auto-updates", "automatic updates hold dpkg's lock for 45 s after each boot", setup=_HOLD_DPKG_LOCK),
+        *_OF_UBUNTU,
     )
 }
 #: What most real hosts have. `--traits ordinary` stands for these.
 ORDINARY = ("names", "loopback-name", "resolved", "docker-bridge", "locale")
+GROUPS = {"ordinary": ORDINARY, "ubuntu": ("resolved", *(trait.name for trait in _OF_UBUNTU))}
 
 
 def are_compatible(traits: Iterable[Trait]) -> bool:
@@ -167,9 +246,9 @@ def are_compatible(traits: Iterable[Trait]) -> bool:
 def parse(text: str) -> tuple[Trait, ...]:
     """Return the traits in a comma-separated list, in the order of `TRAITS`."""
     given = [name.strip() for name in text.split(",") if name.strip()]
-    names = {one for name in given for one in (ORDINARY if name == "ordinary" else (name,))}
+    names = {one for name in given for one in GROUPS.get(name, (name,))}
     if unknown := sorted(names - TRAITS.keys()):
-        raise LabError(f"there is no trait {unknown[0]}", f"The traits are ordinary {' '.join(TRAITS)}")
+        raise LabError(f"there is no trait {unknown[0]}", f"The traits are {' '.join([*GROUPS, *TRAITS])}")
     traits = tuple(trait for trait in TRAITS.values() if trait.name in names)
     for first, second in combinations(traits, 2):
         if not are_compatible((first, second)):
@@ -182,7 +261,7 @@ def covering_sets() -> list[tuple[Trait, ...]]:
 
     The first sets have nearly all traits, of which some hide others. So each also gets the ordinary ones that fit.
     """
-    every = list(TRAITS.values())
+    every = [trait for trait in TRAITS.values() if trait not in _OF_UBUNTU]
     missing = [pair for pair in combinations(every, 2) if are_compatible(pair)]
     sets = []
     while missing:

@@ -298,8 +298,16 @@ GATES: tuple[Gate, ...] = (
         "traits",
         "long",
         "with any two traits of ordinary hosts, a cluster is built, rebooted, checked, backed up and reset",
-        (PYTHON, "-m", "pytest", "tests/traits", "-v", "--durations=0"),
+        (PYTHON, "-m", "pytest", "tests/traits/test_traits.py", "-v", "--durations=0"),
         60,
+        expensive=True,
+    ),
+    Gate(
+        "ubuntu",
+        "long",
+        "on a stand-in for Ubuntu, a cluster is built, upgraded and patched, and survives automatic updates",
+        (PYTHON, "-m", "pytest", "tests/traits/test_ubuntu.py", "-xsv", "--durations=0"),
+        45,
         expensive=True,
     ),
     Gate(
