@@ -53,6 +53,7 @@ plugin_routing:
     kubeadm_trial: *guarded
     kubeadm_upgrade: *guarded
     kubelet_certificate: *guarded
+    node_rebuild: *guarded
     kubelet_checkpoint: *guarded
     load_balancer_failover: *guarded
     member_backup: *guarded

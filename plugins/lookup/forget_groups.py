@@ -33,7 +33,7 @@ is_own = re.compile(
     r"|addons|baseline|bundle|control_plane_files|copy_files|dns|encryption(_key)?|firewall(_prune)?|first|init"
     r"|etcd_(ca_archived|join|restart|settled|snapshot)|keepalived|kubelet_certificates|load_balancer|manifests"
     r"|move_control_plane|needs_upgrade|none|old_endpoint|planned|pod_security|pull|(rejoin|restart)_disturbs_pods"
-    r"|remaining_control_plane|renewal_timer|repair|replaced|reset|restored|tools|trust|unreachable)"
+    r"|rebuild|remaining_control_plane|renewal_timer|repair|replaced|reset|restored|tools|trust|unreachable)"
 ).fullmatch
 
 

@@ -335,6 +335,8 @@ plan:
           from this host."}
         keeps_node: {type: bool, description: "Whether only the node's etcd member has to be replaced."}
         unusable_member: {type: bool, description: "Whether its etcd member serves no reads, and may be replaced."}
+        rebuild: {type: dict, description: "To rebuild a joined node, its C(documents), and whether the cluster
+          C(has_api)."}
         containerd_snapshotter: {type: str, description: "containerd's current snapshotter, unless it is the default or
           in the inventory."}
         containerd_directories: {type: dict, description: "containerd's current C(root) and C(state), unless they are

@@ -138,7 +138,7 @@ from ..module_utils._core.long_command import LongCommand, Outcome, failure
 from ..module_utils._core.module import Json, Result
 from ..module_utils._core.runner import Runner
 from ..module_utils._etcd import client as etcd_client
-from ..module_utils._etcd import data_directory, data_guard, raft_snapshot
+from ..module_utils._etcd import data_directory, data_guard
 from ..module_utils._facts import current_state
 from ..module_utils._kubeadm import disk_facts, documents, host_state, pod_manifest, trial
 from ..module_utils._kubeadm.command import CommonParams, common_options, ignore_flag, run_module
@@ -230,6 +230,8 @@ def join(params: Params, check_mode: bool, runner: Runner, disk: Disk, long_comm
 
 
 def ensure_raft_snapshot(disk: Disk) -> None:
+    from ..module_utils._etcd import raft_snapshot  # a worker need not compile it
+
     manifest = disk.read(data_guard.MANIFEST)
     tag, urls = (
         pod_manifest.first_image(manifest).rpartition(":")[2],

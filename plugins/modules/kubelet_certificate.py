@@ -25,6 +25,10 @@ options:
     description: For V(signed), the expired certificate. For V(installed), the resulting RV(certificate).
     type: str
     required: true
+  node:
+    description: For V(signed), the node's name. The certificate then only supplies the public key, whoever signed it.
+    type: str
+    default: ""
 attributes:
   check_mode:
     support: full
@@ -56,6 +60,7 @@ certificate:
 """
 
 import time
+from functools import partial
 
 from ansible.module_utils.basic import AnsibleModule
 
@@ -69,10 +74,11 @@ from ..module_utils._pki import authorities, reissue, x509
 from ..module_utils._pki.authority import Authority
 
 
-def sign(certificate: str, check_mode: bool, runner: Runner, disk: Disk) -> Result:
-    """The node is not trusted, so its name counts only because this CA has signed it before."""
-    node = x509.node_name(certificate)
-    if not (node and reissue.is_signed_by(runner, certificate, disk.path(CA.public))):
+def sign(certificate: str, check_mode: bool, runner: Runner, disk: Disk, node: str = "") -> Result:
+    """The node is not trusted, so the name in its certificate counts only because this CA has signed it before."""
+    if not node and reissue.is_signed_by(runner, certificate, disk.path(CA.public)):
+        node = x509.node_name(certificate)
+    if not node:
         problem = "the expired certificate is not a kubelet certificate of this cluster's CA"
         fix = "issue a new one as described in 'Kubelet client certificate rotation fails' on kubernetes.io"
         raise QuorumError("E2547", problem, fix)
@@ -102,10 +108,11 @@ def main() -> None:
         argument_spec={
             "state": {"type": "str", "choices": ["signed", "installed"], "required": True},
             "certificate": {"type": "str", "required": True},
+            "node": {"type": "str", "default": ""},
         },
         supports_check_mode=True,
     )
-    step = sign if module.params["state"] == "signed" else install
+    step = partial(sign, node=module.params["node"]) if module.params["state"] == "signed" else install
     finish(module, lambda: step(module.params["certificate"], module.check_mode, SubprocessRunner(), Disk()))
 
 

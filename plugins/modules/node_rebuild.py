@@ -16,6 +16,11 @@ options:
     description: Options of M(quorum.kubernetes.container_images).
     type: dict
     required: true
+  documents:
+    description: A joined node's configuration for C(kubeadm init), from which damaged kubelet files are generated.
+    type: list
+    elements: dict
+    default: []
   rollout:
     description: The probes, as for M(quorum.kubernetes.host_setup).
     type: dict
@@ -41,8 +46,14 @@ directories:
   returned: success
   type: list
   elements: str
+unsigned_certificate:
+  description: The kubelet's client certificate, if it has a new key. For M(quorum.kubernetes.kubelet_certificate).
+  returned: success
+  type: str
 """
 
+import os
+from dataclasses import replace
 from functools import partial
 
 from ansible.module_utils.basic import AnsibleModule
@@ -58,8 +69,10 @@ from ..module_utils._host import options
 from ..module_utils._host.runtime import by_socket
 from ..module_utils._host_setup import probes
 from ..module_utils._host_setup.rollout import Rollout
-from ..module_utils._kubeadm import pod_manifest
-from ..module_utils._lifecycle import node_state
+from ..module_utils._kubeadm import drift, node_name, pod_manifest
+from ..module_utils._kubeadm.documents import Document, find
+from ..module_utils._lifecycle import node_state, reconfiguration
+from ..module_utils._pki import reissue
 from ..module_utils._runtime.pulls import pull_missing
 
 PEER_SECONDS = 180
@@ -80,28 +93,53 @@ def protect_control_plane(disk: Disk, rollout: probes.Options) -> None:
         step.require_peers(step.baseline().passing)
 
 
+def kubelet_files(host: reconfiguration.Host, disk: Disk, documents: list[Document]) -> dict[str, str]:
+    """New texts for the damaged files that kubeadm has written for the kubelet."""
+    texts = {}
+    if documents and node_state.is_cut(disk, paths.KUBELET_CONFIG):
+        desired = replace(drift.desired_configuration(documents), kubelet_patch=host.node_kubelet_settings())
+        texts[paths.KUBELET_CONFIG] = host.kubelet_file(desired)
+    if documents and node_state.is_cut(disk, paths.KUBELET_FLAGS):
+        node = drift.value_at(find(documents, "InitConfiguration"), ["nodeRegistration"])
+        flags = [{"name": node_name.FLAG, "value": node["name"]}, *node.get("kubeletExtraArgs", ())]
+        texts[paths.KUBELET_FLAGS] = f'KUBELET_KUBEADM_ARGS="{" ".join(drift.flag_lines(flags))}"\n'
+    return texts
+
+
 def rebuild(runner: Runner, disk: Disk, params: Json, check_mode: bool) -> Result:
-    steps = ArgumentSpecValidator(options.STEPS).validate(params).validated_parameters
-    runtime = by_socket(steps["images"]["cri_socket"])
-    found, directories = node_state.find(disk, runtime), []
-    if found and not check_mode:
-        with LongCommand(runner).sequence(PREVIOUS_RUN_SECONDS):
-            protect_control_plane(disk, steps["rollout"])
+    steps = ArgumentSpecValidator(options.STEPS).validate({name: params[name] for name in ("images", "rollout")})
+    images, rollout = (steps.validated_parameters[name] for name in ("images", "rollout"))
+    runtime, command = by_socket(images["cri_socket"]), LongCommand(runner)
+    found, directories, unsigned = node_state.find(disk, runtime), [], ""
+    is_needed = bool(found or params["documents"])
+    if is_needed and not check_mode:
+        with command.sequence(PREVIOUS_RUN_SECONDS):
+            texts = kubelet_files(reconfiguration.Host(runner, disk, command, PEER_SECONDS), disk, params["documents"])
+            protect_control_plane(disk, rollout)
             node_state.stop_pods(runner, disk, runtime)
             found = node_state.find(disk, runtime)
             directories = node_state.move_aside(disk, found, runtime)
+            for path, text in texts.items():
+                reissue.write(disk, path, text)
+            unsigned = node_state.restore_client_certificate(runner, disk)
+            os.sync()
             runner.run(["systemctl", "reset-failed", runtime.unit, "kubelet.service"], timeout=30)
             run_checked(runner, ["systemctl", "restart", runtime.unit], "E2421", f"read {runtime.log_command}")
             try:
-                pull_missing(runner, steps["images"], check_mode=False)
+                pull_missing(runner, images, check_mode=False)
             finally:
                 runner.run(["systemctl", "start", "kubelet.service"], timeout=60)
-    return {**changed([f"move aside {path}" for path in found]), "directories": directories}
+    lines = ["restart all pods", *(f"move aside {path}" for path in found)] if is_needed else []
+    return {**changed(lines), "directories": directories, "unsigned_certificate": unsigned}
 
 
 def main() -> None:
     module = AnsibleModule(
-        argument_spec={"images": {"type": "dict", "required": True}, "rollout": {"type": "dict", "default": {}}},
+        argument_spec={
+            "images": {"type": "dict", "required": True},
+            "documents": {"type": "list", "elements": "dict", "default": []},
+            "rollout": {"type": "dict", "default": {}},
+        },
         supports_check_mode=True,
     )
     finish(module, lambda: rebuild(SubprocessRunner(), Disk(), module.params, module.check_mode))

@@ -96,7 +96,7 @@ from ..module_utils._core.runner import SubprocessRunner
 from ..module_utils._core.threads import parallel
 from ..module_utils._core.waiter import wait_until
 from ..module_utils._drain import node_record
-from ..module_utils._drain.eviction import MAINTENANCE, RUN, Cordon
+from ..module_utils._drain.eviction import CORDONED, MAINTENANCE, RUN, Cordon
 from ..module_utils._facts import pod_network
 from ..module_utils._host import tcp
 from ..module_utils._kubeadm.cluster_facts import own_api_server
@@ -195,6 +195,8 @@ def end_runs(kubectl: Kubectl, nodes: Iterable[Node]) -> bool:
             if change := node_changes.patch(node, desired):
                 node_changes.apply(kubectl, desired, change)
                 found = True
+            if purpose == RUN:  # otherwise a later manual cordon would count as that run's
+                kubectl.patch("node", name, {"metadata": {"annotations": {CORDONED: None}}}, kind="merge")
             if purpose != MAINTENANCE and node_record.RECORD in (node["metadata"].get("labels") or {}):
                 node_record.Record().store(kubectl, name)
     return found

@@ -94,8 +94,8 @@ def release_pods(host: str = "HOST") -> Route:
     return Route(run, when="only if you are sure that it is powered off")
 
 
-def rebuild_node(host: str = "HOST") -> Route:
-    return Route(Run("cluster", {"kube_rebuild_hosts": host}), when="if its state is damaged, as after a power loss")
+def rebuild_node() -> Route:
+    return Route(Run("cluster", {"kube_rebuild_hosts": "HOST"}), when="if its state is damaged, as after a power loss")
 
 
 class Advice(str):

@@ -103,6 +103,12 @@ def is_intact_but_for_etcd(observed: Observed) -> bool:
     return observed.local_etcd and not unfinished and paths.BOOTSTRAP_CONF not in observed.files
 
 
+def lacks_only_kubelet_files(reasons: Iterable[str]) -> bool:
+    """Whether a partial host can be completed by a rebuild of its state, without a reset."""
+    missing = set("; ".join(reasons).removeprefix(f"{MISSING_FILES}: ").split(", "))
+    return missing <= {paths.KUBELET_CONFIG, paths.KUBELET_CERTIFICATE}
+
+
 def refuse_interrupted(current: State, clean: bool) -> None:
     """Raise QuorumError unless `clean` permits removing the remains of an interrupted kubeadm run."""
     if not clean:

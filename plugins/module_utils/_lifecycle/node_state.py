@@ -3,8 +3,8 @@
 
 """Moves aside the state that the container runtime, the kubelet and the CNI plugin recreate from the cluster.
 
-The files of each refer to those of the others, so they go together, whichever is damaged. Volumes, intact
-certificates, configuration and etcd's data stay.
+The files of each refer to those of the others, so they go together, whichever is damaged. Volumes, etcd's data,
+and intact certificates and configuration stay.
 """
 
 from __future__ import annotations
@@ -17,16 +17,20 @@ from fnmatch import fnmatchcase
 from .._core import paths
 from .._core.disk import Disk
 from .._core.errors import QuorumError
-from .._core.runner import Runner
+from .._core.runner import Runner, run_checked
 from .._host.runtime import Runtime
 from .._kubeadm import data_directories
+from .._pki import kubeconfigs, reissue, x509
 from .._runtime import containerd_edits, pod_shutdown
 from . import cleanup
 
 #: What is moved stays in this subdirectory of its parent, and so on the same file system.
 ASIDE = "quorum-damaged"
 KUBELET_STATE = ("*_state", "*_checkpoint", "image_manager")
+#: Its directories may be the roots of disks that hold other data too.
+CONTAINERD_PREFIX = "io.containerd."
 KUBELET_PKI = os.path.dirname(paths.KUBELET_CERTIFICATE)
+_SELF_SIGNED = (f"{KUBELET_PKI}/kubelet.crt", f"{KUBELET_PKI}/kubelet.key")
 
 
 def find(disk: Disk, runtime: Runtime) -> list[str]:
@@ -40,9 +44,12 @@ def find(disk: Disk, runtime: Runtime) -> list[str]:
     ]
     found += [path for path in cleanup.cni_state(disk) if ASIDE not in path]
     found += [path for path in _key_pairs(disk, "*") if not _is_intact(disk, path)]
+    found += [path for path in (paths.KUBELET_CONFIG, paths.KUBELET_FLAGS) if disk.exists(path) and is_cut(disk, path)]
+    if not _is_intact(disk, *_SELF_SIGNED):
+        found += filter(disk.exists, _SELF_SIGNED)
     if runtime.uses_cri_plugin:
         _require_exclusive(disk, runtime)
-        found += [f"{root}/{name}" for name in disk.names(root) if name not in (ASIDE, "lost+found")]
+        found += [f"{root}/{name}" for name in disk.names(root) if name.startswith(CONTAINERD_PREFIX)]
     return found
 
 
@@ -63,10 +70,10 @@ def stop_pods(runner: Runner, disk: Disk, runtime: Runtime) -> None:
         return
     runner.run(["systemctl", "stop", runtime.unit], timeout=cleanup.STOP_SECONDS)
     runner.run(["systemctl", "kill", "--signal=KILL", runtime.unit], timeout=30)  # its shims
-    for path in sorted([*disk.mounted_below(_state(disk)), *disk.mounted_below("/run/netns", "cni-")], reverse=True):
-        pod_shutdown.unmount(runner, path)
-    disk.empty("/run/netns", "cni-")
-    disk.empty(_state(disk))
+    for directory, prefix in ((_state(disk), CONTAINERD_PREFIX), ("/run/netns", "cni-")):
+        for path in sorted(disk.mounted_below(directory, prefix), reverse=True):
+            pod_shutdown.unmount(runner, path)
+        disk.empty(directory, prefix)
 
 
 def move_aside(disk: Disk, found: list[str], runtime: Runtime) -> list[str]:
@@ -88,11 +95,28 @@ def move_aside(disk: Disk, found: list[str], runtime: Runtime) -> list[str]:
         except OSError as error:
             fix = "check that its file system is writable and has free space, and that it is not a mount point"
             raise QuorumError("E2117", f"{path} cannot be moved: {error.strerror}", fix) from error
-    # A rotation was cut short. The kubelet repeats it with the previous certificate; without one, it has to rejoin.
-    if not disk.exists(paths.KUBELET_CERTIFICATE) and (previous := _key_pairs(disk, "client")):
-        os.symlink(previous[-1], disk.path(paths.KUBELET_CERTIFICATE))
-    os.sync()
     return sorted(used)
+
+
+def is_cut(disk: Disk, path: str) -> bool:
+    """Whether a text file is missing, ends within a line, or has the zeros or random bytes of a lost write."""
+    text = disk.read(path)
+    return not text.endswith("\n") or "\0" in text or "\N{REPLACEMENT CHARACTER}" in text
+
+
+def restore_client_certificate(runner: Runner, disk: Disk) -> str:
+    """Give the kubelet its previous certificate, or else a new key. Return a certificate that is yet to be signed."""
+    if kubeconfigs.certificate_path(disk.read(paths.KUBELET_CONF)) != paths.KUBELET_CERTIFICATE:
+        return ""
+    if not disk.exists(paths.KUBELET_CERTIFICATE):
+        if not _key_pairs(disk, "client"):
+            argv = ["openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=unsigned", "-days", "365"]
+            pair = run_checked(runner, [*argv, "-keyout", "/dev/stdout"], "E2902", timeout=60).stdout
+            os.makedirs(disk.path(KUBELET_PKI), exist_ok=True)
+            reissue.write(disk, time.strftime(f"{KUBELET_PKI}/kubelet-client-%Y-%m-%d-%H-%M-%S.pem"), pair)
+        os.symlink(os.path.basename(_key_pairs(disk, "client")[-1]), disk.path(paths.KUBELET_CERTIFICATE))
+    certificate = reissue.certificate_in(disk, paths.KUBELET_CERTIFICATE)
+    return "" if x509.node_name(certificate) else certificate
 
 
 def _key_pairs(disk: Disk, usage: str) -> list[str]:
@@ -100,9 +124,9 @@ def _key_pairs(disk: Disk, usage: str) -> list[str]:
     return [f"{KUBELET_PKI}/{name}" for name in disk.names(KUBELET_PKI) if fnmatchcase(name, f"kubelet-{usage}-*.pem")]
 
 
-def _is_intact(disk: Disk, path: str) -> bool:
+def _is_intact(disk: Disk, *pair: str) -> bool:
     try:
-        ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT).load_cert_chain(disk.path(path))
+        ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT).load_cert_chain(disk.path(pair[0]), disk.path(pair[-1]))
     except OSError:
         return False
     return True

@@ -36,7 +36,8 @@ def check_api_available(context: Context) -> Iterator[Finding]:
     rolls_back = context.purpose == BUILD and any(context.facts[host].running_config.unverified for host in existing)
     needs_etcd = context.playbook in ("backup", "remove_node") and not context.inventory.text(FROM_MEMBER)
     is_blocked = (needs_etcd and not lost_quorum.has_quorum(context)) or not (context.maintains or context.moved())
-    if existing and is_blocked and not (is_ready or rolls_back):
+    rebuilds = context.purpose == BUILD and not cluster.rebuilt_hosts(context.inventory).isdisjoint(existing)
+    if existing and is_blocked and not (is_ready or rolls_back or rebuilds):
         problem = f"exists on {', '.join(existing)}, but no API server is ready"
         recovery = () if lost_quorum.has_quorum(context) else lost_quorum.advice(context).routes
         fix = advise(Route(Run("check"), when="to find the cause"), *recovery)

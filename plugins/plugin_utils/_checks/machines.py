@@ -107,9 +107,7 @@ def check_swap(context: Context) -> Iterator[Finding]:
         turns_off = inventory.flag("kube_swap_off", host)
         if devices and facts.machine and facts.machine["is_container"] and (turns_off or not is_allowed):
             problem = "is active, and a container cannot turn off the swap of its host"
-            fix = (
-                "give the container no swap, or set kube_swap_off: false, and failSwapOn: false in kube_kubelet_config"
-            )
+            fix = "give the container no swap, or set kube_swap_off: false and kube_kubelet_config: {failSwapOn: false}"
             yield Finding("E0814", "swap", ", ".join(devices), problem, fix, host)
         elif predicates.swap_blocks_kubelet(devices, is_allowed) and not turns_off:
             fix = "set kube_swap_off: true, or failSwapOn: false in kube_kubelet_config"

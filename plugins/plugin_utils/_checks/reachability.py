@@ -72,6 +72,8 @@ def check_missing_hosts(context: Context) -> Iterator[Finding]:
     if context.purpose == RESTORE:
         servers = {*context.inventory.control_planes, *context.inventory.etcd_hosts}
         errors |= dict.fromkeys(servers.difference(context.inventory.confirmed_lost), "E2364")
+    if context.operation == "maintenance":
+        errors |= dict.fromkeys(split_list(context.inventory.text("kube_confirm_powered_off")), "E2517")
     yield from by_cause(context.unusable, errors, context.playbook)
 
 

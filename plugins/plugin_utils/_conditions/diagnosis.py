@@ -107,7 +107,8 @@ class Problem:
         recovery = next((one.fault.fix for one in self.effects if one.condition.name == "EtcdHasQuorum"), "")
         if recovery and self.condition.name in _FIX_NEEDS_QUORUM:
             return str(recovery)  # Ansible does not serialize `Advice`
-        return str(self.fault.fix or self.condition.fix)
+        hosts = ",".join(self.fault.hosts) or "HOST"  # all in one command, because quorum may need several of them
+        return str(self.fault.fix or self.condition.fix).replace("_rebuild_hosts=HOST", f"_rebuild_hosts={hosts}")
 
     @property
     def sort_key(self) -> tuple[bool, bool, int]:

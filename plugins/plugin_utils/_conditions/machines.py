@@ -208,7 +208,7 @@ def expiring_certificates(cluster: Cluster) -> Iterator[Fault]:
         for one in facts.certificates or ():
             if one.get("error"):
                 fix = "restore the file from a backup, or regenerate it with kubeadm"
-                fix = str(rebuild_node(host)) if "kubelet-" in one["error"] else fix
+                fix = str(rebuild_node()) if "kubelet-" in one["error"] else fix
                 yield Fault("a certificate cannot be read", (host,), detail=one["error"], fix=fix)
             elif state := states[one["name"]]:
                 fix = next((fix for prefix, fix in _RENEWAL_FIXES.items() if one["name"].startswith(prefix)), "")
@@ -301,7 +301,7 @@ def _service_faults(
     if isinstance(facts.services, Unknown):
         return
     unit = facts.services.get(name)
-    rebuild = f"; or {rebuild_node(host)}" if name in ("kubelet", runtime.CONTAINERD.service) else ""
+    rebuild = f"; or {rebuild_node()}" if name in ("kubelet", runtime.CONTAINERD.service) else ""
     if unit is None:
         if is_required:
             yield Fault(f"{name} is not installed", (host,), fix="run cluster.yml to install it")

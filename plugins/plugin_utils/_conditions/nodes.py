@@ -6,12 +6,12 @@
 from collections.abc import Iterator
 from itertools import chain
 
-from ...module_utils._api.nodes import PENDING_TAINT
+from ...module_utils._api.nodes import OUT_OF_SERVICE, PENDING_TAINT
 from ...module_utils._core import versions
 from ...module_utils._core.advice import rebuild_node
 from ...module_utils._core.paths import KUBEADM_MANIFESTS, MANIFESTS
 from ...module_utils._drain.eviction import RUN
-from ...module_utils._kubeadm.host_state import COMPLETE, NONE, PARTIAL
+from ...module_utils._kubeadm.host_state import COMPLETE, NONE, PARTIAL, lacks_only_kubelet_files
 from .._plan import predicates
 from . import dependents, trial
 from .machines import NODE_CAUSES, NODE_SERVICES
@@ -69,7 +69,8 @@ def incomplete_nodes(cluster: Cluster) -> Iterator[Fault]:
         if kubeadm.state == NONE:
             yield Fault("kubeadm has not run on this host", (host,), fix="run cluster.yml to join it to the cluster")
         elif kubeadm.state == PARTIAL:
-            yield Fault("the node is only partly set up", (host,), detail="; ".join(kubeadm.reasons))
+            fix = str(rebuild_node()) if lacks_only_kubelet_files(kubeadm.reasons) else ""
+            yield Fault("the node is only partly set up", (host,), detail="; ".join(kubeadm.reasons), fix=fix)
         # The kubelet reads every file in the directory, and runs only one of two pods with the same name.
         copies = [name for name in kubeadm.unknown_manifests if name.startswith(COMPONENT_NAMES)]
         if copies:
@@ -125,7 +126,10 @@ def cordoned_nodes(cluster: Cluster) -> Iterator[Fault]:
     for node in cluster.objects.nodes:
         hosts = cluster.host_of(node["name"])
         subject = "the node" if hosts else f"node {node['name']}"
-        if node["unschedulable"]:
+        if node["ready"] and any(OUT_OF_SERVICE.items() <= one.items() for one in node.get("taints", ())):
+            fix = f"run maintenance.yml -e kube_maintenance_hosts={hosts[0] if hosts else 'HOST'} --tags end"
+            yield Fault(f"{subject} is back, but still has the taint {OUT_OF_SERVICE['key']}", hosts, WARNING, fix=fix)
+        elif node["unschedulable"]:
             why, fix = (" by an unfinished run", resume) if node.get("drained_for") == RUN else ("", "")
             yield Fault(f"{subject} is cordoned{why}", hosts, WARNING, fix=fix, can_cause=_blames_a_cordon)
         elif PENDING_TAINT in node.get("taints", ()):

@@ -16,7 +16,7 @@ from ...module_utils._etcd.data_guard import UNUSABLE
 from ...module_utils._etcd.members import MemberStatus
 from ...module_utils._facts.model import HostFacts
 from ...module_utils._kubeadm import drift
-from ...module_utils._kubeadm.host_state import COMPLETE, CONTROL_PLANE, NONE, PARTIAL
+from ...module_utils._kubeadm.host_state import COMPLETE, CONTROL_PLANE, NONE, PARTIAL, lacks_only_kubelet_files
 from ...module_utils._runtime.images import missing_images
 from .._inventory import cis, hooks
 from .._inventory.model import Inventory, split_list
@@ -102,6 +102,9 @@ def correct_states(inventory: Inventory, facts: Mapping[str, HostFacts]) -> dict
     """
     confirmed = split_list(inventory.text(quorum_loss.CONFIRM_REJOIN))
     facts = {host: _without_unusable_member(host, facts) if host in confirmed else one for host, one in facts.items()}
+    for host in rebuilt_hosts(inventory) & facts.keys():
+        if lacks_only_kubelet_files(facts[host].reasons):
+            facts[host] = replace(facts[host], state=COMPLETE, reasons=())
     first_cp = next(
         (facts[host] for host in existing_control_planes(inventory, facts) if facts[host].cluster_nodes), None
     )
@@ -125,6 +128,10 @@ def correct_states(inventory: Inventory, facts: Mapping[str, HostFacts]) -> dict
             host_facts = replace(host_facts, state=PARTIAL, reasons=(*host_facts.reasons, *reasons), leftovers=())
         result[host] = host_facts
     return result
+
+
+def rebuilt_hosts(inventory: Inventory) -> set[str]:
+    return set(split_list(inventory.text("kube_rebuild_hosts")))
 
 
 def _without_unusable_member(host: str, facts: Mapping[str, HostFacts]) -> HostFacts:
@@ -334,6 +341,7 @@ class _Planner:
         self.repair = repair.options(inventory, facts, first, self.configuration if postpones else ())
         self.renewal = renewal.settings(inventory, stored)
         self.renewing = renewal.due_hosts(inventory, facts, self.renewal) if builds and not postpones else []
+        self.rebuilding = rebuilt_hosts(inventory) & facts.keys() if builds else set()
         self.needs_repair = builds and bool(self.repair["version"] or repair.objects(inventory, facts, first))
 
         keeps_old = initialized and endpoint_move.keeps_old_listeners(inventory, facts, endpoint)
@@ -495,6 +503,7 @@ class _Planner:
             "moves_endpoint": unmanaged.can_move_endpoint(inventory, self.facts, host),
             "keeps_node": clean and self._keeps_node(host),
             "unusable_member": host_facts is not None and host_facts.data_loss == UNUSABLE,
+            "rebuild": self._rebuild(host) if host in self.rebuilding else {},
             "containerd_snapshotter": data_directories.snapshotter(inventory, host, host_facts),
             "containerd_directories": data_directories.containerd_settings(host_facts),
             "mount_guards": data_directories.mount_guards(inventory, host, host_facts),
@@ -511,6 +520,12 @@ class _Planner:
             "file_permissions": hardening.is_enabled(inventory, cis.FILE_PERMISSIONS),
             "no_proxy": proxy.no_proxy(inventory, host, interfaces, self.node_subnets, self.endpoint.host),
         }
+
+    def _rebuild(self, host: str) -> dict[str, object]:
+        if self.facts[host].state != COMPLETE:  # it joins afterwards
+            return {}
+        documents = plan_documents.host_documents(self.inventory, self.settings, host, self._node_ips(host), "init")
+        return {"documents": documents, "has_api": self.facts[self.first_host].api_ready}
 
     def _restart_disturbs_pods(self, host: str) -> bool:
         """Whether a kubelet restart needs the workload gate. Not if it is a repair, or if there is no API server."""
@@ -594,7 +609,7 @@ class _Planner:
             "quorum_replaced": self.is_build and host in self.replaced,
             "quorum_join_together": self.is_build and self._joins_in_parallel(action),
             "quorum_join_hooks": self.is_build and self._has_pending_join_hooks(host, action),
-            "quorum_rebuild": self.is_build and host in split_list(self.inventory.text("kube_rebuild_hosts")),
+            "quorum_rebuild": host in self.rebuilding,
             "quorum_repair": self.needs_repair and host_facts is not None,
             **(self._security_groups(host, action) if self.is_build and self.inventory.is_control_plane(host) else {}),
         }

@@ -278,6 +278,7 @@ class HostPlan(TypedDict):
     moves_endpoint: bool  # Whether the user's static pods can move the endpoint's address away from this host.
     keeps_node: bool  # Whether only the node's etcd member has to be replaced.
     unusable_member: bool  # Whether its etcd member serves no reads, and may be replaced.
+    rebuild: dict[str, object]  # To rebuild a joined node, its C(documents), and whether the cluster C(has_api).
     containerd_snapshotter: str  # containerd's current snapshotter, unless it is the default or in the inventory.
     containerd_directories: dict[str, str]  # containerd's current C(root) and C(state), unless they are the defaults.
     mount_guards: list[dict[str, str]]  # Drop-ins that require the data disks, as files for host_config.

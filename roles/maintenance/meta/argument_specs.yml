@@ -12,6 +12,9 @@ argument_specs:
       maintenance_hosts:
         type: raw
         description: All hosts to drain in this run, as a list or separated by commas.
+      maintenance_powered_off:
+        type: raw
+        description: Those of them that are confirmed as powered off.
       maintenance_nodes:
         type: list
         elements: str

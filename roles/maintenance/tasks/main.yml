@@ -2,7 +2,7 @@
 # maintenance_speaker is the control plane to which API calls are delegated.
 - name: Refuse to release the pods of a host that responds
   ansible.builtin.fail:
-    msg: "E2517 {{ inventory_hostname }} is not powered off: it responds to Ansible. Fix: omit kube_confirm_powered_off"
+    msg: "E2517 {{ inventory_hostname }} is not powered off: it responds to Ansible. Fix: omit -e kube_confirm_powered_off"
   when: __maintenance_is_off and 'quorum_unreachable' not in group_names
 
 - name: Check that etcd keeps its quorum without this member

@@ -57,6 +57,16 @@ def test_the_advice_repairs_it_and_keeps_the_volumes(site, lab, figure, name):
     remote.output(host, f"test -e {mark}")
 
 
+def test_control_planes_are_rebuilt_although_the_api_is_down(site, lab, figure):
+    hosts = site.inventory.control_planes[:2]
+    for host in hosts:
+        cut_power(lab, [host], host, "containerd-metadata")
+    outcome, errors = follow(site, first_error(site))
+    assert errors == ""
+    figure(f"{len(hosts)} control planes rebuilt in {outcome.seconds:.0f} s")
+    assert first_error(site) is None
+
+
 def test_a_dead_worker_releases_its_pod_only_if_it_is_off(site, lab, figure):
     name = running_pod(site)["spec"]["nodeName"]
     confirmed = ("maintenance.yml", f"-e kube_maintenance_hosts={name} kube_confirm_powered_off={name}")

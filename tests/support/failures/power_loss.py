@@ -5,9 +5,11 @@
 import json
 import re
 import shlex
+import time
 
 from tests.support.hosts import remote
 
+BOOT_SECONDS = 25  # in which an undamaged node starts its pods, and reports them
 GARBLE = (
     "for f in {}; do dd if=/dev/urandom of=$f bs=4096 seek=2 count=$(($(stat -c %s $f) / 4096 - 2)) conv=notrunc; done"
 )
@@ -18,6 +20,8 @@ DAMAGE = {
     "containerd-layers": "find /var/lib/containerd/*.snapshotter.*/snapshots -type f -exec truncate -s 0 {} +",
     "kubelet-checkpoints": TRUNCATE.format("/var/lib/kubelet/*_state"),
     "kubelet-config": TRUNCATE.format("/var/lib/kubelet/config.yaml"),
+    "kubelet-flags": TRUNCATE.format("/var/lib/kubelet/kubeadm-flags.env"),
+    "kubelet-emptied": "truncate -s 0 /var/lib/kubelet/config.yaml /var/lib/kubelet/pki/*",
     "kubelet-client": TRUNCATE.format("$(realpath /var/lib/kubelet/pki/kubelet-client-current.pem)"),
     "kubelet-server": TRUNCATE.format("$(realpath /var/lib/kubelet/pki/kubelet-server-current.pem)"),
     "cni": TRUNCATE.format("$(find /var/lib/cni /etc/cni/net.d -type f)"),
@@ -32,6 +36,7 @@ def cut_power(lab, hosts, damaged, kind):
         for host in hosts:
             lab.node(action, host.name)
             remote.forget(host)
+    time.sleep(BOOT_SECONDS * len(hosts))
 
 
 def first_error(site):

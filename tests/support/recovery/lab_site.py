@@ -35,7 +35,6 @@ from tests.support.sites.site import MINUTE, Site
 #: What the lab's inventory sets along with kube_version.
 _VERSION_VARIABLES = ("kube_package_key_url", "kube_etcd_version", "kube_etcd_archive_checksum")
 _RUN_SECONDS = 20 * MINUTE
-_BOOT_SECONDS = 2 * MINUTE  # in which the undamaged nodes return by themselves
 #: The first play of restore.yml in which the API servers can serve the restored data.
 _RESTORED = "PLAY [Start the control planes]"
 
@@ -87,7 +86,6 @@ class LabSite:
         damaged, kind = dice.choice(self._running("cp", "w")), dice.choice(list(power_loss.DAMAGE))
         self._report(f"event: a power loss damages {kind} on {damaged.name}")
         power_loss.cut_power(self._lab, self._running(), damaged, kind)
-        time.sleep(_BOOT_SECONDS)
         if trouble := power_loss.first_error(self._site):
             self._report(f"  {trouble['message']} Fix: {trouble['fix']}")
             assert power_loss.follow(self._site, trouble)[1] == ""

@@ -213,7 +213,7 @@ def refused(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFac
     site = Site(tmp_path_factory.mktemp("refused"))
     site.playbook = request.param
     site.write("inventory.ini", INVENTORY.replace("[kube_node]", "[kube_nodes]"))
-    stored = "".join(f"{name}: kubernetes\n" for name in CONFIRMATIONS) + "adopt_inventory: true\n"
+    stored = "".join(f"{name}: cp1\n" for name in CONFIRMATIONS) + "adopt_inventory: true\n"
     site.write("group_vars/all/cluster.yml", f'kube_version: "1.37.1"\nkube_pod_subnet: 10.244.0.0/33\n{stored}')
     assert site.run() == 2
     return site
@@ -423,7 +423,13 @@ def test_a_confirmation_counts_only_from_the_command_line(site: Site) -> None:
 
 def test_a_stored_confirmation_stops_the_playbook_that_asks_for_it_and_no_other(refused: Site) -> None:
     asks = {
-        "cluster": ["kube_confirm_endpoint", "kube_confirm_rejoin", "kube_overwrite_manual_changes"],
+        "cluster": [
+            "kube_confirm_endpoint",
+            "kube_confirm_rejoin",
+            "kube_overwrite_manual_changes",
+            "kube_rebuild_hosts",
+        ],
+        "maintenance": ["kube_confirm_powered_off"],
         "upgrade": ["kube_confirm_upgrade", "kube_overwrite_manual_changes"],
         "reset": ["kube_confirm_reset", "reset_confirm"],
         "remove_node": ["kube_confirm_stranded_data"],

@@ -273,6 +273,20 @@ def test_an_unfinished_run_is_resumed_and_not_uncordoned(node: Facts) -> None:
     assert "patch.yml" in only.fix
 
 
+def test_a_node_that_is_back_is_told_to_lose_its_out_of_service_taint() -> None:
+    taint = {"key": "node.kubernetes.io/out-of-service", "value": "quorum", "effect": "NoExecute"}
+    (only,) = world_with(known(taints=[taint])).look()
+    assert only.fix.endswith("kube_maintenance_hosts=w1 --tags end")
+
+
+def test_one_command_rebuilds_all_damaged_hosts() -> None:
+    world = World()
+    for host in ("w1", "w2"):
+        world.facts[host]["services"]["containerd"] = service(ready=False, message=f"panic on {host}")
+    (only,) = world.look()
+    assert only.fix.endswith("kube_rebuild_hosts=w1,w2")
+
+
 def test_a_shared_machine_id_is_removed_from_d_bus_too() -> None:
     world = world_with(*(fact(host, "machine", {"swap": [], "machine_id": "4e51"}) for host in ("w1", "w2")))
     assert "/var/lib/dbus/machine-id" in world.look()[0].fix

@@ -133,8 +133,11 @@ def test_the_probes_match_the_defaults_of_the_collection() -> None:
     urls = list(public.probes(RELEASES["1.37.1"]))
     keys = [str(default_of(f"kube_{name}_key_url")) for name in ("package", "containerd")]
     assert urls[:2] == [url.format(minor="1.37", os="debian") for url in keys]
-    images = [str(default_of(name)) for name in ("kube_image_repository", "kube_flannel_image")]
-    assert [urlsplit(url).hostname for url in urls[2:]] == [image.partition("/")[0] for image in images]
+    images = [
+        str(default_of(f"kube_{name}")) for name in ("image_repository", "flannel_image", "network_policies_image")
+    ]
+    hosts = [urlsplit(url).hostname.removeprefix("registry-1.") for url in urls[2:]]  # Docker Hub's API has this prefix
+    assert hosts == [image.partition("/")[0] for image in images]
 
 
 @pytest.mark.parametrize(("address", "ports"), [("203.0.113.1", [443]), ("10.96.0.1", []), ("10.77.1.21", [])])

@@ -9,8 +9,9 @@ from types import SimpleNamespace
 import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.disk import Disk
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
-from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result, SubprocessRunner
 from ansible_collections.quorum.kubernetes.plugins.module_utils._host import services
+from ansible_collections.quorum.kubernetes.plugins.module_utils._lifecycle import node_state
 from ansible_collections.quorum.kubernetes.plugins.modules import node_rebuild
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
 
@@ -25,18 +26,24 @@ STATE = {
 }
 KEPT = {
     "var/lib/etcd/member/snap/db",
+    "var/lib/containerd/local-path/pvc-1/rows",
     "var/lib/kubelet/config.yaml",
+    "var/lib/kubelet/kubeadm-flags.env",
     "var/lib/kubelet/pods/1f/volumes/kubernetes.io~empty-dir/cache/game_state",
     "var/lib/kubelet/plugins/kubernetes.io/csi/driver/1f/vol_data.json",
     "var/lib/kubelet/seccomp/profile.json",
     "var/lib/cni/networks/podman/10.88.0.2",
 }
 PARAMS = {"images": {"images": ["registry.example.com/pause:1"]}, "rollout": {}}
+NODE = {"name": "w1", "kubeletExtraArgs": [{"name": "node-ip", "value": "192.0.2.7"}]}
+PARAMS["documents"] = [{"kind": "InitConfiguration", "nodeRegistration": NODE}]
+ROTATING = ("etc/kubernetes/kubelet.conf", "    client-certificate: /var/lib/kubelet/pki/kubelet-client-current.pem\n")
+NODE_SUBJECT = "/O=system:nodes/CN=system:node:w1"
 
 
 @pytest.fixture
 def host(tmp_path, monkeypatch):
-    def write(name, text="x"):
+    def write(name, text="x\n"):
         (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
         (tmp_path / name).write_text(text)
 
@@ -46,6 +53,7 @@ def host(tmp_path, monkeypatch):
     for name in STATE | KEPT:
         write(name)
     write("etc/cni/net.d/87-podman.conflist", '{"name": "podman"}')
+    write("etc/kubernetes/kubelet.conf", "client-certificate-data: eA==")
     runner = FakeRunner().on("systemctl")
     lock = SimpleNamespace(sequence=lambda _seconds: contextlib.nullcontext())
     monkeypatch.setattr(node_rebuild, "LongCommand", lambda _runner: lock)
@@ -73,14 +81,14 @@ def test_the_state_is_moved_and_nothing_is_deleted(host):
 def test_a_second_rebuild_keeps_what_the_first_has_moved(host):
     host.rebuild()
     before = host.files()
-    host.write("var/lib/containerd/new.db")
+    host.write("var/lib/containerd/io.containerd.new/db")
     host.rebuild()
     assert before < host.files()
 
 
 def test_a_relocated_root_is_rebuilt(host):
     host.write("etc/containerd/config.toml", 'root = "/var/data/containerd"')
-    host.write("var/data/containerd/meta.db")
+    host.write("var/data/containerd/io.containerd.metadata.v1.bolt/meta.db")
     assert "/var/data/containerd/quorum-damaged" in host.rebuild()["directories"]
 
 
@@ -128,11 +136,34 @@ def test_a_panic_is_quoted_despite_its_stack_trace():
 
 def test_a_truncated_certificate_gives_way_to_its_predecessor(host, tmp_path):
     pki = tmp_path / "var/lib/kubelet/pki"
-    argv = ["openssl", "req", "-x509", "-newkey", "ed25519", "-nodes", "-subj", "/CN=w1", "-keyout", "/dev/stdout"]
+    host.write(*ROTATING)
+    argv = ["openssl", "req", "-x509", "-newkey", "ed25519", "-nodes", "-subj", NODE_SUBJECT, "-keyout", "/dev/stdout"]
     pair = subprocess.run(argv, capture_output=True, text=True, check=True).stdout
     for name, text in (("2025", pair), ("2026", pair), ("2027", pair[:-99])):
         host.write(f"{pki}/kubelet-client-{name}.pem", text)
     (pki / "kubelet-client-current.pem").symlink_to("kubelet-client-2027.pem")
-    host.rebuild()
+    assert host.rebuild()["unsigned_certificate"] == ""
     assert (pki / "kubelet-client-current.pem").readlink().name == "kubelet-client-2026.pem"
     assert not (pki / "kubelet-client-2027.pem").exists()
+
+
+def test_a_new_key_stays_unsigned_until_a_control_plane_has_signed_it(host, tmp_path):
+    host.write(*ROTATING)
+    first, second = (node_state.restore_client_certificate(SubprocessRunner(), Disk(str(tmp_path))) for _ in range(2))
+    assert (first, "BEGIN CERTIFICATE" in first, "KEY" in first) == (second, True, False)
+    assert (tmp_path / "var/lib/kubelet/pki/kubelet-client-current.pem").stat().st_mode & 0o777 == 0o600
+
+
+@pytest.mark.parametrize("text", ["", 'A="--node-ip=192.0', "\0\0\0\n"])
+def test_damaged_kubelet_files_are_generated_again(host, tmp_path, monkeypatch, text):
+    monkeypatch.setattr(node_rebuild.reconfiguration.Host, "kubelet_file", lambda *_arguments: "kind: new\n")
+    expected = {
+        "config.yaml": "kind: new\n",
+        "kubeadm-flags.env": 'KUBELET_KUBEADM_ARGS="--hostname-override=w1 --node-ip=192.0.2.7"\n',
+    }
+    for name in expected:
+        host.write(f"var/lib/kubelet/{name}", text)
+    host.rebuild()
+    kubelet = tmp_path / "var/lib/kubelet"
+    assert {name: (kubelet / name).read_text() for name in expected} == expected
+    assert [path.read_text() for path in kubelet.glob("quorum-damaged/*/config.yaml")] == [text]

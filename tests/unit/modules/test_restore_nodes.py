@@ -97,4 +97,6 @@ def test_only_the_cordon_and_taint_of_a_run_are_removed(mark, spec):
     runner = FakeRunner().on("get", listing(cordoned, objects.node("w2"))).on("patch")
     params = {"nodes": {"w1": [], "w2": []}, "restarted": [], "bridges": {}, "timeout": 0}
     assert restore_nodes.run(params, kubectl_of(runner), check_mode=False)["changed"]
-    assert [json.loads(call.stdin)["spec"] for call in runner.calls if "patch node" in call.line] == [spec]
+    first, *more = (json.loads(call.stdin) for call in runner.calls if "patch node" in call.line)
+    unmarked = {"metadata": {"annotations": {"quorum.kubernetes/cordoned": None}}}
+    assert (first["spec"], more) == (spec, [unmarked] if "unschedulable" in spec else [])

@@ -229,15 +229,15 @@ roles:
     absent: {}
     balance: {}
   maintenance:
-    main: {maintenance_node_name: str, maintenance_speaker: str, maintenance_hosts: raw, maintenance_nodes: list, maintenance_control_planes: list,
-      maintenance_local_etcd: bool, maintenance_empty_dir: bool, maintenance_allow_downtime: bool, maintenance_unmanaged: bool,
-      maintenance_timeout: int}
-    check: {maintenance_node_name: str, maintenance_speaker: str, maintenance_hosts: raw, maintenance_nodes: list, maintenance_control_planes: list,
-      maintenance_local_etcd: bool, maintenance_empty_dir: bool, maintenance_allow_downtime: bool, maintenance_unmanaged: bool,
-      maintenance_timeout: int}
-    end: {maintenance_node_name: str, maintenance_speaker: str, maintenance_hosts: raw, maintenance_nodes: list, maintenance_control_planes: list,
-      maintenance_local_etcd: bool, maintenance_empty_dir: bool, maintenance_allow_downtime: bool, maintenance_unmanaged: bool,
-      maintenance_timeout: int}
+    main: {maintenance_node_name: str, maintenance_speaker: str, maintenance_hosts: raw, maintenance_powered_off: raw, maintenance_nodes: list,
+      maintenance_control_planes: list, maintenance_local_etcd: bool, maintenance_empty_dir: bool, maintenance_allow_downtime: bool,
+      maintenance_unmanaged: bool, maintenance_timeout: int}
+    check: {maintenance_node_name: str, maintenance_speaker: str, maintenance_hosts: raw, maintenance_powered_off: raw,
+      maintenance_nodes: list, maintenance_control_planes: list, maintenance_local_etcd: bool, maintenance_empty_dir: bool,
+      maintenance_allow_downtime: bool, maintenance_unmanaged: bool, maintenance_timeout: int}
+    end: {maintenance_node_name: str, maintenance_speaker: str, maintenance_hosts: raw, maintenance_powered_off: raw, maintenance_nodes: list,
+      maintenance_control_planes: list, maintenance_local_etcd: bool, maintenance_empty_dir: bool, maintenance_allow_downtime: bool,
+      maintenance_unmanaged: bool, maintenance_timeout: int}
   manifests:
     main: {manifests_files: list, manifests_overwrite: bool, manifests_timeout: int}
   network:
@@ -707,7 +707,7 @@ modules:
       images: list, kubelet: dict, recover: bool, timeout: int, ignore_preflight_errors: list}
     returns: [kubelet_is_broken, previous_kubelet, reasons]
   kubelet_certificate:
-    options: {state: str required signed installed, certificate: str required}
+    options: {state: str required signed installed, certificate: str required, node: str}
     returns: [certificate]
   kubelet_checkpoint:
     options: {state: str required restored absent failed}
@@ -724,8 +724,8 @@ modules:
       host_archives: dict, control_plane: dict, revisions: dict, binaries: path}
     returns: [control_plane, manifest, newest_renewal, path, revisions]
   node_rebuild:
-    options: {images: dict required, rollout: dict}
-    returns: [directories]
+    options: {images: dict required, documents: list, rollout: dict}
+    returns: [directories, unsigned_certificate]
   pod_security_info:
     options: {level: str required baseline restricted, exempt: list, fail: bool, kubeconfig: path}
     returns: [violations]

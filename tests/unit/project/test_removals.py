@@ -318,6 +318,10 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
     "Ended containers of kubeadm's scheduler or controller manager. They hold no data, and their log files stay.": (
         "module_utils/_components/static_pods.py Containers.reset_backoff: rmp",
     ),
+    "State of containerd, the kubelet and the CNI plugin, by name. On disk it is only renamed; /run holds no data.": (
+        "module_utils/_lifecycle/node_state.py move_aside: os.rename",
+        "module_utils/_lifecycle/node_state.py stop_pods: empty",
+    ),
     "The sandbox of kubeadm's API server, which holds no data, and the manifest of a replaced etcd member.": (
         "module_utils/_lifecycle/member_replacement.py restart_api_server: rmp",
         "module_utils/_lifecycle/member_replacement.py abandon: os.replace",
@@ -419,8 +423,7 @@ IN_TASKS: dict[str, tuple[str, ...]] = {
         "upgrade/trial.yml: Trial | Restart the API server, controller manager and scheduler",
     ),
     "No file, but the lock of this run, or a member or node that was asked for by name.": (
-        "control_plane/join_control_plane.yml: "
-        "Join | Remove the stale etcd member left by an interrupted join or a lost disk",
+        "control_plane/join_control_plane.yml: Join | Remove the stale or unusable etcd member",
         "adopt/clean.yml: Clean | Release the cluster lock",
         "preflight/unlock.yml: Release the lock",
         "patch/end.yml: End | Release the cluster lock on all control planes",

@@ -64,10 +64,10 @@ def test_a_role_reads_only_its_own_variables(role: Path) -> None:
 
 @roles
 def test_a_setting_gets_its_default_only_from_the_table(role: Path) -> None:
-    """Except paths on the controller, which begin with those of the inventory."""
+    """Except paths on the controller, which begin with those of the inventory. Null counts as empty text."""
     assert load(role / "meta" / "main.yml")["dependencies"] == [{"role": "quorum.kubernetes.decisions"}]
     own = [str(value) for value in (load(role / "defaults" / "main.yml") or {}).values()]
-    again = re.findall(r"(kube_\w+) \| default\((?!inventory_|lookup)", "\n".join(own))
+    again = re.findall(r"(kube_\w+) \| default\((?!inventory_|lookup|'', true)", "\n".join(own))
     assert again == []
 
 

@@ -102,8 +102,9 @@ def test_roles_take_normalized_versions_from_the_plan() -> None:
     versions = "|".join(VERSIONS)
     read = [text for role in ROLES for text in texts(load(role / "defaults" / "main.yml")) if re.search(versions, text)]
     assert len(read) >= 10
+    optional = r"( \| default\('', true\))?( \| trim)?"
     assert [
         text
         for text in read
-        if not re.fullmatch(rf"{{{{ quorum_plan[\w.]+ \| default\(({versions})\)( \| default\('', true\))? }}}}", text)
+        if not re.fullmatch(rf"{{{{ quorum_plan[\w.]+ \| default\(({versions})\){optional} }}}}", text)
     ] == []

@@ -27,6 +27,7 @@ def behind_one(name: str) -> World:
 
 
 WRONG = [
+    Case("E0902", value("kube_rebuild_hosts", "w1,w9"), "kube_rebuild_hosts", "'w9'", fix=unset("kube_rebuild_hosts")),
     Case(
         "E0101",
         lambda w: w.raw.groups.pop("kube_control_plane"),

@@ -43,7 +43,6 @@ WRONG = [
         "kube_proxy_mode",
         "is not one of iptables, nftables, ipvs. Fix: change it to 'iptables'",
     ),
-    Case("E0902", value("kube_rebuild_hosts", "w1,w9"), "kube_rebuild_hosts", "'w9'", fix=unset("kube_rebuild_hosts")),
     Case(
         "E0902",
         value("kube_tools", ["helm", "k9s"]),
