@@ -27,6 +27,10 @@ options:
         manifest cannot be authenticated.
     type: path
     default: ""
+  control_plane:
+    description: Whether this host will run an API server, which needs the encryption key of O(snapshot).
+    type: bool
+    default: false
   keys_since:
     description:
       - Without O(backup), the UTC time at which the cluster got its service account key, as C(20261129T013000Z).
@@ -179,6 +183,7 @@ from ..module_utils._core.module import Result, finish, require
 from ..module_utils._core.paths import RETIRED_AUTHORITIES
 from ..module_utils._core.runner import Runner, SubprocessRunner
 from ..module_utils._distro import kubespray
+from ..module_utils._encryption import secret_encryption
 from ..module_utils._etcd import release as etcd_release
 from ..module_utils._etcd import snapshots
 from ..module_utils._host import files as host_files
@@ -219,7 +224,8 @@ def open_snapshot(module: AnsibleModule, directory: str, archive: bytes, runner:
             backups.require_same_etcd_ca("the snapshot", manifest.get("etcd_ca"), known)
         verify_snapshot(module, database, manifest["snapshot"], runner)
         if module.params["backup"]:
-            backup_keys.require_keys_of_snapshot(database, archive, related)
+            lacks_key = module.params["control_plane"] and not Disk().has_content(secret_encryption.PATH)
+            backup_keys.require_keys_of_snapshot(database, archive, related, is_complete=lacks_key)
         elif module.params["keys_since"]:
             backup_keys.require_keys_on_host(Disk(), database, manifest, related, module.params["keys_since"])
         os.replace(database, os.path.join(directory, NEWER_SNAPSHOT))
@@ -259,7 +265,9 @@ def refuse_downgrade(of_data: str, of_hosts: str) -> None:
         fix = advise(
             Route(version, when="on new control planes"),
             Route(version, Run("upgrade"), when="if the cluster is running"),
-            Route(Run("reset"), version, when="if it is down"),
+            Route(
+                Run("reset", {"kube_reset_keep_snapshots": "true"}), version, when="if it is down and you have a backup"
+            ),
         )
         raise QuorumError("E2987", f"the data is from Kubernetes {saved}, but the hosts would run {serving}", fix)
 
@@ -384,6 +392,7 @@ def main() -> None:
         argument_spec={
             "backup": {"type": "path", "default": ""},
             "snapshot": {"type": "path", "default": ""},
+            "control_plane": {"type": "bool", "default": False},
             "keys_since": {"type": "str", "default": "", "no_log": False},
             "cluster": {"type": "str", "required": True},
             "ca_cert_hash": {"type": "str", "default": ""},

@@ -178,11 +178,11 @@ def missing_keys(snapshot: str, secrets: bytes, related: Collection[str], is_com
     return missing
 
 
-def require_keys_of_snapshot(snapshot: str, secrets: bytes, related: Collection[str]) -> None:
-    """Raise QuorumError if the CA or the encryption key was rotated between a backup and a separate snapshot."""
-    if missing := missing_keys(snapshot, secrets, related, is_complete=False):
+def require_keys_of_snapshot(snapshot: str, secrets: bytes, related: Collection[str], is_complete: bool) -> None:
+    """Raise QuorumError if the CA or the encryption key changed between a backup and a separate snapshot."""
+    if missing := missing_keys(snapshot, secrets, related, is_complete):
         problem = f"the snapshot needs another {' and '.join(missing)} than the backup has"
-        raise QuorumError("E2901", problem, "use a backup and a snapshot with no rotation between them")
+        raise QuorumError("E2901", problem, "use a backup and a snapshot with no new key between them")
 
 
 def require_keys_on_host(

@@ -37,7 +37,10 @@ CPUWeight=20
 IOWeight=20
 TimeoutStartSec=1h
 
-{access}
+# The directory may have another owner, and uploads read control plane files with any path.
+CapabilityBoundingSet=CAP_DAC_OVERRIDE
+ProtectHome=read-only
+{runtime}
 NoNewPrivileges=yes
 ProtectSystem=strict
 ReadWritePaths="{directory}"
@@ -59,11 +62,8 @@ SystemCallArchitectures=native
 SystemCallFilter=@system-service
 UMask=0077
 """
-_LOCAL_ACCESS = "CapabilityBoundingSet=\nProtectHome=yes"
-# Uploads must read control plane files with any path and owner. TMPDIR is under /run to keep keys off the disk.
-_UPLOAD_ACCESS = f"""\
-CapabilityBoundingSet=CAP_DAC_READ_SEARCH
-ProtectHome=read-only
+# TMPDIR is under /run to keep the keys of an upload off the disk.
+_RUNTIME = f"""\
 RuntimeDirectory={NAME}
 RuntimeDirectoryMode=0700
 Environment=TMPDIR=/run/{NAME} HOME=/run/{NAME}"""
@@ -116,5 +116,5 @@ def _service(options: Options) -> str:
         directory=escaped,
         required="\n".join(f"{timers.REQUIRES}{path}" for path in required),
         command=" \\\n  ".join(command),
-        access=_UPLOAD_ACCESS if options.repository else _LOCAL_ACCESS,
+        runtime=_RUNTIME if options.repository else "",
     )

@@ -75,4 +75,5 @@ def refuse_backup_from_before_adoption(disk: Disk, configuration: str) -> None:
     manifest = disk.read(paths.API_SERVER_MANIFEST)
     if ETCD_PKI in configuration and manifest and ETCD_PKI not in manifest:
         problem = "the backup is from before the adoption, and its kubeadm-config does not fit this control plane"
-        raise QuorumError("E2973", problem, "use a later backup, or run reset.yml and restore onto the empty hosts")
+        fix = "use a later backup, or run reset.yml -e kube_reset_keep_snapshots=true and restore onto the empty hosts"
+        raise QuorumError("E2973", problem, fix)

@@ -262,7 +262,8 @@ def to_store(stored: Configuration, desired: Configuration) -> Configuration:
         if value:
             section = cluster
             for key in path:
-                section = section.setdefault(key, {})
+                section[key] = section.get(key) or {}  # a manual edit may have left it null
+                section = section[key]
             section[setting] = copy.deepcopy(value)
         else:
             (value_at(cluster, path) or {}).pop(setting, None)

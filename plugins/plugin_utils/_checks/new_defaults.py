@@ -17,7 +17,7 @@ def check_unenforced_policies(context: Context) -> Iterator[Finding]:
     first = context.first_control_plane()
     if first and first.pod_network.unenforced and new_defaults.lacks_policies(context.inventory, first):
         problem = (
-            f"is on by default, but NetworkPolicies such as {first.pod_network.unenforced} have never been enforced "
+            f"is on by default, but NetworkPolicies such as {first.pod_network.unenforced} are not enforced so far, "
             "and may cut off applications"
         )
         fix = (

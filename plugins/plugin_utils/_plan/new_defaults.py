@@ -33,7 +33,9 @@ def settle(inventory: Inventory, facts: Facts, applies_settings: bool) -> Invent
     }
     first = next(iter(servers), None)
     if lacks_policies(inventory, first):
-        lacking[flannel.POLICIES] = _policy_obstacle(inventory, first)
+        obstacle = _policy_obstacle(inventory, first)
+        if obstacle is not None or not _installs_flannel(first):
+            lacking[flannel.POLICIES] = obstacle
     for name, obstacle in lacking.items():
         if (reason := delay if obstacle is None else obstacle) is not None:
             inventory = inventory.with_kept(name, dict.fromkeys(inventory.hosts, False), reason)
@@ -49,6 +51,12 @@ def lacks_policies(inventory: Inventory, first: HostFacts | None) -> bool:
         return False
     running = flannel.installed(first)
     return not (running and running.policies)
+
+
+def _installs_flannel(first: HostFacts | None) -> bool:
+    """Whether flannel is absent, as after an interrupted build, and no policy exists that it could surprise."""
+    is_absent = flannel.legacy_mtu(first) is not None and not flannel.installed(first)
+    return first is not None and is_absent and not first.pod_network.unenforced
 
 
 def lacking_protections(inventory: Inventory, facts: Facts) -> list[str]:

@@ -67,8 +67,10 @@
     cluster: "{{ reset_cluster_name }}"
     directory: "{{ reset_snapshot_directory }}"
     delete: >-
-      {{ {'etcd_cas': __reset_found.etcd_cas, 'shared': __reset_shared_snapshots | default([])}
-         if __reset_found.etcd_cas is defined else {} }}
+      {{ {'etcd_cas': __reset_found.etcd_cas, 'shared': __reset_shared_snapshots | default([]) + __others}
+         if __reset_found.etcd_cas | default([]) else {} }}
+  vars:
+    __others: "{{ __reset_found.snapshots | reject('in', __reset_selected) | map(attribute='path') }}"
   when: reset_node | bool or reset_etcd | bool
 
 - name: Remove the certificate renewal timer

@@ -6,7 +6,7 @@ __reset_deletes_snapshots: >-
   {{ not reset_keep_snapshots | bool
      and (reset_etcd_member | bool or (reset_node | bool and 'etcd' not in quorum_host.roles | default([]))) }}
 __reset_snapshots: >-
-  {{ ansible_play_hosts | map('extract', hostvars) | map(attribute='__reset_found.snapshots', default=[]) | flatten }}
+  {{ ansible_play_hosts | map('extract', hostvars) | map(attribute='__reset_selected', default=[]) | flatten }}
 # Patterns that match unmanaged configuration. The load_balancer role uses the same ones.
 __reset_haproxy_unmanaged_patterns:
   - path: /etc/haproxy/haproxy.cfg

@@ -44,6 +44,7 @@
       quorum.kubernetes.cluster_restore:
         backup: "{{ __restore_file if __restore_has_backup else '' }}"
         snapshot: "{{ __restore_snapshot_file }}"
+        control_plane: "{{ 'control_plane' in quorum_host.roles | default([]) }}"
         keys_since: "{{ __restore_keys_since | min if not __restore_has_backup and inventory_hostname in __restore_servers else '' }}"
         cluster: "{{ restore_cluster }}"
         ca_cert_hash: "{{ restore_ca_cert_hash }}"

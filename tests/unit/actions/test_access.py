@@ -174,3 +174,11 @@ def test_the_controller_is_suspected_first_if_no_host_responds(play):
 def test_slow_sudo_is_told_from_a_connection_that_hangs(play, hangs, responds):
     output = play("check", f'case "$*" in {hangs}) exec sleep 60;; esac', "-T", "4")
     assert (access.CAUSES[access.SLOW_SUDO].problem in output) == responds, output
+
+
+def test_a_host_that_rejects_the_login_is_not_powered_off():
+    def confirmed():
+        return deployed().set("kube_confirm_powered_off", "w1")
+
+    assert [one.code for one in findings(confirmed, MAINTAIN, ["w1"], operation="maintenance")] == ["E2517"]
+    assert [one.code for one in findings(confirmed, MAINTAIN, [], ["w1"], "maintenance")] == ["W1011"]

@@ -292,9 +292,17 @@ def test_snapshot_needs_a_backup_with_its_keys(old, new, monkeypatch, part):
         if part == "CA":
             key, value = b"/registry/configmaps/kube-system/kube-root-ca.crt", source.read(CA.public)
         monkeypatch.setattr(snapshot_content, "values", lambda *_arguments, key=key, value=value: {key: value.encode()})
-        backup_keys.require_keys_of_snapshot("", source.secrets(), related)
+        backup_keys.require_keys_of_snapshot("", source.secrets(), related, False)
         with pytest.raises(QuorumError, match=f"E2901 .* {part} "):
-            backup_keys.require_keys_of_snapshot("", other.secrets(), related)
+            backup_keys.require_keys_of_snapshot("", other.secrets(), related, False)
+
+
+def test_a_backup_from_before_the_encryption_needs_the_key_of_the_host(new, monkeypatch):
+    value = f"k8s:enc:secretbox:v1:{new.encryption.key_name}:data".encode()
+    monkeypatch.setattr(snapshot_content, "values", lambda *_arguments: {b"/registry/secrets/a/b": value})
+    backup_keys.require_keys_of_snapshot("", sealed.pack([]), [], is_complete=False)
+    with pytest.raises(QuorumError, match=r"E2901 .* encryption key "):
+        backup_keys.require_keys_of_snapshot("", sealed.pack([]), [], is_complete=True)
 
 
 def test_uploads_stay_in_their_retention_group(old, new, monkeypatch):

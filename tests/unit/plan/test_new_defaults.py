@@ -292,3 +292,11 @@ def test_a_node_that_gives_up_its_own_reservation_is_not_stopped():
 def test_a_flag_that_contradicts_encryption_leaves_the_default_off():
     made = world().set(API, line("encryption-provider-config-automatic-reload=false"))
     assert (ENCRYPT in planned(made), codes(made)) == (False, [])
+
+
+def test_an_interrupted_build_installs_flannel_with_the_enforcer():
+    made = deployed()
+    reset("cp2", "cp3", "w1", "w2")(made)
+    for one in clusters(made):
+        one.update(flannel=None, pod_network={}, nodes=[{**one["nodes"][0], "ready": False}])
+    assert (codes(made), made.plan()["network_policies"]) == ([], [True])

@@ -500,9 +500,9 @@ modules:
     options: {purpose: str build upgrade maintain restore}
     returns: [allowed, bundle, findings, plan, restore]
   cluster_restore:
-    options: {backup: path, snapshot: path, keys_since: str, cluster: str required, ca_cert_hash: str, related_ca_hashes: list,
-      etcd_ca: path, passphrase: str, directory: path required, paths: list, from_host_archive: bool, encryption_config: str  replace
-        if_missing, managed_files: bool, data_directory: path, kubernetes_version: str, etcdutl: path}
+    options: {backup: path, snapshot: path, control_plane: bool, keys_since: str, cluster: str required, ca_cert_hash: str,
+      related_ca_hashes: list, etcd_ca: path, passphrase: str, directory: path required, paths: list, from_host_archive: bool,
+      encryption_config: str  replace if_missing, managed_files: bool, data_directory: path, kubernetes_version: str, etcdutl: path}
     returns: [bump_revision, encryption_config, managed_files, manifest, snapshot, written]
   container_images:
     options: {images: list required, parallel: int, attempts: int, timeout: int, cri_socket: str}

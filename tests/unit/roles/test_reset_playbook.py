@@ -3,6 +3,7 @@
 """The real reset.yml on simulated hosts decides for all of them before it changes one."""
 
 import json
+import re
 
 import pytest
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import OTHER_CA, deployed, world
@@ -31,7 +32,9 @@ def reset(tmp_path, made):
         groups = {name: {"hosts": {host: {} for host in hosts}} for name, hosts in made.raw.groups.items()}
         for host, facts in made.facts.items():
             own = {name: {"changed": False} for name in MODULES.split()} | {"kubeadm_info": {"host": facts}}
-            own["etcd_snapshot_info"] = {"snapshots": [{"location": f"{host}:/a.snapshot.tar"}], "etcd_cas": []}
+            names = [f"k8s-20270101T000000Z-{member}.snapshot.tar" for member in (host, "cp9")]  # on a shared disk
+            snapshots = [{"name": name, "path": f"/{name}", "location": f"{host}:/{name}"} for name in names]
+            own["etcd_snapshot_info"] = {"snapshots": snapshots, "etcd_cas": ["ca"] if host.startswith("cp") else []}
             (tmp_path / f"{host}.json").write_text(json.dumps(own | answers.get(host, {})))
             groups["all"]["hosts"][host]["ansible_connection"] = "ssh" if host in down else "simulated"
         ssh = tmp_path / "ssh"
@@ -64,10 +67,14 @@ def test_one_refusal_spares_all_hosts(reset, made, host, module):
     assert (status, wiped, "still votes" in output) == (2, [], True)
 
 
-@pytest.mark.parametrize("keeps", [False, True])
-def test_the_snapshots_to_delete_are_named_before_the_confirmation(reset, keeps):
-    _status, wiped, output = reset(f"--extra-vars=kube_confirm_reset=other kube_reset_keep_snapshots={keeps}")
-    assert (wiped, "E2430" in output, "cp1:/a.snapshot.tar" in output) == ([], True, not keeps)
+@pytest.mark.parametrize(
+    ("option", "members"),
+    [("--diff", ["cp1", "cp9"]), ("--limit=cp1,w1", ["cp1"]), ("--extra-vars=kube_reset_keep_snapshots=true", [])],
+)
+def test_the_snapshots_to_delete_are_named_before_the_confirmation(reset, option, members):
+    _status, wiped, output = reset("--extra-vars=kube_confirm_reset=other", option)
+    named = re.findall(r"(\w+):/k8s-\w+-(\w+)[.]snapshot", output)
+    assert (wiped, "E2430" in output, named) == ([], True, [("cp1", member) for member in members])
 
 
 def test_a_foreign_host_is_wiped_only_if_the_confirmation_names_it(reset, made):
