@@ -13,6 +13,7 @@ import os
 import time
 from collections.abc import Iterator, Sequence
 from contextlib import ExitStack
+from pathlib import Path
 
 import pytest
 
@@ -62,7 +63,9 @@ def test_upstream_tests_pass(selection: str, suites: Suites, inventory: Inventor
 
 @pytest.mark.skipif(bool(FOCUS), reason="a focus selects among the conformance tests")
 def test_upstream_network_policy_tests_pass(suites: Suites, figure: Figure) -> None:
-    report = suites.run(NETPOL, "--focus= Netpol ")
+    has_sctp = "SCTP" in Path("/proc/net/protocols").read_text(encoding="utf-8")  # the nodes share this kernel
+    figure(f"{NETPOL.name}: the SCTP tests {'are included' if has_sctp else 'cannot run: the kernel has no SCTP'}")
+    report = suites.run(NETPOL, "--focus= Netpol ", *([] if has_sctp else ["--skip=SCTPConnectivity"]))
     for line in report.summary():
         figure(f"{NETPOL.name}: {line}")
     assert not report.problems(), "\n".join(report.problems())
