@@ -127,7 +127,7 @@ CONDITIONS = (
         "Pods on this node cannot communicate with pods on other nodes.",
         "delete the flannel pod on this node (kubectl get pods -A -l app=flannel -o wide) to recreate the routes",
         missing_routes,
-        (*NODE_CAUSES, "SystemPodsRun"),
+        (*NODE_CAUSES, *NODE_SERVICES),
     ),
     Condition(
         "PodNetworkConnects",

@@ -279,6 +279,13 @@ def test_a_node_that_is_back_is_told_to_lose_its_out_of_service_taint() -> None:
     assert only.fix.endswith("kube_maintenance_hosts=w1 --tags end")
 
 
+def test_a_crashed_containerd_explains_that_flannel_has_no_interface_after_a_boot() -> None:
+    world = World()
+    world.facts["w1"]["services"]["containerd"] = service(ready=False, message="panic")
+    world.facts["w1"]["overlay"].update(address="", routes=[])
+    assert [one.condition.name for one in world.look()] == ["ContainerdRuns"]
+
+
 def test_one_command_rebuilds_all_damaged_hosts() -> None:
     world = World()
     for host in ("w1", "w2"):
