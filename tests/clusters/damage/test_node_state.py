@@ -51,7 +51,7 @@ def test_the_advice_repairs_it_and_keeps_the_volumes(site, lab, figure, name):
         assert host.name in trouble["hosts"], trouble
         outcome, errors = follow(site, trouble)
         assert errors == "", trouble
-        figure(f"{name}: {trouble['message']}; repaired in {outcome.seconds:.0f} s")
+        figure(f"{name}: {trouble['seen']}; repaired in {outcome.seconds:.0f} s")
         assert first_error(site) is None
     assert running_pod(site)["metadata"]["uid"] == pod["metadata"]["uid"]
     remote.output(host, f"test -e {mark}")
@@ -80,7 +80,7 @@ def test_a_dead_worker_releases_its_pod_only_if_it_is_off(site, lab, figure):
     outcome, _errors = site.run("maintenance.yml", f"-e kube_maintenance_hosts={name}")
     assert (outcome.rc, "E2516" in site.last_log()) == (2, True)
     trouble = first_error(site)
-    assert "default/db-0" in trouble["message"]
+    assert "default/db-0" in str(trouble)
     outcome, errors = follow(site, trouble)
     assert errors == ""
     running_pod(site, but_on=name)

@@ -87,7 +87,7 @@ class LabSite:
         self._report(f"event: a power loss damages {kind} on {damaged.name}")
         power_loss.cut_power(self._lab, self._running(), damaged, kind)
         if trouble := power_loss.first_error(self._site):
-            self._report(f"  {trouble['message']} Fix: {trouble['fix']}")
+            self._report(f"  {trouble['seen']} Fix: {trouble['fix']}")
             assert power_loss.follow(self._site, trouble)[1] == ""
         assert power_loss.first_error(self._site) is None
         assert self.problems() == []
