@@ -23,6 +23,7 @@ MAX_QUERIED_PODS = 100
 MAX_SAMPLED_PODS = 1000
 #: The longest back-off of a controller whose pods are rejected.
 RETRY_SECONDS = 1000
+SANDBOX_CHANGED = "SandboxChanged"  # a normal event, which repeats if the CNI plugin cannot remove the old sandbox
 _UNBOUND_CLAIM_REASONS = ("FailedBinding", "ProvisioningFailed", "ExternalProvisioning")
 # Reasons that every pod reports during a normal start.
 _STARTUP_REASONS = (
@@ -132,14 +133,15 @@ def _latest_by_controller(events: Iterable[Event]) -> dict[str, tuple[int, str]]
     return latest
 
 
-def not_ready(kubectl: Kubectl, warnings: Sequence[Event], now: float) -> list[PodProblem]:
-    """The running pods whose probe has been failing for minutes."""
-    messages: dict[tuple[str, str], str] = {}  # by namespace and name, oldest first
-    for event in sorted(filter(event_time, warnings), key=event_time):
-        if event.get("reason") == "Unhealthy" and now - parse_time(event_time(event)) < PROBE_EVENT_SECONDS:
+def not_ready(kubectl: Kubectl, events: Sequence[Event], now: float) -> list[PodProblem]:
+    """The started pods whose probe has been failing for minutes, or whose sandbox the kubelet cannot replace."""
+    messages: dict[tuple[str, str], Event] = {}  # by namespace and name, oldest first
+    for event in sorted(filter(event_time, events), key=event_time):
+        is_recent = now - parse_time(event_time(event)) < PROBE_EVENT_SECONDS
+        if is_recent and event.get("reason") in ("Unhealthy", SANDBOX_CHANGED):
             key = str(event["involvedObject"].get("namespace")), str(event["involvedObject"].get("name"))
             messages.pop(key, None)
-            messages[key] = str(event.get("message"))
+            messages[key] = event
     # System pods first, then the newest events: older events may belong to deleted pods.
     newest_first = list(reversed(messages))
     keys = sorted(newest_first, key=lambda key: not key[0].startswith("kube-"))[:MAX_QUERIED_PODS]
@@ -149,9 +151,9 @@ def not_ready(kubectl: Kubectl, warnings: Sequence[Event], now: float) -> list[P
     ]
     problems: list[PodProblem] = []
     for pod in of_kind(kubectl.get_all(references), Pod) if references else ():
-        message = messages.get((pod["metadata"]["namespace"], pod["metadata"]["name"]))
-        if message and _stays_unready(pod, now):
-            problems.append({**_pod_problem(pod, message), "running": True})
+        last = messages.get((pod["metadata"]["namespace"], pod["metadata"]["name"]))
+        if last and _stays_unready(pod, now):
+            problems.append({**_pod_problem(pod, str(last.get("message"))), "running": last["reason"] == "Unhealthy"})
     return problems[:MAX_REPORTED_PODS]
 
 

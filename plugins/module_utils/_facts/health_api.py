@@ -104,7 +104,7 @@ def pod_problems(kubectl: Kubectl) -> list[pods.PodProblem]:
     return [
         *pods.waiting(kubectl, pending, warnings, now),
         *pods.rejected_pods(kubectl, warnings, now),
-        *pods.not_ready(kubectl, warnings, now),
+        *pods.not_ready(kubectl, [*warnings, *kubectl.events(fields=f"reason={pods.SANDBOX_CHANGED}")], now),
     ]
 
 

@@ -7,6 +7,8 @@ import re
 import shlex
 import time
 
+from ansible_collections.quorum.kubernetes.plugins.module_utils._api.pods import STARTUP_SECONDS
+
 from tests.support.hosts import remote
 
 BOOT_SECONDS = 25  # in which an undamaged node starts its pods, and reports them
@@ -36,14 +38,15 @@ def cut_power(lab, hosts, damaged, kind):
         for host in hosts:
             lab.node(action, host.name)
             remote.forget(host)
-    time.sleep(BOOT_SECONDS * len(hosts))
+    time.sleep(BOOT_SECONDS * len(hosts) + (STARTUP_SECONDS if kind == "cni" else 0))  # only pods show that damage
 
 
 def first_error(site):
-    """The first error of check.yml, or None."""
+    """The first error of check.yml, a warning about a pod that does not start, or None."""
     report = site.folder / "damage.json"
     site.run("check.yml", f"--extra-vars=kube_check_json={report}")
-    return next((one for one in json.loads(report.read_text())["troubles"] if one["state"] == "error"), None)
+    troubles = json.loads(report.read_text())["troubles"]
+    return next((one for one in troubles if one["state"] == "error" or one["condition"] == "PodsStart"), None)
 
 
 def follow(site, trouble):

@@ -107,7 +107,9 @@ def test_a_running_unready_pod_has_its_probe_message() -> None:
     events = [event("db-0", "10:59:00"), event("db-0", "10:50:00", "first")]
     events += [event(name, "10:59:00") for name in ("good-0", "new-0", "ends-0", "gone-0")]
     events.append(event("old-0", "10:20:00"))
+    events.append({**event("cut-0", "10:59:00", "Pod sandbox changed"), "reason": "SandboxChanged"})
     there = [
+        running("cut-0", "10:40:00"),
         running("db-0", "10:40:00"),
         running("good-0", "10:40:00", "True"),
         running("new-0", "10:59:00"),
@@ -116,7 +118,8 @@ def test_a_running_unready_pod_has_its_probe_message() -> None:
     ]
     runner = FakeRunner().on("kubectl get -f -", Result(0, json.dumps({"items": there})))
     assert pods.not_ready(Kubectl(runner), events, NOW) == [
-        {"pod": "shop/db", "owned": True, "node": "w1", "running": True, "message": "status 500"}
+        {"pod": "shop/cut", "owned": True, "node": "w1", "running": False, "message": "Pod sandbox changed"},
+        {"pod": "shop/db", "owned": True, "node": "w1", "running": True, "message": "status 500"},
     ]
 
 
