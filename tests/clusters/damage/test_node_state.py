@@ -64,7 +64,8 @@ def test_control_planes_are_rebuilt_although_the_api_is_down(site, lab, figure):
     outcome, errors = follow(site, first_error(site))
     assert errors == ""
     figure(f"{len(hosts)} control planes rebuilt in {outcome.seconds:.0f} s")
-    assert first_error(site) is None
+    # Without the API, the run could not record the nodes' workloads, so it has not waited for them.
+    wait_until(lambda: str(first_error(site) or ""), timeout=60, what="a report without errors", interval=5)
 
 
 def test_a_dead_worker_releases_its_pod_only_if_it_is_off(site, lab, figure):
