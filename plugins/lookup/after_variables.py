@@ -31,7 +31,6 @@ _raw:
   elements: str
 """
 
-import sys
 from datetime import date
 
 from ansible import context
@@ -56,5 +55,5 @@ class LookupModule(LookupBase):
             Layout.current = Layout.of_terminal("", context.CLIARGS)  # no callback has started yet
             output.report_findings(report.check_inventory(RawInventory(unread=errors), date.today()), "the inventory")
         if any(error.fix == limits.FIX for error in errors):  # Ansible would go on to load that file
-            sys.exit(2)
+            raise SystemExit(2)
         return terms

@@ -68,7 +68,7 @@ def append_entries(gateway: HttpGateway, endpoint: str) -> int:
     def attempt() -> list[BaseException | None]:
         request = (endpoint, ALARM, {"action": "GET"}, REQUESTS)
         with ThreadPoolExecutor(CONNECTIONS) as pool:
-            sent = [pool.submit(gateway.repeat, *request) for _ in range(CONNECTIONS)]
+            sent = [pool.submit(gateway.repeat, *request) for _number in range(CONNECTIONS)]
         return [one.exception() for one in sent]
 
     # An election drops requests, so any progress counts.
