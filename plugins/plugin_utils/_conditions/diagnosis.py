@@ -88,6 +88,7 @@ ORDER = (
 CONDITIONS = tuple(sorted(_ALL, key=lambda condition: ORDER.index(condition.name)))
 #: Their usual fixes, remove_node.yml and cluster.yml, do not work without quorum.
 _FIX_NEEDS_QUORUM = ("HostsAnswer", "HostsAreNodes", "EtcdDataIsIntact", "EtcdRuns")
+_REBUILD_PLACEHOLDER = "kube_rebuild_hosts=HOST"
 #: The detail of their faults is a component's own error, which is shown whatever explains it.
 _COMPONENTS = {*dependents.SERVICES, "EtcdRuns", "EtcdMembersWork", "ManifestsAreRead", "ComponentsRun"}
 _COMPONENTS |= {"ApiServersAreReady", "ApplicationsRun"}
@@ -107,8 +108,7 @@ class Problem:
         recovery = next((one.fault.fix for one in self.effects if one.condition.name == "EtcdHasQuorum"), "")
         if recovery and self.condition.name in _FIX_NEEDS_QUORUM:
             return str(recovery)  # Ansible does not serialize `Advice`
-        hosts = ",".join(self.fault.hosts) or "HOST"  # all in one command, because quorum may need several of them
-        return str(self.fault.fix or self.condition.fix).replace("_rebuild_hosts=HOST", f"_rebuild_hosts={hosts}")
+        return str(self.fault.fix or self.condition.fix)
 
     @property
     def sort_key(self) -> tuple[bool, bool, int]:
@@ -127,7 +127,16 @@ def diagnose(cluster: Cluster, accepted: Collection[str] = ()) -> list[Problem]:
     ]
     causes = {one: [other for other in problems if _explains(other, one)] for one in problems}
     roots = [_with_effects(one, causes) for one in problems if not causes[one]]
-    return sorted(_merge_hosts(roots), key=lambda one: one.sort_key)
+    return sorted(map(_with_hosts_to_rebuild, _merge_hosts(roots)), key=lambda one: one.sort_key)
+
+
+def _with_hosts_to_rebuild(problem: Problem) -> Problem:
+    """Name all hosts in one command, because quorum may need several of them."""
+    fault, fix = problem.fault, problem.fault.fix or problem.condition.fix
+    if not fault.hosts or _REBUILD_PLACEHOLDER not in fix:
+        return problem
+    named = fix.replace(_REBUILD_PLACEHOLDER, f"kube_rebuild_hosts={','.join(fault.hosts)}")
+    return replace(problem, fault=replace(fault, fix=named))
 
 
 def _faults(condition: Condition, cluster: Cluster) -> Iterator[Fault]:

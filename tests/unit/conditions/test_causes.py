@@ -292,6 +292,7 @@ def test_one_command_rebuilds_all_damaged_hosts() -> None:
         world.facts[host]["services"]["containerd"] = service(ready=False, message=f"panic on {host}")
     (only,) = world.look()
     assert only.fix.endswith("kube_rebuild_hosts=w1,w2")
+    assert "kube_rebuild_hosts=w1,w2;" in cause_of(world.cluster)
 
 
 def test_a_shared_machine_id_is_removed_from_d_bus_too() -> None:
