@@ -260,13 +260,10 @@ def to_store(stored: Configuration, desired: Configuration) -> Configuration:
     for path, setting in _changeable_fields():
         value = value_at(target, (*path, setting))
         if value:
-            section = cluster
-            for key in path:
-                section[key] = section.get(key) or {}  # a manual edit may have left it null
-                section = section[key]
-            section[setting] = copy.deepcopy(value)
-        else:
-            (value_at(cluster, path) or {}).pop(setting, None)
+            cluster = with_value(cluster, path, {})  # a manual edit may have left something else there
+            value_at(cluster, path)[setting] = copy.deepcopy(value)
+        elif isinstance(section := value_at(cluster, path), dict):
+            section.pop(setting, None)
     if moves_images(stored.cluster, desired.cluster):
         cluster[IMAGE_REPOSITORY] = desired.cluster[IMAGE_REPOSITORY]
     if kubeconfigs.url(desired.cluster):
