@@ -14,4 +14,4 @@
   vars:
     __names: "{{ [inventory_hostname, __reset_node_name | default(inventory_hostname)] | map('regex_escape') | join('|') }}"
     __own: "{{ 'Z-(' ~ __names ~ ')[.]snapshot' if ansible_limit is defined else '' }}"
-  when: __reset_deletes_snapshots
+  when: __reset_found.snapshots is defined

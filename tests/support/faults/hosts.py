@@ -114,7 +114,7 @@ class Hosts:
     def _etcd_snapshot_info(self, host, _arguments):
         name = f"kubernetes-20270101T000000Z-{host}.snapshot.tar"
         saved = {"name": name, "path": f"/saved/{name}", "location": name, "created": "20270101T000000Z", "host": host}
-        return {"snapshots": [saved], "etcd_cas": [], "keys_since": "20260101T000000Z", "has_etcd_ca_key": True}
+        return {"snapshots": [saved], "etcd_cas": ["ca"], "keys_since": "20260101T000000Z", "has_etcd_ca_key": True}
 
     def _etcd_info(self, _host, _arguments):
         members = [{**health.member(name), "leader": "1"} for name in sorted(self.cluster.members)]
