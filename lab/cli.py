@@ -38,7 +38,7 @@ def parser() -> argparse.ArgumentParser:
     up.add_argument("--addons", action="store_true", help="all add-ons of the collection")
     about = "where packages and images come from; auto: the public repositories if nodes reach them, else the mirror"
     up.add_argument("--source", choices=public.SOURCES, default=public.MIRROR, help=about)
-    about = f"how the nodes differ from plain ones, separated by commas: ordinary, {', '.join(traits.TRAITS)}"
+    about = f"how the nodes differ from plain ones, separated by commas: {', '.join([*traits.GROUPS, *traits.ALL])}"
     up.add_argument("--traits", default="", help=about)
     _verb(verbs, "down", "remove a cluster's nodes and network; the mirror and the build cache are kept")
     _verb(verbs, "inventory", "print the path of the inventory")

@@ -93,9 +93,8 @@ TOPOLOGIES = {
         ),
         Topology(
             "balanced",
-            "two load balancers with a virtual IP, a control plane, a worker, sudo with a password",
+            "two load balancers with a virtual IP, a control plane, a worker",
             _nodes("lb", 2, LOAD_BALANCER) + _nodes("cp", 1, CONTROL_PLANE) + _nodes("w", 1, WORKER),
-            sudo_password=True,
             virtual_ip=True,
         ),
         Topology(

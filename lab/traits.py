@@ -229,11 +229,11 @@ TRAITS = {
         Trait("hardened", "umask 077, noexec mounts, strict sysctls and a login banner", setup=_HARDEN, boot=_NOEXEC),
         Trait("locale", "German messages, and Indian time", packages=("locales", "tzdata"), setup=_LOCALIZE),
         Trait("auto-updates", "automatic updates hold dpkg's lock for 45 s after each boot", setup=_HOLD_DPKG_LOCK),
-        *_OF_UBUNTU,
     )
 }
 #: What most real hosts have. `--traits ordinary` stands for these.
 ORDINARY = ("names", "loopback-name", "resolved", "docker-bridge", "locale")
+ALL = TRAITS | {trait.name: trait for trait in _OF_UBUNTU}
 GROUPS = {"ordinary": ORDINARY, "ubuntu": ("resolved", *(trait.name for trait in _OF_UBUNTU))}
 
 
@@ -244,12 +244,12 @@ def are_compatible(traits: Iterable[Trait]) -> bool:
 
 
 def parse(text: str) -> tuple[Trait, ...]:
-    """Return the traits in a comma-separated list, in the order of `TRAITS`."""
+    """Return the traits in a comma-separated list, in the order of `ALL`."""
     given = [name.strip() for name in text.split(",") if name.strip()]
     names = {one for name in given for one in GROUPS.get(name, (name,))}
-    if unknown := sorted(names - TRAITS.keys()):
-        raise LabError(f"there is no trait {unknown[0]}", f"The traits are {' '.join([*GROUPS, *TRAITS])}")
-    traits = tuple(trait for trait in TRAITS.values() if trait.name in names)
+    if unknown := sorted(names - ALL.keys()):
+        raise LabError(f"there is no trait {unknown[0]}", f"The traits are {' '.join([*GROUPS, *ALL])}")
+    traits = tuple(trait for trait in ALL.values() if trait.name in names)
     for first, second in combinations(traits, 2):
         if not are_compatible((first, second)):
             raise LabError(f"the traits {first.name} and {second.name} exclude each other", "Choose one of them")
@@ -261,7 +261,7 @@ def covering_sets() -> list[tuple[Trait, ...]]:
 
     The first sets have nearly all traits, of which some hide others. So each also gets the ordinary ones that fit.
     """
-    every = [trait for trait in TRAITS.values() if trait not in _OF_UBUNTU]
+    every = list(TRAITS.values())
     missing = [pair for pair in combinations(every, 2) if are_compatible(pair)]
     sets = []
     while missing:

@@ -49,7 +49,7 @@ def test_control_file_of_kubelet() -> None:
 
 
 def test_debian_nodes_start_without_iptables() -> None:
-    of_traits = (name for trait in traits.TRAITS.values() for name in trait.packages)
+    of_traits = (name for trait in traits.ALL.values() for name in trait.packages)
     assert "iptables" not in {*nodeimage.HOST_PACKAGES, *of_traits}
 
 

@@ -31,9 +31,10 @@ def test_unknown_and_conflicting_traits_are_refused(names):
         traits.parse(names)
 
 
-@pytest.mark.parametrize("trait", traits.TRAITS.values(), ids=traits.TRAITS)
+@pytest.mark.parametrize("trait", traits.ALL.values(), ids=traits.ALL)
 def test_the_scripts_are_valid(trait):
-    assert subprocess.run(["sh", "-n"], input=f"{trait.setup}\n{trait.boot}\n", text=True, check=False).returncode == 0
+    script = f"{trait.prepare}\n{trait.setup}\n{trait.boot}\n"
+    assert subprocess.run(["sh", "-n"], input=script, text=True, check=False).returncode == 0
 
 
 @pytest.mark.parametrize(

@@ -164,6 +164,7 @@ def test_long_and_optional_gates_run_only_when_named() -> None:
         "registries",
         "releases",
         "traits",
+        "ubuntu",
     }
     asked_for |= {f"molecule-{name}" for name in (*LONG, *MACHINES, "conformance")}
     assert {one.name for one in GATES} - usual == asked_for
