@@ -95,11 +95,13 @@ def protect_control_plane(disk: Disk, rollout: probes.Options) -> None:
 
 def kubelet_files(host: reconfiguration.Host, disk: Disk, documents: list[Document]) -> dict[str, str]:
     """New texts for the damaged files that kubeadm has written for the kubelet."""
+    if not documents:  # the node has not joined
+        return {}
     texts = {}
-    if documents and node_state.is_cut(disk, paths.KUBELET_CONFIG):
+    if node_state.is_cut(disk, paths.KUBELET_CONFIG):
         desired = replace(drift.desired_configuration(documents), kubelet_patch=host.node_kubelet_settings())
         texts[paths.KUBELET_CONFIG] = host.kubelet_file(desired)
-    if documents and node_state.is_cut(disk, paths.KUBELET_FLAGS):
+    if node_state.is_cut(disk, paths.KUBELET_FLAGS):
         node = drift.value_at(find(documents, "InitConfiguration"), ["nodeRegistration"])
         flags = [{"name": node_name.FLAG, "value": node["name"]}, *node.get("kubeletExtraArgs", ())]
         texts[paths.KUBELET_FLAGS] = f'KUBELET_KUBEADM_ARGS="{" ".join(drift.flag_lines(flags))}"\n'

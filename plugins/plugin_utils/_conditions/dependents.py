@@ -14,7 +14,7 @@ ETCD = {"EtcdRuns", "EtcdDataIsIntact", "EtcdMembersWork", "EtcdMembersConnect",
 API = {"ComponentsRun", "ApiServersAreReady", "ApiAnswers", "EndpointAnswers", "AddressIsHeld", "ProbesSucceed"}
 SERVICES = {"ContainerdRuns", "KubeletRuns", "HaproxyRuns", "KeepalivedRuns", "SystemPodsRun"}
 HOST = {*SERVICES, *PODS, *ETCD, *API, "HostsAreNodes", "ManifestsAreRead", "PodsReachOthers", "KubeletsAnswer"}
-#: They work on the root file system too, and what is mounted below them is not theirs.
+#: They work on the root file system too, and what is mounted below them is not theirs. /tmp is only looked up.
 SHARED_DIRECTORIES = {"/": HOST, "/run": HOST, "/var/log": HOST, "/tmp": {*PODS, "ProbesSucceed"}}  # noqa: S108 - a key
 _CERTIFICATES = {  # by the first prefix that matches
     ("super-admin.conf",): set(),

@@ -88,6 +88,7 @@ class Backup:
             "encryption_config": "",
             "managed_files": False,
             "snapshot": "",
+            "control_plane": False,
             "keys_since": "",
             "etcd_ca": "",
             "ca_cert_hash": "",

@@ -16,7 +16,7 @@ from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors imp
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.long_command import Outcome
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.runner import Result
 from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd import client as etcd_client
-from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd import data_guard
+from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd import data_guard, raft_snapshot
 from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm import (
     cluster_facts,
     disk_facts,
@@ -380,6 +380,6 @@ def test_a_member_of_3_6_that_got_a_log_of_3_5_writes_a_raft_snapshot(tmp_path, 
         host.write(f"{paths.ETCD_DATA}/member/wal/0000000000000000-0000000000000000.wal", log)
 
     monkeypatch.setattr(kubeadm_join, "run", run)
-    monkeypatch.setattr(kubeadm_join.raft_snapshot, "ensure", lambda *arguments: calls.append(arguments))
+    monkeypatch.setattr(raft_snapshot, "ensure", lambda *arguments: calls.append(arguments))
     join_host(host)
     assert len(calls) == expected
