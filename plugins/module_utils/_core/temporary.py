@@ -38,7 +38,8 @@ def _tmpfs_directory() -> str | None:
         return None
     os.makedirs(TMPFS_DIRECTORY, mode=0o700, exist_ok=True)
     for entry in os.scandir(TMPFS_DIRECTORY):
-        # Ignore errors: another run may remove the same leftover now.
-        if entry.name.startswith(PREFIX) and time.time() - entry.stat().st_mtime > STALE_SECONDS:
-            shutil.rmtree(entry.path, ignore_errors=True)
+        # Ignore errors: another run may remove its own directory, or the same leftover, now.
+        with contextlib.suppress(FileNotFoundError):
+            if entry.name.startswith(PREFIX) and time.time() - entry.stat().st_mtime > STALE_SECONDS:
+                shutil.rmtree(entry.path, ignore_errors=True)
     return TMPFS_DIRECTORY

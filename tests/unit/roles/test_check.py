@@ -37,7 +37,8 @@ lb1 ansible_host=192.0.2.5
 SSH = "#!/bin/sh\necho 'ssh: connect to host 192.0.2.5 port 22: No route to host' >&2\nexit 255\n"
 # On cp1, check_info returns no facts, and support_info returns the file next to this script.
 SSH_WITH_LOGS = """#!/bin/sh
-case "$*" in *192.0.2.11*) ;; *) echo 'ssh: connect to host port 22: No route to host' >&2; exit 255;; esac
+case "$*" in *192.0.2.11*) ;;
+  *) cat >/dev/null; echo 'ssh: connect to host port 22: No route to host' >&2; exit 255;; esac
 if grep -a modules.support_info >/dev/null; then cat "$0.json"; else echo '{"host": {}}'; fi
 """
 SLOW_PAYLOAD = """import time
