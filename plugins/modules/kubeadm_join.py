@@ -140,7 +140,7 @@ from ..module_utils._core.runner import Runner
 from ..module_utils._etcd import client as etcd_client
 from ..module_utils._etcd import data_directory, data_guard
 from ..module_utils._facts import current_state
-from ..module_utils._kubeadm import disk_facts, documents, host_state, pod_manifest, trial
+from ..module_utils._kubeadm import disk_facts, documents, host_state, trial
 from ..module_utils._kubeadm.command import CommonParams, common_options, ignore_flag, run_module
 from ..module_utils._lifecycle import cleanup, join_order
 from ..module_utils._lifecycle.discovery import with_endpoint_advice
@@ -232,13 +232,7 @@ def join(params: Params, check_mode: bool, runner: Runner, disk: Disk, long_comm
 def ensure_raft_snapshot(disk: Disk) -> None:
     from ..module_utils._etcd import raft_snapshot  # a worker need not compile it
 
-    manifest = disk.read(data_guard.MANIFEST)
-    tag, urls = (
-        pod_manifest.first_image(manifest).rpartition(":")[2],
-        pod_manifest.flags(manifest).get("advertise-client-urls", ""),
-    )
-    gateway = etcd_client.HttpGateway(etcd_client.Credentials(), raft_snapshot.REQUEST_SECONDS)
-    raft_snapshot.ensure_after_join(disk, paths.ETCD_DATA, tag, gateway, urls.split(",")[0])
+    raft_snapshot.ensure_stacked(disk, has_joined=True)
 
 
 def replace_member(params: Params, runner: Runner, disk: Disk, long_command: LongCommand) -> str:

@@ -383,3 +383,13 @@ def test_a_member_of_3_6_that_got_a_log_of_3_5_writes_a_raft_snapshot(tmp_path, 
     monkeypatch.setattr(raft_snapshot, "ensure", lambda *arguments: calls.append(arguments))
     join_host(host)
     assert len(calls) == expected
+
+
+def test_the_raft_snapshot_after_a_join_is_looked_for_in_the_members_own_directory(tmp_path, monkeypatch):
+    host, calls = Host(tmp_path), []
+    flags = "    - --data-dir=/data/etcd\n    - --advertise-client-urls=https://10.0.0.12:2379\n"
+    host.write(f"{paths.MANIFESTS}/etcd.yaml", f"{flags}    image: registry.k8s.io/etcd:3.6.18-0\n")
+    host.write("/data/etcd/member/wal/0000000000000000-0000000000000000.wal", "PUT /0/version")
+    monkeypatch.setattr(raft_snapshot, "ensure", lambda _disk, data, _gateway, url: calls.append((data, url)))
+    kubeadm_join.ensure_raft_snapshot(host.disk)
+    assert calls == [("/data/etcd", "https://10.0.0.12:2379")]
