@@ -10,7 +10,7 @@ from pathlib import Path
 
 from lab import build, sources
 from lab.errors import LabError
-from lab.images import FLANNEL_CNI_PLUGIN_IMAGE, FLANNEL_IMAGE
+from lab.images import FLANNEL_CNI_PLUGIN_IMAGE, FLANNEL_IMAGE, KUBE_ROUTER_IMAGE
 from lab.process import attempt, run
 from lab.servers import REGISTRY
 from lab.sources import Release
@@ -32,6 +32,7 @@ def images(release: Release) -> tuple[str, ...]:
         f"registry.k8s.io/e2e-test-images/agnhost:{sources.AGNHOST_TAG}",
         FLANNEL_IMAGE,
         FLANNEL_CNI_PLUGIN_IMAGE,
+        KUBE_ROUTER_IMAGE,
     )
 
 
