@@ -73,12 +73,12 @@ from ..module_utils._core.errors import QuorumError
 from ..module_utils._core.long_command import LongCommand
 from ..module_utils._core.module import Result, changed
 from ..module_utils._core.runner import Runner
-from ..module_utils._etcd import raft_snapshot
 from ..module_utils._etcd.membership import prepare_pod_stop
 from ..module_utils._host.options import ImageOptions
 from ..module_utils._kubeadm import config_facts, disk_facts, drift, pod_manifest
 from ..module_utils._kubeadm.command import run_module
 from ..module_utils._lifecycle.reconfiguration import Host
+from ..module_utils._lifecycle.upgrade import ensure_raft_snapshot
 from ..module_utils._runtime.images import parse_reference
 from ..module_utils._runtime.pulls import pull_missing
 
@@ -135,7 +135,7 @@ def restart_member(params: Params, check_mode: bool, host: Host, disk: Disk) -> 
     if current == desired:
         return changed([])
     if not check_mode:
-        raft_snapshot.ensure_stacked(disk)
+        ensure_raft_snapshot(disk)
         prepare_pod_stop(pod_manifest.flags(manifest), params["timeout"])
         host.edit_manifest(drift.ETCD, manifest.replace(current, desired))
     return changed([f"restart etcd with {desired}"])

@@ -230,9 +230,9 @@ def join(params: Params, check_mode: bool, runner: Runner, disk: Disk, long_comm
 
 
 def ensure_raft_snapshot(disk: Disk) -> None:
-    from ..module_utils._etcd import raft_snapshot  # a worker need not compile it
+    from ..module_utils._lifecycle import upgrade  # a worker need not compile it
 
-    raft_snapshot.ensure_stacked(disk, has_joined=True)
+    upgrade.ensure_raft_snapshot(disk, has_joined=True)
 
 
 def replace_member(params: Params, runner: Runner, disk: Disk, long_command: LongCommand) -> str:

@@ -118,7 +118,7 @@ from ..module_utils._core.module import Json, Result
 from ..module_utils._core.runner import Runner
 from ..module_utils._dns import dns_patch
 from ..module_utils._etcd import client as etcd_client
-from ..module_utils._etcd import data_guard, kubeadm_copies, raft_snapshot
+from ..module_utils._etcd import data_guard, kubeadm_copies
 from ..module_utils._host import writeback
 from ..module_utils._kubeadm import (
     cluster_facts,
@@ -295,7 +295,7 @@ def run(
         if cluster_objects.COREDNS not in skipped:
             dns_patch.protect_corefile(DirectKubectl(runner))
     if upgrade_plan.ETCD in versions.manifests:
-        raft_snapshot.ensure_stacked(disk)
+        kubeadm_upgrade.ensure_raft_snapshot(disk)
         data_guard.protect(disk)
     node_name.pin(disk)  # the kubelet restarts after the upgrade
     upgrade_kubelet.save(disk, versions.kubelet, version)

@@ -17,11 +17,8 @@ from concurrent.futures import ThreadPoolExecutor
 from .._core import progress
 from .._core.disk import Disk
 from .._core.errors import QuorumError
-from .._core.paths import ETCD_DATA
 from .._core.waiter import wait_until
-from .._kubeadm import pod_manifest
-from . import data_guard
-from .client import ALARM, CHECK_LOGS, Credentials, HttpGateway, read_members
+from .client import ALARM, CHECK_LOGS, HttpGateway, read_members
 
 OLD, NEW = "3.5.", "3.6."
 CONNECTIONS, REQUESTS = 20, 50  # in each round
@@ -63,19 +60,6 @@ def ensure_after_join(disk: Disk, data_directory: str, version: str, gateway: Ht
         start = stream.read(1 << 20)
     if version.lstrip("v").startswith(NEW) and b"/0/version" in start:  # later versions have a request of their own
         ensure(disk, data_directory, gateway, endpoint)
-
-
-def ensure_stacked(disk: Disk, has_joined: bool = False) -> None:
-    """For this host's static pod: after its join, or else before its image changes."""
-    manifest = disk.read(data_guard.MANIFEST)
-    version = pod_manifest.first_image(manifest).partition("@")[0].rpartition(":")[2]
-    flags, gateway = pod_manifest.flags(manifest), HttpGateway(Credentials(), REQUEST_SECONDS)
-    directory = data_guard.to_host_path(flags.get("data-dir", ETCD_DATA), data_guard.host_mounts(manifest))
-    endpoint = flags.get("advertise-client-urls", "").split(",")[0]
-    if has_joined:
-        ensure_after_join(disk, directory, version, gateway, endpoint)
-    elif version.lstrip("v").startswith(OLD):
-        ensure(disk, directory, gateway, endpoint)
 
 
 def append_entries(gateway: HttpGateway, endpoint: str) -> int:

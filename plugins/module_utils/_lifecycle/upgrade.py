@@ -14,9 +14,12 @@ from dataclasses import dataclass
 
 from .._api.kubectl import Kubectl
 from .._api.ownership import kubeadm_addon_owner
+from .._core.disk import Disk
 from .._core.module import Json
-from .._core.paths import API_SERVER, COMPONENTS
+from .._core.paths import API_SERVER, COMPONENTS, ETCD_DATA
 from .._core.versions import is_before
+from .._etcd import data_guard, raft_snapshot
+from .._etcd.client import Credentials, HttpGateway
 from .._kubeadm import cluster_facts, cluster_objects, config_facts, pod_manifest
 from .._kubeadm.documents import API_VERSION, Document
 from .._kubeadm.drift import Configuration
@@ -64,6 +67,18 @@ class Versions:
 def manifest_tag(text: str) -> str:
     """The tag of the first image in a static pod's manifest, "" if there is none."""
     return next(map(tag, pod_manifest.images(text)), "")
+
+
+def ensure_raft_snapshot(disk: Disk, has_joined: bool = False) -> None:
+    """Call this after this host's etcd member has joined, and before its image changes."""
+    manifest = disk.read(data_guard.MANIFEST)
+    flags, gateway = pod_manifest.flags(manifest), HttpGateway(Credentials(), raft_snapshot.REQUEST_SECONDS)
+    directory = data_guard.to_host_path(flags.get("data-dir", ETCD_DATA), data_guard.host_mounts(manifest))
+    version, endpoint = manifest_tag(manifest), flags.get("advertise-client-urls", "").split(",")[0]
+    if has_joined:
+        raft_snapshot.ensure_after_join(disk, directory, version, gateway, endpoint)
+    elif version.lstrip("v").startswith(raft_snapshot.OLD):
+        raft_snapshot.ensure(disk, directory, gateway, endpoint)
 
 
 def proxy_version(kubectl: Kubectl, disabled: Collection[str] = ()) -> str:
