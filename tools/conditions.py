@@ -32,7 +32,7 @@ there is an error, and otherwise 0, so that cron and monitoring notice.
 |---|---|
 | `-e kube_check_service=shop/web` | diagnoses this Service, from its DNS name to its pods |
 | `-e kube_check_page=cluster.html` | writes an HTML report with a diagram of the cluster |
-| `-e kube_check_json=cluster.json` | writes a [JSON report](modules.md#check_report) |
+| `-e kube_check_json=cluster.json` | writes a [JSON report](#json-report) |
 | `-e kube_check_metrics=cluster.prom` | writes [Prometheus metrics](monitoring.md#alert-on-health-checks) |
 | `-e kube_support_bundle=support.tar.gz` | writes a [support bundle](#support-bundle) for a bug report |
 | `-e kube_version=1.37.1` | also shows what an upgrade to this version would do, and what blocks it |
@@ -42,6 +42,32 @@ there is an error, and otherwise 0, so that cron and monitoring notice.
 
 When another playbook stops because a host does not become healthy, its message ends with the cause that this check
 finds there.
+
+## JSON report
+
+| key | value |
+|---|---|
+| `checked` | the time of the check in UTC, such as `2027-01-15T08:00:00Z` |
+| `state` | the worst state: `ok`, `warning` or `error` |
+| `conditions` | the state of each [condition](#conditions) by name; `accepted` for those in `kube_check_accept` |
+| `troubles` | a list of the root causes, the worst first |
+| `trial` | the [upgrade trial](upgrade.md#try-a-minor-version), or `{}` |
+
+| key of a root cause | value |
+|---|---|
+| `condition`, `state` | the condition's name, and `warning` or `error` |
+| `hosts` | a list of the affected hosts |
+| `seen`, `detail` | the message, and the component's error or log line |
+| `why`, `fix` | why it matters, and what to do |
+| `effects` | a list of the faults that it causes, each with the first five keys |
+| `errors` | a list of further errors that components report |
+
+| key of the trial | value |
+|---|---|
+| `version`, `emulated` | the version that the control planes try, and the minor version that it emulates |
+| `previous` | the cluster's version |
+| `started` | the start in epoch seconds |
+| `applied`, `committed` | whether all control planes run it, and whether it is committed |
 
 ## Support bundle
 

@@ -37,7 +37,7 @@ class _RootCause(_Effect):
 
 
 class Report(TypedDict):
-    """The JSON report, as the RETURN section of check_report describes it."""
+    """The JSON report, a part of the stable interface. docs/check.md describes its keys."""
 
     checked: str
     state: str

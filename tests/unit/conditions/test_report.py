@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm.trial import Trial
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._conditions import diagnosis, report
 from ansible_collections.quorum.kubernetes.tests.unit.conditions.cases.control_plane import lose_quorum
 from ansible_collections.quorum.kubernetes.tests.unit.conditions.world import DAY, NOW, World, node, stop
+
+from tools.collection_link import ROOT
 
 
 def test_a_healthy_cluster_is_one_line() -> None:
@@ -62,6 +65,13 @@ def test_the_json_report_keeps_its_fields() -> None:
         (problem["effects"][0], fault),
     ):
         assert {name: type(part.get(name)) for name in released} == released
+
+
+def test_the_manual_describes_every_key_of_the_json_report() -> None:
+    section = ROOT.joinpath("docs/check.md").read_text(encoding="utf-8").split("\n## JSON report\n")[1]
+    tables = section.split("\n## ")[0].strip().split("\n\n")
+    keys = [{key for row in table.splitlines() for key in row.split("|")[1].split("`")[1::2]} for table in tables]
+    assert keys == [set(model.__annotations__) for model in (report.Report, report._RootCause, Trial)]
 
 
 def test_hundreds_of_nodes_are_summarized_but_stay_in_the_json_report() -> None:
