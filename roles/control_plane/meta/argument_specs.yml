@@ -11,7 +11,7 @@ argument_specs:
       control_plane_node_name: &node_name
         type: str
         description: Kubernetes node name.
-      control_plane_node_ip:
+      control_plane_node_ip: &node_ip
         type: str
         default: ""
         description: Primary IP of the node, which its API server advertises.
@@ -39,19 +39,19 @@ argument_specs:
       control_plane_forget_member:
         type: bool
         description: Whether to remove a stale etcd member with this host's name before the join.
-      control_plane_join_as:
+      control_plane_join_as: &join_as
         type: str
         choices: [control_plane, worker]
         default: worker
         description: The node type for which C(join_secrets) writes a JoinConfiguration.
-      control_plane_join_file:
+      control_plane_join_file: &join_file
         type: path
         default: /root/kubeadm-join.yaml
         description: File to which C(join_secrets) writes that configuration.
-      control_plane_first:
+      control_plane_first: &first
         type: str
         description: Inventory name of a healthy control plane. It creates the bootstrap token and the certificate key.
-      control_plane_endpoint:
+      control_plane_endpoint: &endpoint
         type: str
         default: ""
         description: API endpoint as C(host:port).
@@ -161,6 +161,15 @@ argument_specs:
         type: int
         default: 300
         description: Seconds to wait until the cluster is healthy enough to add a control plane, or to take this one out of service.
+  join_secrets:
+    short_description: Write the configuration for a manual kubeadm join
+    options:
+      control_plane_node_name: *node_name
+      control_plane_node_ip: *node_ip
+      control_plane_join_as: *join_as
+      control_plane_join_file: *join_file
+      control_plane_first: *first
+      control_plane_endpoint: *endpoint
   leave:
     short_description: Take a running control plane out of service
     options:
