@@ -112,7 +112,6 @@ docs: venv  ## Regenerate the reference pages from the source
 	@.venv/bin/python -m tools.errors
 	@.venv/bin/python -m tools.coming_from
 	@.venv/bin/python -m tools.conditions
-	@.venv/bin/python -m tools.plan_docs
 	@.venv/bin/python -m tools.todays_versions
 	@.venv/bin/python -m tools.plugin_docs
 	@.venv/bin/python -m tools.scenario_docs

@@ -17,7 +17,7 @@ TARGET = ROOT / "roles" / "decisions" / "defaults" / "main.yml"
 HEAD = "# Written by `make docs` from the table of public variables; do not edit.\n---\n"
 HEAD += "# yamllint disable rule:line-length\n"  # a URL cannot be wrapped
 PLAN = """\
-quorum_plan: {}  # set by the preflight role; see the return value of cluster_plan
+quorum_plan: {}  # set by the preflight role; see plugins/plugin_utils/_plan/model.py
 quorum_host: "{{ quorum_plan.hosts[inventory_hostname] | default({}) }}"  # this host's part of the plan
 """
 SETTINGS = """\

@@ -1,4 +1,4 @@
-"""Write docs/modules.md and docs/filters.md from the plugins' DOCUMENTATION, EXAMPLES and RETURN: `make docs`.
+"""Write docs/modules.md and docs/filters.md from the documentation of the public plugins: `make docs`.
 
 The sources are parsed, not loaded through ansible-core, so the pages do not depend on its version.
 """
@@ -19,6 +19,7 @@ from antsibull_docs_parser.parser import Context, parse
 from tools.collection_link import ROOT
 
 COLLECTION = "quorum.kubernetes."
+INTERNAL = " (internal)"  # ends the short description of a plugin or of a role's entry point
 PLUGINS = ROOT / "plugins"
 MODULES, FILTERS = ROOT / "docs" / "modules.md", ROOT / "docs" / "filters.md"
 
@@ -26,17 +27,16 @@ MODULES_HEAD = """# Modules
 
 <!-- Written by `make docs`; do not edit. -->
 
-The roles call these modules. In a playbook of your own, call one as `quorum.kubernetes.NAME`.
-`ansible-doc quorum.kubernetes.NAME` shows the same text. Below, `a.b` is the key `b` of the dict `a`, and `a[].b` is
-that key in each element of the list `a`. For a dict by hostname, `a.b` is that key in each host's entry.
+In [your own playbook](own-playbook.md), call these modules as `quorum.kubernetes.NAME`. All others are
+[internal](support.md#stable-interface). Below, `a[].b` is the key `b` in each element of the list `a`.
 """
 
-FILTERS_HEAD = """# Filters, lookups and callbacks
+FILTERS_HEAD = """# Filters and callbacks
 
 <!-- Written by `make docs`; do not edit. -->
 
 Use these plugins as `quorum.kubernetes.NAME`. `ansible-doc -t TYPE quorum.kubernetes.NAME` shows the same text.
-`_input` is the value before a filter's `|`, and `_terms` are a lookup's positional arguments.
+`_input` is the value before a filter's `|`. Other filters and all lookups are [internal](support.md#stable-interface).
 """
 
 #: A mapping in Ansible's documentation format, which `ansible-test sanity` validates.
@@ -67,11 +67,44 @@ def pages() -> dict[Path, str]:
 
 
 def page(head: str, *directories: str) -> str:
-    """Return an index of the plugins in these directories, followed by a section for each."""
-    plugins = [read(path) for name in directories for path in sorted(PLUGINS.glob(f"{name}/[!_]*.py"))]
+    """Return an index of the public plugins in these directories, followed by a section for each."""
+    plugins = [plugin for name in directories for plugin in public(name).values()]
     index = ((f"[{one.name}](#{one.name})", one.kind, markdown(one.doc["short_description"])) for one in plugins)
     blocks = [head, table(("name", "type", "purpose"), index), *(block for one in plugins for block in section(one))]
     return "\n\n".join(block.strip() for block in blocks if block) + "\n"
+
+
+def is_internal(doc: Doc) -> bool:
+    """Whether a plugin or an entry point is outside the stable interface."""
+    return str(doc["short_description"]).endswith(INTERNAL)
+
+
+@cache
+def public(directory: str) -> dict[str, Plugin]:
+    """Return the public plugins in a directory by name, without their internal options and choices."""
+    plugins = map(read, sorted(PLUGINS.glob(f"{directory}/[!_]*.py")))
+    return {
+        one.name: one._replace(doc={**one.doc, "options": public_options(one.doc.get("options") or {})})
+        for one in plugins
+        if not is_internal(one.doc)
+    }
+
+
+def public_options(options: Doc) -> Doc:
+    """Omit the options whose description begins with "Internal", and choices described as "V(x) is internal"."""
+    found = {}
+    for name, spec in options.items():
+        paragraphs = as_list(spec["description"])
+        if paragraphs[0].startswith("Internal"):
+            continue
+        marks = {text: re.match(r"(V\(.*\)) (?:is|are) internal\.", text) for text in paragraphs}
+        hidden = {choice for mark in marks.values() if mark for choice in re.findall(r"V\((\w+)\)", mark[1])}
+        found[name] = {
+            **spec,
+            "description": [text for text, mark in marks.items() if not mark],
+            "choices": [choice for choice in spec.get("choices", []) if choice not in hidden],
+        }
+    return found
 
 
 def read(path: Path) -> Plugin:
@@ -226,12 +259,14 @@ def inline(part: dom.AnyPart) -> str:
 
 
 def link(fqcn: str, kind: str) -> str:
-    """Return a link to a plugin or role of this collection. Others are only named."""
+    """Return a link to a role or public plugin of this collection. Others are only named."""
     if not fqcn.startswith(COLLECTION):
         return code(fqcn)
     name = fqcn.removeprefix(COLLECTION)
     if kind == "role":
         return f"[{name}](../roles/{name}/README.md)"
+    if name not in public("modules" if kind == "module" else kind):
+        return code(name)
     return f"[{name}]({(MODULES if kind == 'module' else FILTERS).name}#{name})"
 
 

@@ -12,6 +12,7 @@ from jinja2 import ChainableUndefined
 from jinja2.nativetypes import NativeEnvironment
 
 from tools.collection_link import ROOT, ensure_link
+from tools.plugin_docs import is_internal
 
 sys.path.insert(0, str(ensure_link()))
 
@@ -49,11 +50,12 @@ ROLES_HEAD = """# Variables of the roles
 
 <!-- Written by `make docs`; do not edit. -->
 
-The playbooks set most of these variables. You need them if you use a role in a playbook of your own. A default such as
-`kube_version` or `inventory_hostname` is the value of that variable. Set `kube_*` variables instead of those that have
-them as default: they are for [the whole cluster](variables.md), and other roles read them too.
+The playbooks set most of these variables. You need them to use a role in [your own playbook](own-playbook.md).
+A default such as `kube_version` or `inventory_hostname` is the value of that variable. Set `kube_*` variables instead
+of those that have them as default: they are for [the whole cluster](variables.md), and other roles read them too.
 
-A role starts at `main`, or at the entry point that `tasks_from` names.
+A role starts at `main`, or at the entry point that `tasks_from` names. Entry points that are not listed here are
+[internal](support.md#stable-interface).
 """
 
 KINDS = {
@@ -144,8 +146,8 @@ def roles_page() -> str:
     """Return the page of the roles' variables."""
     parts = [ROLES_HEAD]
     for role in filter(options, roles()):
-        points = {name: plain(point["short_description"]) for name, point in specification(role).items()}
-        starts = [f"- `{name}`: {text}" for name, text in points.items()] if len(points) > 1 else [f"{points['main']}."]
+        points = [f"- `{name}`: {plain(one['short_description'])}" for name, one in public_entry_points(role).items()]
+        starts = points or ["This role is internal."]
         rows = ((f"`{one.name}`", *one[1:]) for one in options(role))
         more = f"[More about this role](../roles/{role}/README.md)"
         parts += [f"## {role}\n", *starts, "", more, "", table("variable | type | default | description", rows)]
@@ -160,6 +162,11 @@ def roles() -> list[str]:
 def specification(role: str) -> dict[str, Any]:
     """Return a role's entry points."""
     return dict(load(ROOT / "roles" / role / "meta" / "argument_specs.yml")["argument_specs"])
+
+
+def public_entry_points(role: str) -> dict[str, Any]:
+    """Return the entry points that users may call."""
+    return {name: point for name, point in specification(role).items() if not is_internal(point)}
 
 
 def options(role: str) -> list[Option]:

@@ -3,7 +3,7 @@
 
 DOCUMENTATION = r"""
 name: api_server_sans
-short_description: List the SANs for the API server certificates
+short_description: List the SANs for the API server certificates (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Lists every name and address by which clients may reach an API server, in a stable order, without duplicates and
@@ -35,22 +35,7 @@ options:
     default: []
 """
 
-EXAMPLES = r"""
-- name: Show the API server SANs
-  ansible.builtin.debug:
-    msg: "{{ hosts | quorum.kubernetes.api_server_sans(endpoint='10.0.0.100:6443', extra=['api.example.com']) }}"
-  vars:
-    hosts:
-      - {name: cp1, address: 10.0.0.11}
-      - {name: cp2, address: 10.0.0.12}
-"""
-
-RETURN = r"""
-_value:
-  description: The subject alternative names (SANs).
-  type: list
-  elements: str
-"""
+# Returns the subject alternative names (SANs).
 
 from collections.abc import Callable, Sequence
 

@@ -3,7 +3,7 @@
 
 DOCUMENTATION = r"""
 name: containerd_hosts_files
-short_description: Generate containerd's hosts.toml files for mirrors and private registries
+short_description: Generate containerd's hosts.toml files for mirrors and private registries (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Turns registries and their mirrors into the C(hosts.toml) files that containerd reads, one for each registry.
@@ -23,18 +23,7 @@ options:
     default: []
 """
 
-EXAMPLES = r"""
-- name: Show the files for one registry
-  ansible.builtin.debug:
-    msg: "{{ {'registry.k8s.io': ['http://mirror.example.com:5000']} | quorum.kubernetes.containerd_hosts_files }}"
-"""
-
-RETURN = r"""
-_value:
-  description: The files, each with C(path) and C(content). Those with credentials or certificates also have C(mode).
-  type: list
-  elements: dict
-"""
+# Returns the files, each with `path` and `content`. Those with credentials or certificates also have `mode`.
 
 from collections.abc import Callable, Mapping, Sequence
 

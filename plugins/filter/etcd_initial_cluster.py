@@ -3,7 +3,7 @@
 
 DOCUMENTATION = r"""
 name: etcd_initial_cluster
-short_description: Format a list of etcd members as the value of --initial-cluster
+short_description: Format a list of etcd members as the value of --initial-cluster (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Turns a list of members into C(name=https://address:2380,...), in the order given.
@@ -15,18 +15,7 @@ options:
     required: true
 """
 
-EXAMPLES = r"""
-- name: Show the initial cluster
-  ansible.builtin.debug:
-    msg: "{{ [{'name': 'etcd1', 'address': '10.0.0.41'}] | quorum.kubernetes.etcd_initial_cluster }}"
-"""
-
-RETURN = r"""
-_value:
-  description: The members, comma separated.
-  type: str
-  sample: etcd1=https://10.0.0.41:2380
-"""
+# Returns the members, comma separated.
 
 from collections.abc import Callable
 

@@ -3,7 +3,7 @@
 
 DOCUMENTATION = r"""
 name: etcd_signing
-short_description: Choose the host that signs the certificate signing requests for etcd
+short_description: Choose the host that signs the certificate signing requests for etcd (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Takes each host's result of M(quorum.kubernetes.etcd_certificates), and returns the signing host and all requests.
@@ -20,22 +20,8 @@ options:
     required: true
 """
 
-EXAMPLES = r"""
-- name: Show the signing plan
-  ansible.builtin.debug:
-    msg: "{{ reports | quorum.kubernetes.etcd_signing(['etcd1', 'etcd2']) }}"
-  vars:
-    reports:
-      etcd1: {ca: "", has_ca_key: false, requests: []}
-"""
-
-RETURN = r"""
-_value:
-  description: >-
-    The signing C(host), the C(requests), the flag C(new_ca), the current C(ca), any C(problem), and the C(recipients),
-    which are the candidates that need a copy of the CA key.
-  type: dict
-"""
+# Returns the signing `host`, the `requests`, the flag `new_ca`, the current `ca`, any `problem`, and the `recipients`,
+# which are the candidates that need a copy of the CA key.
 
 from collections.abc import Callable
 

@@ -3,7 +3,7 @@
 
 DOCUMENTATION = r"""
 name: kubeadm_documents
-short_description: Build the kubeadm configuration from settings
+short_description: Build the kubeadm configuration from settings (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Turns the settings of a cluster and of one node into the documents of C(kubeadm init) (InitConfiguration,
@@ -30,22 +30,7 @@ options:
     required: true
 """
 
-EXAMPLES = r"""
-- name: Show the JoinConfiguration of a worker
-  ansible.builtin.debug:
-    msg: "{{ settings | quorum.kubernetes.kubeadm_documents(kind='join') }}"
-  vars:
-    settings:
-      version: 1.37.1
-      node: {name: w1, ip: 10.0.0.21, control_plane: false}
-"""
-
-RETURN = r"""
-_value:
-  description: The documents, one dict each.
-  type: list
-  elements: dict
-"""
+# Returns the documents, one dict each.
 
 from collections.abc import Callable
 

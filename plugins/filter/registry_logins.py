@@ -3,7 +3,7 @@
 
 DOCUMENTATION = r"""
 name: registry_logins
-short_description: Encode the credentials and certificates of private registries
+short_description: Encode the credentials and certificates of private registries (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Converts C(kube_registries) for P(quorum.kubernetes.containerd_hosts_files#filter) and
@@ -15,18 +15,7 @@ options:
     required: true
 """
 
-EXAMPLES = r"""
-- name: Show the name of a private registry
-  ansible.builtin.debug:
-    msg: "{{ ({'ghcr.io': {'username': 'me', 'password': 'example'}} | quorum.kubernetes.registry_logins)[0].name }}"
-"""
-
-RETURN = r"""
-_value:
-  description: The registries, each with C(name), C(auth), C(ca) and C(client).
-  type: list
-  elements: dict
-"""
+# Returns the registries, each with `name`, `auth`, `ca` and `client`.
 
 from collections.abc import Callable, Mapping
 from dataclasses import asdict

@@ -3,7 +3,7 @@
 
 DOCUMENTATION = r"""
 name: to_toml
-short_description: Write a dictionary as TOML
+short_description: Write a dictionary as TOML (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Renders nested dictionaries of strings, numbers, booleans and lists of those as a TOML document, in their order.
@@ -14,17 +14,7 @@ options:
     required: true
 """
 
-EXAMPLES = r"""
-- name: Render a registry's hosts.toml
-  ansible.builtin.debug:
-    msg: "{{ {'server': 'https://registry.k8s.io', 'host': {}} | quorum.kubernetes.to_toml }}"
-"""
-
-RETURN = r"""
-_value:
-  description: The TOML text.
-  type: str
-"""
+# Returns the TOML text.
 
 from collections.abc import Callable, Mapping
 

@@ -3,7 +3,7 @@
 
 DOCUMENTATION = r"""
 name: upgrade_path
-short_description: List the upgrade steps between two Kubernetes versions
+short_description: List the upgrade steps between two Kubernetes versions (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Kubernetes is upgraded one minor version at a time. Lists the minor versions in between, and the target last.
@@ -19,18 +19,7 @@ options:
     required: true
 """
 
-EXAMPLES = r"""
-- name: Show the upgrade path to 1.37.1
-  ansible.builtin.debug:
-    msg: "{{ '1.35.4' | quorum.kubernetes.upgrade_path('1.37.1') }}"  # ["1.36", "1.37.1"]
-"""
-
-RETURN = r"""
-_value:
-  description: The versions in order.
-  type: list
-  elements: str
-"""
+# Returns the versions in order.
 
 from collections.abc import Callable
 

@@ -3,7 +3,7 @@
 
 DOCUMENTATION = r"""
 name: worker_batches
-short_description: Split hosts into batches that each stay within one zone
+short_description: Split hosts into batches that each stay within one zone (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - A batch has at most C(kube_upgrade_batch) hosts, whose Nodes have the same label C(topology.kubernetes.io/zone).
@@ -31,18 +31,7 @@ options:
     default: []
 """
 
-EXAMPLES = r"""
-- name: Show the batches
-  ansible.builtin.debug:
-    msg: "{{ groups['kube_node'] | quorum.kubernetes.worker_batches(quorum_plan) }}"  # [["w1", "w3"], ["w2"]]
-"""
-
-RETURN = r"""
-_value:
-  description: The batches in order. Flatten them for a play's C(hosts), and use their lengths as its C(serial).
-  type: list
-  elements: list
-"""
+# Returns the batches in order. Flatten them for a play's `hosts`, and use their lengths as its `serial`.
 
 from collections.abc import Callable, Sequence
 

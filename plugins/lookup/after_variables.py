@@ -3,7 +3,7 @@
 
 DOCUMENTATION = r"""
 name: after_variables
-short_description: Return a task file name after checking that all variable files can be parsed
+short_description: Return a task file name after checking that all variable files can be parsed (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Ansible loads C(group_vars) and C(host_vars) before the first task, and aborts without naming the invalid file.
@@ -19,17 +19,7 @@ options:
     required: true
 """
 
-EXAMPLES = r"""
-- name: Run tasks that need the variables of the inventory
-  ansible.builtin.import_tasks: "{{ lookup('quorum.kubernetes.after_variables', 'tasks.yml') }}"
-"""
-
-RETURN = r"""
-_raw:
-  description: The terms, unchanged.
-  type: list
-  elements: str
-"""
+# Returns the terms, unchanged.
 
 from datetime import date
 

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 DOCUMENTATION = r"""
 name: control_plane_files
-short_description: Read control plane files from the controller
+short_description: Read control plane files from the controller (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Turns entries of C(kube_control_plane_files) into the option C(files) of M(quorum.kubernetes.kubeadm_config).
@@ -15,20 +15,7 @@ options:
     required: true
 """
 
-EXAMPLES = r"""
-- name: Write the files on a new control plane
-  quorum.kubernetes.kubeadm_config:
-    documents: []
-    part: files
-    files: "{{ query('quorum.kubernetes.control_plane_files', *kube_control_plane_files) }}"
-"""
-
-RETURN = r"""
-_raw:
-  description: The files, each with C(path), C(content), C(mode) and C(secret).
-  type: list
-  elements: dict
-"""
+# Returns the files, each with `path`, `content`, `mode` and `secret`.
 
 from ansible.errors import AnsibleLookupError
 from ansible.plugins.lookup import LookupBase

@@ -7,19 +7,9 @@ short_description: Remove the groups that an earlier playbook of this collection
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - No task can remove a host from a group. This lookup can in the C(hosts) of a play, which the main process evaluates.
-  - It is internal, and not part of the stable interface.
 """
 
-EXAMPLES = r"""
-- name: Start an operation
-  hosts: "{{ query('quorum.kubernetes.forget_groups') + ['all'] }}"
-"""
-
-RETURN = r"""
-_raw:
-  description: An empty list.
-  type: list
-"""
+# Returns an empty list.
 
 import re
 

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: admin_kubeconfig
-short_description: Fetch the admin kubeconfig to the controller
+short_description: Fetch the admin kubeconfig to the controller (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Copies C(/etc/kubernetes/admin.conf) from a control plane to a file on the controller, with mode 0600.
@@ -43,15 +43,7 @@ options:
 """
 
 EXAMPLES = r"""
-- name: Save the admin kubeconfig next to the inventory
-  quorum.kubernetes.admin_kubeconfig:
-    path: "{{ inventory_dir }}/kubernetes.kubeconfig"
-    server: 10.0.0.100:6443
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-exists:
-  description: Whether the file gives access to this cluster. Outside check mode, the host must have C(admin.conf).
-  returned: success
-  type: bool
-"""
+# Returns `exists`: whether the file gives access to this cluster. Outside check mode, the host must have `admin.conf`.

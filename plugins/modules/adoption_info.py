@@ -7,7 +7,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: adoption_info
-short_description: Read the settings of a host that kubespray set up
+short_description: Read the settings of a host that kubespray set up (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Reads kubespray's files, and on a control plane the cluster. It first waits for a step of an interrupted run.
@@ -22,18 +22,10 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Read kubespray's settings
-  quorum.kubernetes.adoption_info:
-  register: __adopt_survey
-  no_log: true
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-survey:
-  description: The input of M(quorum.kubernetes.adoption_plan).
-  returned: success
-  type: dict
-"""
+# Returns `survey`: the input of adoption_plan.
 
 from ansible.module_utils.basic import AnsibleModule
 

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: adoption_plan
-short_description: Describe a kubeadm or kubespray cluster, and plan its adoption
+short_description: Describe a kubeadm or kubespray cluster, and plan its adoption (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Fails if the cluster cannot be adopted, with one line for each reason.
@@ -37,32 +37,17 @@ options:
 """
 
 EXAMPLES = r"""
-- name: Write the inventory of the cluster
-  quorum.kubernetes.adoption_plan:
-    directory: /srv/inventory/production
-  check_mode: true
-  run_once: true
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-lines:
-  description: What will change on which hosts.
-  returned: unless O(preflight)
-  type: list
-  elements: str
-probes:
-  description: For each host, the settings with which to gather the facts for O(preflight).
-  returned: in check mode, unless the cluster is adopted already
-  type: dict
-plan:
-  description: The remaining work.
-  returned: with O(described), unless the cluster is adopted already
-  type: dict
-  contains:
-    steps: {type: dict, description: "The hosts of each step, in rollout order."}
-    documents: {type: list, elements: dict, description: "kubeadm's new configuration, without the endpoint."}
-    containerd: {type: dict, description: "The package version that matches each node's containerd."}
-    etcd: {type: dict, description: "The version of kubespray's etcd on each host, or an empty string."}
-    localhost_port: {type: int, description: "The port that haproxy takes over from nginx-proxy, or 0."}
-    notes: {type: list, elements: str, description: "What is left to the administrator."}
-"""
+# Returns:
+# - lines (unless `preflight`): what will change on which hosts.
+# - probes (in check mode, unless the cluster is adopted already): for each host, the settings with which to gather the
+#   facts for `preflight`.
+# - plan (with `described`, unless the cluster is adopted already): the remaining work.
+# - plan.steps: the hosts of each step, in rollout order.
+# - plan.documents: kubeadm's new configuration, without the endpoint.
+# - plan.containerd: the package version that matches each node's containerd.
+# - plan.etcd: the version of kubespray's etcd on each host, or an empty string.
+# - plan.localhost_port: the port that haproxy takes over from nginx-proxy, or 0.
+# - plan.notes: what is left to the administrator.

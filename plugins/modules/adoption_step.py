@@ -7,7 +7,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: adoption_step
-short_description: Run one step of the adoption on a host that kubespray set up
+short_description: Run one step of the adoption on a host that kubespray set up (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - A step that restarts something verifies the host, and restores kubespray's files if it fails.
@@ -80,17 +80,7 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Roll back an interrupted step
-  quorum.kubernetes.adoption_step:
-    step: recover
-"""
-
-RETURN = r"""
-steps:
-  description: What was done.
-  returned: success
-  type: list
-  elements: str
+# Not part of the stable interface.
 """
 
 from dataclasses import replace

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: api_server_info
-short_description: Wait until this host's API server is not the last ready one
+short_description: Wait until this host's API server is not the last ready one (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Runs on a control plane before its API server is restarted. Changes nothing.
@@ -32,22 +32,13 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Wait until another API server is ready
-  quorum.kubernetes.api_server_info:
-    peers: [10.0.0.12, 10.0.0.13]
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-ready:
-  description: Whether this host's API server is ready.
-  returned: success
-  type: bool
-etcd_endpoints:
-  description: The client URLs of the stacked etcd members on all these hosts, for use while the local member is down.
-  returned: success
-  type: list
-  elements: str
-"""
+# Returns:
+# - ready: whether this host's API server is ready.
+# - etcd_endpoints: the client URLs of the stacked etcd members on all these hosts, for use while the local member is
+#   down.
 
 import time
 from collections.abc import Callable

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: backup_repository
-short_description: Upload, list and download the backups in a restic repository
+short_description: Upload, list and download the backups in a restic repository (internal)
 description:
   - Lists the backups of a cluster in a restic repository, and optionally uploads or downloads one.
   - M(quorum.kubernetes.cluster_restore) opens a downloaded backup with the repository's password as its passphrase.
@@ -56,25 +56,13 @@ requirements:
 """
 
 EXAMPLES = r"""
-- name: Download the newest backup
-  quorum.kubernetes.backup_repository:
-    repository: "{{ {'url': kube_backup_repository, 'password': kube_backup_repository_password} | to_json }}"
-    cluster: kubernetes
-    id: latest
-    dest: /root/backup.tar
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-backups:
-  description: A line with ID, time, age and origin for each backup, oldest first. With O(id), only the selected one.
-  returned: without O(upload)
-  type: list
-  elements: str
-id:
-  description: Full ID of the selected backup.
-  returned: with O(id)
-  type: str
-"""
+# Returns:
+# - backups (without `upload`): a line with ID, time, age and origin for each backup, oldest first. With `id`, only the
+#   selected one.
+# - id (with `id`): full ID of the selected backup.
 
 import os
 import tempfile

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: check_info
-short_description: Gather health facts from a host
+short_description: Gather health facts from a host (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Gathers the facts that M(quorum.kubernetes.check_report) evaluates - disks, services, certificates, crashed
@@ -66,33 +66,16 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Gather health facts
-  quorum.kubernetes.check_info:
-  register: __check_info
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-host:
-  description: The facts, for M(quorum.kubernetes.check_report). Their structure can change in any release.
-  returned: when the host responded
-  type: dict
-silent:
-  description: The error that explains why the host returned no facts.
-  returned: when the host did not respond
-  type: str
-cause:
-  description: What is wrong with the login, sudo or Python. The values can change in any release.
-  returned: when the host is not down, but cannot run the module
-  type: str
-late:
-  description: Whether gathering facts timed out on a reachable host. The host may still be healthy.
-  returned: when the host timed out
-  type: bool
-logs:
-  description: A temporary file on the controller with the host's logs, for M(quorum.kubernetes.check_report).
-  returned: with O(support_bundle)
-  type: str
-"""
+# Returns:
+# - host (when the host responded): the facts, for check_report.
+# - silent (when the host did not respond): the error that explains why the host returned no facts.
+# - cause (when the host is not down, but cannot run the module): what is wrong with the login, sudo or Python.
+# - late (when the host timed out): whether gathering facts timed out on a reachable host. The host may still be
+#   healthy.
+# - logs (with `support_bundle`): a temporary file on the controller with the host's logs, for check_report.
 
 from ansible.module_utils.basic import AnsibleModule
 

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: check_report
-short_description: Report the problems of a cluster and their root causes
+short_description: Report the problems of a cluster and their root causes (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Evaluates the results of M(quorum.kubernetes.check_info) from all hosts, registered as C(__check_info), and prints
@@ -46,44 +46,9 @@ options:
 """
 
 EXAMPLES = r"""
-- name: Gather health facts
-  quorum.kubernetes.check_info:
-  register: __check_info
-
-- name: Report problems
-  quorum.kubernetes.check_report:
-    accept: [SwapIsOff]
-  run_once: true
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-older:
-  description: Whether a node runs an older Kubernetes version than the one passed to M(quorum.kubernetes.check_info).
-  returned: always
-  type: bool
-report:
-  description: The report in machine-readable form.
-  returned: always
-  type: dict
-  contains:
-    checked:
-      description: The time of the check in UTC.
-      type: str
-    state:
-      description: The worst state, V(ok), V(warning) or V(error).
-      type: str
-    conditions:
-      description: The state of each condition. Conditions in O(accept) are V(accepted).
-      type: dict
-    trial:
-      description: >-
-        The upgrade trial, empty if there is none. It has C(version), C(emulated), C(previous) (the cluster's version),
-        C(started) (epoch seconds), C(committed), and C(applied) (whether all control planes run it).
-      type: dict
-    troubles:
-      description: >-
-        The root causes, the worst first. Each has C(condition), C(state), C(hosts), C(seen) (the message), C(detail),
-        C(why), C(fix), C(effects) (the faults that it causes) and C(errors) (further errors that components report).
-      type: list
-      elements: dict
-"""
+# Returns:
+# - older: whether a node runs an older Kubernetes version than the one passed to check_info.
+# - report: the JSON report, which docs/check.md describes.

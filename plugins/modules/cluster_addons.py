@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: cluster_addons
-short_description: Install the selected add-ons and remove all others
+short_description: Install the selected add-ons and remove all others (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Applies the objects of all add-ons as M(quorum.kubernetes.kube_apply) does, and waits until they are ready.
@@ -64,36 +64,13 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Install an add-on, and remove all others
-  quorum.kubernetes.cluster_addons:
-    addons:
-      quotas:
-        objects:
-          - apiVersion: v1
-            kind: ResourceQuota
-            metadata: {name: pods, namespace: default}
-            spec: {hard: {pods: "50"}}
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-removed:
-  description: The objects that were deleted, or would be in check mode.
-  returned: success
-  type: list
-  elements: str
-  sample: [apps/v1 Deployment kube-system/metrics-server]
-others:
-  description: Add-ons that another tool installed, each with the object by which it was detected.
-  returned: success
-  type: dict
-  sample: {"metrics-server": "apiservices/v1beta1.metrics.k8s.io"}
-shared:
-  description: Objects of a shared manifest that were skipped because another tool manages them.
-  returned: success
-  type: list
-  elements: str
-  sample: [gateways.gateway.networking.k8s.io]
-"""
+# Returns:
+# - removed: the objects that were deleted.
+# - others: add-ons that another tool installed, each with the object by which it was detected.
+# - shared: objects of a shared manifest that were skipped because another tool manages them.
 
 import os
 from collections.abc import Sequence

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: cluster_backup
-short_description: Back up a cluster to one encrypted file, with a verified etcd snapshot and the PKI
+short_description: Back up a cluster to one encrypted file, with a verified etcd snapshot and the PKI (internal)
 description:
   - Takes an etcd snapshot from a healthy member and verifies it like M(quorum.kubernetes.etcd_snapshot).
   - Adds the PKI, the managed control plane files, the kubeadm configuration, and a manifest with versions and digests.
@@ -70,28 +70,13 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Back up the cluster
-  quorum.kubernetes.cluster_backup:
-    cluster: kubernetes
-    passphrase: "{{ kube_backup_passphrase }}"
-  no_log: true
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-path:
-  description: Path of the backup.
-  returned: success
-  type: str
-manifest:
-  description: The backup's manifest.
-  returned: success
-  type: dict
-removed:
-  description: Older backups that were removed.
-  returned: success
-  type: list
-  elements: str
-"""
+# Returns:
+# - path: path of the backup.
+# - manifest: the backup's manifest.
+# - removed: older backups that were removed.
 
 import json
 import os

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: cluster_bundle
-short_description: Build an air-gap bundle for an inventory
+short_description: Build an air-gap bundle for an inventory (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Downloads and verifies the packages, images and files that a cluster of this inventory needs, and writes them to one
@@ -75,19 +75,10 @@ seealso:
 """
 
 EXAMPLES = r"""
-- name: Build a bundle for an air-gapped installation
-  quorum.kubernetes.cluster_bundle:
-    path: /media/transfer/cluster.tar
-  run_once: true
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-checksum:
-  description: The SHA-256 of the whole file as C(sha256:HEX), which is the value for C(kube_bundle_checksum).
-  type: str
-  returned: unless in check mode
-sha256:
-  description: The SHA-256 of the bundle's manifest, which has the digests of all other members.
-  type: str
-  returned: unless in check mode
-"""
+# Returns:
+# - checksum (unless in check mode): the SHA-256 of the whole file as `sha256:HEX`, which is the value for
+#   `kube_bundle_checksum`.
+# - sha256 (unless in check mode): the SHA-256 of the bundle's manifest, which has the digests of all other members.

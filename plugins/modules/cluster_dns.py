@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: cluster_dns
-short_description: Configure kubeadm's CoreDNS
+short_description: Configure kubeadm's CoreDNS (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Sets the Corefile, the replicas and the resources of CoreDNS, and its PodDisruptionBudget. Runs on a control plane.
@@ -59,19 +59,10 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Run three CoreDNS pods
-  quorum.kubernetes.cluster_dns:
-    replicas: 3
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-manual:
-  description: The settings that were not applied, because they had been changed manually.
-  returned: success
-  type: list
-  elements: str
-  sample: [Corefile]
-"""
+# Returns `manual`: the settings that were not applied, because they had been changed manually.
 
 import os
 from typing import cast

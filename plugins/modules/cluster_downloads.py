@@ -8,7 +8,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: cluster_downloads
-short_description: List everything that the hosts of an inventory download
+short_description: List everything that the hosts of an inventory download (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Prints every package, image, archive and manifest that a cluster of this inventory needs.
@@ -30,10 +30,5 @@ notes:
 """
 
 EXAMPLES = r"""
-- name: List the downloads for an air-gapped installation
-  quorum.kubernetes.cluster_downloads:
-    directory: /srv/mirror/lists
-  run_once: true
+# Not part of the stable interface.
 """
-
-RETURN = r"""#"""

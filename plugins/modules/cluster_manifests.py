@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: cluster_manifests
-short_description: Apply bootstrap manifests when their content changes
+short_description: Apply bootstrap manifests when their content changes (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Applies each manifest once with server-side apply, and again when its text changes. Runs on a control plane. The
@@ -50,21 +50,10 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Install Flux
-  quorum.kubernetes.cluster_manifests:
-    manifests:
-      - name: flux.yaml
-        content: "{{ lookup('ansible.builtin.file', 'flux.yaml') }}"
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-steps:
-  description: What was done with each object of the new and changed manifests.
-  returned: success
-  type: list
-  elements: str
-  sample: [create v1 Secret kube-system/cloud]
-"""
+# Returns `steps`: what was done with each object of the new and changed manifests.
 
 import os
 from typing import TypedDict, cast

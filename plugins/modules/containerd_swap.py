@@ -7,10 +7,10 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: containerd_swap
-short_description: Replace an unmanaged containerd with containerd.io
+short_description: Replace an unmanaged containerd with containerd.io (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
-  - Internal to C(patch.yml) and C(upgrade.yml), and not part of the stable interface.
+  - Internal to C(patch.yml) and C(upgrade.yml).
 extends_documentation_fragment:
   - quorum.kubernetes.proxy
 options:
@@ -45,19 +45,10 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Download the packages
-  quorum.kubernetes.containerd_swap:
-    step: prepare
-    version: 2.3.*
-    setup: {}
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-route:
-  description: The versions that the swap passes through.
-  returned: for the step V(prepare)
-  type: str
-"""
+# Returns `route` (for the step `prepare`): the versions that the swap passes through.
 
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: etcd_certificates
-short_description: Generate keys and certificate signing requests for etcd, and sign them on the host with the CA key
+short_description: Generate keys and CSRs for etcd, and sign them on the host with the CA key (internal)
 description:
   - With V(requested), generates the missing private keys on this host. Returns certificate signing requests (CSRs) for
     certificates that are missing, expire soon, or do not match their key, CA, SANs or usages.
@@ -90,49 +90,17 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Request the certificates of this member
-  quorum.kubernetes.etcd_certificates:
-    state: requested
-    owner: etcd
-    certificates:
-      - name: server
-        common_name: etcd1
-        names: [etcd1, 10.0.0.41, 127.0.0.1]
-        usages: [server, client]
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-ca:
-  description: The CA certificate on this host, as PEM.
-  returned: success
-  type: str
-has_ca_key:
-  description: Whether the CA key is on this host.
-  returned: when O(state=requested)
-  type: bool
-ca_key_hash:
-  description: The SHA-256 hash of the public part of that key. Empty if the key is missing or unreadable.
-  returned: when O(state=requested)
-  type: str
-is_rotating:
-  description: Whether this host takes part in an unfinished rotation of the etcd CA.
-  returned: when O(state=requested)
-  type: bool
-requests:
-  description: The CSRs, each with the name, SANs and usages of its certificate.
-  returned: when O(state=requested)
-  type: list
-  elements: dict
-certificates:
-  description: Certificates as PEM. V(requested) returns this host's, and V(signed) the new ones by host.
-  returned: success
-  type: dict
-changes:
-  description: The changes that were made, or would be made in check mode.
-  returned: success
-  type: list
-  elements: str
-"""
+# Returns:
+# - ca: the CA certificate on this host, as PEM.
+# - has_ca_key (when `state=requested`): whether the CA key is on this host.
+# - ca_key_hash (when `state=requested`): the SHA-256 hash of the public part of that key. Empty if the key is missing
+#   or unreadable.
+# - is_rotating (when `state=requested`): whether this host takes part in an unfinished rotation of the etcd CA.
+# - requests (when `state=requested`): the CSRs, each with the name, SANs and usages of its certificate.
+# - certificates: certificates as PEM. `requested` returns this host's, and `signed` the new ones by host.
 
 import os
 import pwd

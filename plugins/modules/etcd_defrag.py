@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: etcd_defrag
-short_description: Compact and defragment etcd, and clear its NOSPACE alarm
+short_description: Compact and defragment etcd, and clear its NOSPACE alarm (internal)
 description:
   - Each step first waits until all members are healthy. While the NOSPACE alarm is active, a quorum is enough.
   - The host does not need etcdctl, and the API server need not run.
@@ -29,11 +29,11 @@ options:
     type: str
     default: ''
   force:
-    description: Whether RV(fragmented) also lists members with less than 10% or 8 MiB of unused space.
+    description: Whether C(fragmented) also lists members with less than 10% or 8 MiB of unused space.
     type: bool
     default: false
   quota_bytes:
-    description: The desired storage quota, for RV(below_quota).
+    description: The desired storage quota, for C(below_quota).
     type: int
     default: 0
   api_server_manifest:
@@ -57,40 +57,15 @@ seealso:
 """
 
 EXAMPLES = r"""
-- name: Compact etcd
-  quorum.kubernetes.etcd_defrag:
-    step: compact
-  register: compaction
-
-- name: Defragment one member at a time
-  quorum.kubernetes.etcd_defrag:
-    step: defragment
-    member: "{{ item.id }}"
-  loop: "{{ compaction.fragmented }}"
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-fragmented:
-  description: The members to defragment, the leader last, in the format of M(quorum.kubernetes.etcd_info).
-  returned: success
-  type: list
-  elements: dict
-full:
-  description: Whether the NOSPACE alarm is active.
-  returned: success
-  type: bool
-below_quota:
-  description: If etcd is full, the names of the members that can safely restart to get O(quota_bytes), the leader last.
-  returned: success
-  type: list
-  elements: str
-sizes:
-  description: The size of each member's database.
-  returned: success
-  type: list
-  elements: str
-  sample: ["cp1: 12 MiB"]
-"""
+# Returns:
+# - fragmented: the members to defragment, the leader last, in the format of etcd_info.
+# - full: whether the NOSPACE alarm is active.
+# - below_quota: if etcd is full, the names of the members that can safely restart to get `quota_bytes`, the leader
+#   last.
+# - sizes: the size of each member's database.
 
 from ansible.module_utils.basic import AnsibleModule
 

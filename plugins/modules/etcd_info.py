@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: etcd_info
-short_description: Query the status of every etcd member, and wait until a change is safe
+short_description: Query the status of every etcd member, and wait until a change is safe (internal)
 description:
   - Queries every member for its health, leader, Raft term, revision, Raft index, alarms and member list, and reports
     whether the members agree.
@@ -35,7 +35,7 @@ options:
     elements: str
     default: []
   list_nodes:
-    description: Whether to return RV(nodes).
+    description: Whether to return C(nodes).
     type: bool
     default: false
   step:
@@ -70,74 +70,18 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Wait until etcd is healthy and this member can be restarted safely
-  quorum.kubernetes.etcd_info:
-    healthy: true
-    step:
-      action: restart
-      member: "{{ inventory_hostname }}"
-    timeout: 120
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-members:
-  description: The members, each with its own status. The status fields of an unreachable member are null.
-  returned: success
-  type: list
-  elements: dict
-  sample:
-    - id: 8e9e05c52164694d
-      name: cp1
-      peer_urls: ["https://10.0.0.11:2380"]
-      client_urls: ["https://10.0.0.11:2379"]
-      is_learner: false
-      is_leader: true
-      started: true
-      healthy: true
-      error: ""
-      alarms: []
-      leader: 8e9e05c52164694d
-      revision: 5421
-      raft_term: 3
-      raft_index: 6112
-      raft_applied_index: 6112
-      version: 3.7.0
-      storage_version: 3.7.0
-      db_size: 8261632
-      db_size_in_use: 5427200
-      db_size_quota: 2147483648
-agreement:
-  description: Whether all members are healthy and report the same leader, term, cluster and member list.
-  returned: success
-  type: bool
-reasons:
-  description: Why RV(agreement) is false, one sentence for each problem.
-  returned: success
-  type: list
-  elements: str
-leader:
-  description: Name of the leader.
-  returned: success
-  type: str
-cluster_id:
-  description: ID of the cluster in hexadecimal.
-  returned: success
-  type: str
-versions:
-  description: The etcd versions that the members run.
-  returned: success
-  type: list
-  elements: str
-nodes:
-  description: Names of the Kubernetes nodes that etcd stores. Empty if no member is healthy.
-  returned: when O(list_nodes) is set
-  type: list
-  elements: str
-decision:
-  description: Why the step is safe.
-  returned: when O(step) is given
-  type: str
-"""
+# Returns:
+# - members: a `MemberStatus` for each member, as module_utils/_etcd/members.py describes it.
+# - agreement: whether all members are healthy and report the same leader, term, cluster and member list.
+# - reasons: why `agreement` is false, one sentence for each problem.
+# - leader: name of the leader.
+# - cluster_id: ID of the cluster in hexadecimal.
+# - versions: the etcd versions that the members run.
+# - nodes (when `list_nodes` is set): names of the Kubernetes nodes that etcd stores. Empty if no member is healthy.
+# - decision (when `step` is given): why the step is safe.
 
 from functools import partial
 

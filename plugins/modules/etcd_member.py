@@ -73,7 +73,8 @@ steps:
   elements: str
   sample: ["move leadership from cp1 to cp2", "remove cp1"]
 members:
-  description: The members afterwards, as M(quorum.kubernetes.etcd_info) returns them.
+  description: The members afterwards, each with C(id), C(name), C(peer_urls), C(client_urls), C(is_learner),
+    C(is_leader) and C(healthy). Other keys can change in any version.
   returned: success
   type: list
   elements: dict

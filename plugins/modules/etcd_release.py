@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: etcd_release
-short_description: Install the etcd binaries from a release archive and verify its checksum
+short_description: Install the etcd binaries from a release archive and verify its checksum (internal)
 description:
   - Downloads an etcd release archive, verifies its SHA-256 digest and installs the binaries.
   - Does nothing if the binaries have the requested version. Does not restart a running etcd.
@@ -54,23 +54,12 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Install etcd for a member on this host
-  quorum.kubernetes.etcd_release:
-    version: 3.7.1
-    data_directory: /var/lib/etcd
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-has_data:
-  description: Whether O(data_directory) contains etcd data.
-  returned: success
-  type: bool
-installed:
-  description: Version of each binary before the task. Empty if it was missing.
-  returned: success
-  type: dict
-  sample: {"etcd": "3.6.14", "etcdctl": "3.6.14", "etcdutl": "3.6.14"}
-"""
+# Returns:
+# - has_data: whether `data_directory` contains etcd data.
+# - installed: version of each binary before the task. Empty if it was missing.
 
 import os
 import platform

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: etcd_reset
-short_description: Remove external etcd from a host, with its service, data, certificates and binaries
+short_description: Remove external etcd from a host, with its service, data, certificates and binaries (internal)
 description:
   - Stops the service of an etcd member and removes everything that the C(etcd) role installed, including the data.
     Other files are kept, and so is an etcd that the role did not install.
@@ -48,21 +48,11 @@ attributes:
     description: Lists what would be removed.
   diff_mode:
     support: none
-    description: RV(removed) lists what is removed.
+    description: C(removed) lists what is removed.
 """
 
 EXAMPLES = r"""
-- name: Remove etcd from the host as part of removing the whole cluster
-  quorum.kubernetes.etcd_reset:
-    leave_cluster: false
-"""
-
-RETURN = r"""
-removed:
-  description: What was stopped and removed, or would be in check mode.
-  returned: success
-  type: list
-  elements: str
+# Not part of the stable interface.
 """
 
 import os

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: etcd_restore
-short_description: Verify an etcd snapshot and restore a member from it
+short_description: Verify an etcd snapshot and restore a member from it (internal)
 description:
   - Fails before any change if the snapshot is truncated or corrupt, does not match its manifest, or cannot be restored
     by the installed etcd version.
@@ -71,27 +71,12 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Restore this member
-  quorum.kubernetes.etcd_restore:
-    snapshot: /var/backups/kubernetes/snapshot.db
-    name: etcd1
-    members:
-      - {name: etcd1, peer_url: "https://10.0.0.41:2380"}
-    owner: etcd
-    replace: true
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-snapshot:
-  description: The status of the snapshot, as etcdutl reports it.
-  returned: success
-  type: dict
-  sample: {"revision": 5421, "keys": 812, "size": 8261632, "version": "3.7.0"}
-kept:
-  description: The path to which the old data was moved. Empty if there was none.
-  returned: success
-  type: str
-"""
+# Returns:
+# - snapshot: the `revision`, `keys`, `size` and `version` of the snapshot, as etcdutl reports them.
+# - kept: the path to which the old data was moved. Empty if there was none.
 
 import os
 import pwd

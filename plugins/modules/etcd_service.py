@@ -6,11 +6,11 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: etcd_service
-short_description: Start, join and restart the etcd member of this host, without risking quorum
+short_description: Start, join and restart the etcd member of this host, without risking quorum (internal)
 description:
   - With V(started), starts the member without waiting, because a member is ready only when a majority is running. The
     member bootstraps a new cluster only if no member has data.
-  - RV(needs) reports whether the member must still join an existing cluster, or restart because files have changed.
+  - C(needs) reports whether the member must still join an existing cluster, or restart because files have changed.
   - With V(joined), a member without data joins as a learner and is promoted when it has caught up. If it has lost its
     data, its old entry is first removed from the member list. Stale or corrupt data counts as lost, and is renamed.
   - With V(restarted), a member whose files changed after it started transfers leadership and restarts as soon as that
@@ -101,32 +101,12 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Start this member
-  quorum.kubernetes.etcd_service:
-    name: etcd1
-    all_members_empty: true
-    members:
-      - name: etcd1
-        peer_url: https://10.0.0.41:2380
-        client_url: https://10.0.0.41:2379
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-needs:
-  description: The action that this member still needs, V(join), V(restart) or empty. Do it on one member at a time.
-  returned: success
-  type: str
-pending_files:
-  description: The entries of O(files) that have not been written. Pass them to V(restarted).
-  returned: when O(files) is given
-  type: list
-  elements: dict
-steps:
-  description: The steps that were taken, or would be taken in check mode.
-  returned: success
-  type: list
-  elements: str
-"""
+# Returns:
+# - needs: the action that this member still needs, `join`, `restart` or empty. Do it on one member at a time.
+# - pending_files (when `files` is given): the entries of `files` that have not been written. Pass them to `restarted`.
 
 import os
 from functools import cached_property

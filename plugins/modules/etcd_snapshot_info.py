@@ -6,10 +6,10 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: etcd_snapshot_info
-short_description: List a cluster's etcd snapshots on this host
+short_description: List a cluster's etcd snapshots on this host (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
-  - Internal to C(restore.yml), C(reset.yml) and C(remove_node.yml), and not part of the stable interface.
+  - Internal to C(restore.yml), C(reset.yml) and C(remove_node.yml).
 options:
   host:
     description: Name of this host in the inventory.
@@ -33,33 +33,14 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: List the snapshots
-  quorum.kubernetes.etcd_snapshot_info:
-    host: cp1
-    cluster: kubernetes
-    directory: /var/backups/kubernetes
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-snapshots:
-  description: The C(name), C(path), C(location) and time (C(created)) of each snapshot, and its C(host). Oldest first.
-  returned: success
-  type: list
-  elements: dict
-etcd_cas:
-  description: Hashes of the current and retired CAs that identify them.
-  returned: success
-  type: list
-  elements: str
-keys_since:
-  description: When the service account key was last written, as in C(created). Empty without that key or the CA.
-  returned: success
-  type: str
-has_etcd_ca_key:
-  description: Whether the host has the key of external etcd's CA.
-  returned: success
-  type: bool
-"""
+# Returns:
+# - snapshots: the `name`, `path`, `location` and time (`created`) of each snapshot, and its `host`. Oldest first.
+# - etcd_cas: hashes of the current and retired CAs that identify them.
+# - keys_since: when the service account key was last written, as in `created`. Empty without that key or the CA.
+# - has_etcd_ca_key: whether the host has the key of external etcd's CA.
 
 import os
 import time

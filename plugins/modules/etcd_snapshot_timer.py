@@ -8,7 +8,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: etcd_snapshot_timer
-short_description: Schedule snapshots of the local etcd member with a systemd timer
+short_description: Schedule snapshots of the local etcd member with a systemd timer (internal)
 description:
   - Installs a program that takes and verifies a snapshot like M(quorum.kubernetes.etcd_snapshot), and a systemd timer
     that runs it. It does a test restore only if the host has etcdutl of the member's minor version.
@@ -84,23 +84,7 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Take a snapshot every four hours
-  quorum.kubernetes.etcd_snapshot_timer:
-    schedule: "*-*-* 00/4:00:00"
-    cluster: kubernetes
-
-- name: Stop taking snapshots
-  quorum.kubernetes.etcd_snapshot_timer:
-    state: absent
-"""
-
-RETURN = r"""
-changes:
-  description: The changes that were made, or would be made in check mode.
-  returned: success
-  type: list
-  elements: str
-  sample: ["write /etc/systemd/system/quorum-etcd-snapshot.timer", "start quorum-etcd-snapshot.timer"]
+# Not part of the stable interface.
 """
 
 import os

@@ -11,21 +11,14 @@ short_description: Run another module with a deadline (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - The action plugin of modules that have none of their own. It also stops the changes of a run that has lost a host.
-  - This module is internal, and not part of the stable interface. No task calls it by this name.
+  - No task calls it by this name.
 extends_documentation_fragment:
   - quorum.kubernetes.on_controller
 options: {}
 """
 
 EXAMPLES = r"""
-- name: Run a module whose action plugin this is
-  quorum.kubernetes.builtin_stat:
-    path: /etc/kubernetes
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-code:
-  description: The error code.
-  returned: on failure
-  type: str
-"""
+# Returns `code` (on failure): the error code.

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: host_baseline
-short_description: Install a time daemon and raise the inotify limits where a host needs it
+short_description: Install a time daemon and raise the inotify limits where a host needs it (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - In a container, it leaves the clock and the limits alone.
@@ -37,18 +37,7 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Install chrony unless the host has a time daemon
-  quorum.kubernetes.host_baseline:
-    steps: [time_sync]
-"""
-
-RETURN = r"""
-changes:
-  description: The changes that were made, or would be in check mode.
-  returned: always
-  type: list
-  elements: str
-  sample: [install chrony]
+# Not part of the stable interface.
 """
 
 import os

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: host_bundle
-short_description: Transfer what a host needs from an air-gap bundle
+short_description: Transfer what a host needs from an air-gap bundle (internal)
 description:
   - Copies the packages, images and files that the host needs and lacks to C(/var/lib/quorum-bundle), and verifies their
     digests. An interrupted transfer resumes. From then on, the other modules install from that directory.
@@ -41,31 +41,13 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Transfer what the plan needs
-  quorum.kubernetes.host_bundle:
-    needs: "{{ planned.bundle[inventory_hostname] }}"
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-changes:
-  description: The changes that were made, or would be in check mode.
-  returned: success
-  type: list
-  elements: str
-  sample: [import registry.k8s.io/pause:3.10.2]
-transferred:
-  description: The bytes that the host lacked.
-  returned: success
-  type: int
-lacks_files:
-  description: Whether these include an archive, a chart or a manifest.
-  returned: success
-  type: bool
-in_service:
-  description: Whether an etcd member may be running on the host.
-  returned: if there are changes
-  type: bool
-"""
+# Returns:
+# - transferred: the bytes that the host lacked.
+# - lacks_files: whether these include an archive, a chart or a manifest.
+# - in_service (if there are changes): whether an etcd member may be running on the host.
 
 import json
 

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: host_config
-short_description: Configure a host and its services in one task
+short_description: Configure a host and its services in one task (internal)
 description:
   - Loads kernel modules, writes and removes files, sets sysctls, turns swap off, and starts, stops, restarts or reloads
     services.
@@ -144,42 +144,10 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Enable IP forwarding
-  quorum.kubernetes.host_config:
-    kernel_modules: [br_netfilter]
-    sysctls:
-      net.ipv4.ip_forward: "1"
-    files:
-      - path: /etc/sysctl.d/90-kubernetes.conf
-        content: |
-          net.ipv4.ip_forward = 1
-
-- name: Configure haproxy
-  quorum.kubernetes.host_config:
-    files:
-      - path: /etc/haproxy/haproxy.cfg
-        content: "{{ lookup('ansible.builtin.template', 'haproxy.cfg.j2') }}"
-        validate: [haproxy, -c, -f, "%s"]
-    services:
-      - name: haproxy
-        state: started
-        enabled: true
-        reload_on: [/etc/haproxy/haproxy.cfg]
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-changes:
-  description: The changes that were made, or would be in check mode.
-  returned: always
-  type: list
-  elements: str
-  sample: ["write /etc/haproxy/haproxy.cfg", "reload haproxy"]
-services:
-  description: The systemctl actions for each service that changed, or would change in check mode.
-  returned: always
-  type: dict
-  sample: {"haproxy": ["reload"]}
-"""
+# Returns `services`: the systemctl actions for each service that changed, or would change in check mode.
 
 from ansible.module_utils.basic import AnsibleModule
 

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: host_firewall
-short_description: Open the ports of a cluster in firewalld or ufw, and filter the tunnel port
+short_description: Open the ports of a cluster in firewalld or ufw, and filter the tunnel port (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Adds rules to an active firewalld or ufw. They take effect at once, and survive a reload and a reboot.
@@ -83,23 +83,10 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Let the control planes reach the kubelet
-  quorum.kubernetes.host_firewall:
-    ports:
-      - protocol: tcp
-        port: 10250
-        clients: [control planes]
-    sources:
-      control planes: [192.0.2.11, 192.0.2.12, 192.0.2.13]
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-changes:
-  description: A line for each rule that was added or removed.
-  returned: success
-  type: list
-  elements: str
-"""
+# Returns `changes`: a line for each rule that was added or removed.
 
 from ansible.module_utils.basic import AnsibleModule
 

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: host_packages
-short_description: Install packages from pinned repositories and hold them, in one task
+short_description: Install packages from pinned repositories and hold them, in one task (internal)
 description:
   - Configures signed apt or dnf repositories, installs the requested package versions, and holds the packages.
   - Downloads a repository's signing key if something must be installed, or if the key on the host expires within 60
@@ -139,39 +139,10 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Install kubeadm and hold it
-  quorum.kubernetes.host_packages:
-    repositories:
-      - name: kubernetes
-        uris: ["https://pkgs.k8s.io/core:/stable:/v1.37/deb/"]
-        key_url: https://pkgs.k8s.io/core:/stable:/v1.37/deb/Release.key
-        key_fingerprint: DE15B14486CD377B9E876E1A234654DA9A296436
-    packages:
-      - name: kubeadm
-        version: "1.37.1-*"
-    hold: [kubeadm]
-
-- name: Remove kubeadm
-  quorum.kubernetes.host_packages:
-    absent:
-      - name: kubeadm
-        repository: kubernetes
-    absent_repositories: [kubernetes]
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-changes:
-  description: The changes that were made, or would be in check mode.
-  returned: always
-  type: list
-  elements: str
-  sample: ["write /etc/apt/sources.list.d/kubernetes.sources", "install kubeadm=1.37.1-*", "hold kubeadm"]
-versions:
-  description: Version of each requested package after the task.
-  returned: always
-  type: dict
-  sample: {"kubeadm": "1.37.1-1.1"}
-"""
+# Returns `versions`: version of each requested package after the task.
 
 from ansible.module_utils.basic import AnsibleModule
 

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: host_patch
-short_description: Update the operating system packages and containerd of a host
+short_description: Update the operating system packages and containerd of a host (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Runs one step of C(patch.yml) on a host. The caller drains and reboots the host.
@@ -18,8 +18,8 @@ extends_documentation_fragment:
 options:
   step:
     description:
-      - V(plan) refreshes the package indexes, downloads the updates and returns RV(pending).
-      - V(update) records which probes pass, hands the virtual IP over, installs the updates and returns RV(reboot).
+      - V(plan) refreshes the package indexes, downloads the updates and returns C(pending).
+      - V(update) records which probes pass, hands the virtual IP over, installs the updates and returns C(reboot).
         A containerd that fails the probes is rolled back. Before a reboot, the API server closes its connections.
       - V(stop) stops the kubelet and, with their hooks and grace periods, the applications of a node that reboots
         without a drain.
@@ -79,24 +79,13 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Find and download the updates of a node
-  quorum.kubernetes.host_patch:
-    step: plan
-    containerd_version: 2.4.*
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-pending:
-  description: >-
-    The C(updates), the reasons for a C(reboot) and for C(no_reboot), and whether an earlier run left the host
-    C(unfinished).
-  returned: for the step V(plan)
-  type: dict
-reboot:
-  description: Whether the host is to be rebooted now.
-  returned: for the step V(update)
-  type: bool
-"""
+# Returns:
+# - pending (for the step `plan`): the `updates`, the reasons for a `reboot` and for `no_reboot`, and whether an earlier
+#   run left the host `unfinished`.
+# - reboot (for the step `update`): whether the host is to be rebooted now.
 
 import os
 from functools import partial

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: host_reset
-short_description: Remove a cluster's firewall rules, bundle files and CAs from a host
+short_description: Remove a cluster's firewall rules, bundle files and CAs from a host (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Undoes M(quorum.kubernetes.host_firewall), M(quorum.kubernetes.host_bundle) and M(quorum.kubernetes.host_trust).
@@ -22,17 +22,7 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Clean a host that has left the cluster
-  quorum.kubernetes.host_reset:
-"""
-
-RETURN = r"""
-changes:
-  description: The changes that were made, or would be in check mode.
-  returned: success
-  type: list
-  elements: str
-  sample: [rebuild the trust store]
+# Not part of the stable interface.
 """
 
 from ansible.module_utils.basic import AnsibleModule

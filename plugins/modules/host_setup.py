@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: host_setup
-short_description: Install packages, configure a host and pull images in one call
+short_description: Install packages, configure a host and pull images in one call (internal)
 description:
   - Combines M(quorum.kubernetes.host_packages), M(quorum.kubernetes.host_config) and
     M(quorum.kubernetes.container_images), in this order. Hosts do not wait for each other between the steps.
@@ -31,7 +31,7 @@ options:
   rollout:
     description:
       - Settings for changing a host in a running cluster. They are ignored in check mode.
-      - C(step) is V(none) (the default), V(stage) or V(apply). V(stage) validates the change and returns RV(rollout).
+      - C(step) is V(none) (the default), V(stage) or V(apply). V(stage) validates the change and returns C(rollout).
         If only repositories and images have to change, it applies them; otherwise it changes nothing.
       - V(apply) saves a checkpoint on the host and makes the change. Every probe that passed before has to pass again
         within C(timeout) seconds (default 15). Otherwise files, sysctls and package versions are rolled back and the
@@ -116,40 +116,12 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Install and configure chrony
-  quorum.kubernetes.host_setup:
-    packages:
-      packages: [{name: chrony}]
-    configurations:
-      - files:
-          - path: /etc/chrony/sources.d/site.sources
-            content: |
-              server ntp.example.com iburst
-        services:
-          - name: chrony
-            state: started
-            restart_on: [/etc/chrony/sources.d/site.sources]
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-changes:
-  description: The changes that were made, or would be in check mode.
-  returned: always
-  type: list
-  elements: str
-  sample: ["install chrony", "write /etc/chrony/sources.d/site.sources", "restart chrony"]
-rollout:
-  description: >-
-    The host's state, V(healthy) or V(broken), if the step V(stage) found that V(apply) is needed. Otherwise empty.
-  returned: success
-  type: str
-  sample: healthy
-restarts:
-  description: The services that V(apply) will restart, if the step V(stage) found that it is needed.
-  returned: success
-  type: list
-  elements: str
-"""
+# Returns:
+# - rollout: the host's state, `healthy` or `broken`, if the step `stage` found that `apply` is needed. Otherwise empty.
+# - restarts: the services that `apply` will restart, if the step `stage` found that it is needed.
 
 import contextlib
 

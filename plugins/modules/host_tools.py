@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: host_tools
-short_description: Install command-line tools for cluster administrators
+short_description: Install command-line tools for cluster administrators (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Downloads each tool, verifies its SHA-256 digest, and links it into C(/usr/local/bin).
@@ -70,23 +70,12 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Install helm
-  quorum.kubernetes.host_tools:
-    tools: [helm]
-    helm_url: https://get.helm.sh/helm-v4.3.3-linux-{arch}.tar.gz
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-theirs:
-  description: Whether an unmanaged Helm installation was found and left unchanged.
-  returned: success
-  type: bool
-unmanaged:
-  description: The tools that something else has installed. They are left unchanged.
-  returned: success
-  type: list
-  elements: str
-"""
+# Returns:
+# - theirs: whether an unmanaged Helm installation was found and left unchanged.
+# - unmanaged: the tools that something else has installed. They are left unchanged.
 
 import os
 import platform

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: host_trust
-short_description: Add CA certificates to the trust store of a host
+short_description: Add CA certificates to the trust store of a host (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Installs the certificates with C(update-ca-certificates) or C(update-ca-trust), and removes those that it
@@ -27,18 +27,7 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Trust the CA of the mirror
-  quorum.kubernetes.host_trust:
-    certificates: "{{ lookup('ansible.builtin.file', 'mirror-ca.crt') }}"
-"""
-
-RETURN = r"""
-changes:
-  description: The changes that were made, or would be in check mode.
-  returned: success
-  type: list
-  elements: str
-  sample: [rebuild the trust store]
+# Not part of the stable interface.
 """
 
 from ansible.module_utils.basic import AnsibleModule

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: kube_chart
-short_description: Apply the objects of a Helm chart with server-side apply
+short_description: Apply the objects of a Helm chart with server-side apply (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Renders a chart with C(helm template), and applies what differs as M(quorum.kubernetes.kube_apply) does. Helm keeps
@@ -71,31 +71,12 @@ options:
 """
 
 EXAMPLES = r"""
-- name: Install Cilium
-  quorum.kubernetes.kube_chart:
-    name: cilium
-    namespace: kube-system
-    url: https://helm.cilium.io/cilium-1.20.6.tgz
-    helm_url: https://get.helm.sh/helm-v4.3.3-linux-{arch}.tar.gz
-    kubernetes_version: 1.37.1
-    values:
-      ipam: {mode: kubernetes}
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-applied:
-  description: The output of kubectl for each object.
-  returned: when something was applied
-  type: list
-  elements: str
-  sample: [daemonset.apps/cilium serverside-applied]
-removed:
-  description: The objects that were deleted, or would be in check mode.
-  returned: when there is a cluster
-  type: list
-  elements: str
-  sample: [apps/v1 Deployment kube-system/hubble-relay]
-"""
+# Returns:
+# - applied (when something was applied): the output of kubectl for each object.
+# - removed (when there is a cluster): the objects that were deleted.
 
 import os
 import tempfile

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: kube_drain_plan
-short_description: Predict the effect of draining nodes on their workloads
+short_description: Predict the effect of draining nodes on their workloads (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Runs on a control plane and changes nothing. Names the workloads that have all their ready pods on these nodes, and
@@ -21,11 +21,11 @@ options:
     elements: str
     required: true
   restart_batch:
-    description: Internal. The size of the batches in which these nodes' kubelets restart. Only RV(apart) is computed.
+    description: Internal. The size of the batches in which these nodes' kubelets restart. Only C(apart) is computed.
     type: str
     default: ''
   recheck:
-    description: Internal. Only checks that these nodes can still be a batch, and returns RV(obstacle) and RV(alone).
+    description: Internal. Only checks that these nodes can still be a batch, and returns C(obstacle) and C(alone).
     type: bool
     default: false
 seealso:
@@ -40,32 +40,15 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Preview the drain of two workers
-  quorum.kubernetes.kube_drain_plan:
-    nodes: [w1, w2]
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-apart:
-  description: Groups of nodes of which no two may be in one batch, because their pods belong together and cannot move.
-  returned: with O(restart_batch)
-  type: list
-  elements: list
-obstacle:
-  description: What forbids draining the nodes together. Empty if nothing does.
-  returned: with O(recheck)
-  type: str
-alone:
-  description: The nodes that have to leave the batch because of RV(obstacle).
-  returned: with O(recheck)
-  type: list
-  elements: str
-lines:
-  description: The plan as lines of text. Empty if there is nothing to report.
-  returned: success
-  type: list
-  elements: str
-"""
+# Returns:
+# - apart (with `restart_batch`): groups of nodes of which no two may be in one batch, because their pods belong
+#   together and cannot move.
+# - obstacle (with `recheck`): what forbids draining the nodes together. Empty if nothing does.
+# - alone (with `recheck`): the nodes that have to leave the batch because of `obstacle`.
+# - lines: the plan as lines of text. Empty if there is nothing to report.
 
 from collections.abc import Sequence
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: kube_encryption
-short_description: Turn the encryption of Secrets at rest on or off, step by step
+short_description: Turn the encryption of Secrets at rest on or off, step by step (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Manages C(/etc/kubernetes/quorum/encryption.yaml) on a control plane, and the Secrets that are stored with its key.
@@ -42,7 +42,7 @@ options:
     description:
       - How O(step=rewrite) removes the unencrypted old values from etcd.
       - V(now) compacts and defragments etcd.
-      - V(defer) returns RV(needs_purge) if there are such values. Run the role C(defrag) then, which drains each API
+      - V(defer) returns C(needs_purge) if there are such values. Run the role C(defrag) then, which drains each API
         server from the load balancers, and repeat the step.
       - V(always_defer) also returns it if no such value is found, because an interrupted run may have left fragments.
         Run the role C(defrag), and repeat the step with V(now).
@@ -68,22 +68,12 @@ seealso:
 """
 
 EXAMPLES = r"""
-- name: Encrypt new Secrets, now that all API servers have the key
-  quorum.kubernetes.kube_encryption:
-    step: switch
-    encrypt: true
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-needs_purge:
-  description: Whether the step must be repeated after etcd is defragmented.
-  returned: when the purge was deferred
-  type: bool
-content:
-  description: The EncryptionConfiguration, including the key.
-  returned: for the steps generate and export
-  type: str
-"""
+# Returns:
+# - needs_purge (when the purge was deferred): whether the step must be repeated after etcd is defragmented.
+# - content (for the steps generate and export): the EncryptionConfiguration, including the key.
 
 from dataclasses import dataclass
 from functools import cached_property

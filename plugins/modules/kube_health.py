@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: kube_health
-short_description: Wait until a cluster is healthy
+short_description: Wait until a cluster is healthy (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Checks the cluster from a control plane until all requested conditions are met. Fails after O(timeout) with the
@@ -101,7 +101,7 @@ options:
     default: false
   all_nodes:
     description:
-      - Whether RV(nodes) must list all nodes. With V(false), conditions about a single node read only that Node.
+      - Whether C(nodes) must list all nodes. With V(false), conditions about a single node read only that Node.
     type: bool
     default: true
   timeout:
@@ -115,40 +115,15 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Wait until the cluster is healthy
-  quorum.kubernetes.kube_health:
-    api_ready: true
-    etcd: true
-    nodes_ready: [cp1, w1, w2]
-    coredns: true
-    spread_coredns: true
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-nodes:
-  description: All nodes with C(name), C(roles), C(version), C(ready), C(internal_ip) and more.
-  returned: when a condition needed the API
-  type: list
-  elements: dict
-missing:
-  description: The unmet conditions. Empty except in check mode.
-  returned: always
-  type: list
-  elements: str
-next:
-  description: Next steps for the administrator about conditions that were skipped.
-  returned: when a condition needed the API
-  type: list
-  elements: str
-moved:
-  description: The CoreDNS pod that was deleted to spread the replicas, or would be.
-  returned: when a CoreDNS pod was moved
-  type: str
-elapsed:
-  description: Duration in seconds.
-  returned: always
-  type: float
-"""
+# Returns:
+# - nodes (when a condition needed the API): all nodes with `name`, `roles`, `version`, `ready`, `internal_ip` and more.
+# - missing: the unmet conditions. Empty except in check mode.
+# - next (when a condition needed the API): next steps for the administrator about conditions that were skipped.
+# - moved (when a CoreDNS pod was moved): the CoreDNS pod that was deleted to spread the replicas.
+# - elapsed: duration in seconds.
 
 import contextlib
 import http.client

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: kube_lock
-short_description: Lock a cluster against concurrent runs
+short_description: Lock a cluster against concurrent runs (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Acquires a lock on this host. If another run holds it, the module fails and reports who holds it and since when.
@@ -69,20 +69,11 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Acquire the cluster lock
-  quorum.kubernetes.kube_lock:
-
-- name: Release the cluster lock
-  quorum.kubernetes.kube_lock:
-    state: absent
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-holder:
-  description: The run that held the lock before, with C(run_id), C(who), C(since) and C(expires).
-  returned: when the lock was held
-  type: dict
-"""
+# Returns `holder` (when the lock was held): the run that held the lock before, with `run_id`, `who`, `since` and
+# `expires`.
 
 import contextlib
 import time

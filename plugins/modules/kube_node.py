@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: kube_node
-short_description: Label, taint and cordon nodes
+short_description: Label, taint and cordon nodes (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Changes many nodes in one call. Runs on a control plane.
@@ -51,24 +51,10 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Allow workloads on the control plane, and label a worker
-  quorum.kubernetes.kube_node:
-    nodes:
-      - name: cp1
-        control_plane_taint: false
-      - name: w1
-        labels: {disk: ssd}
-        taints:
-          - {key: dedicated, value: db, effect: NoSchedule}
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-changed_nodes:
-  description: Nodes that were changed, or would be in check mode.
-  returned: always
-  type: list
-  elements: str
-"""
+# Returns `changed_nodes`: nodes that were changed.
 
 import os
 

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: kube_patch_plan
-short_description: Plan the order in which hosts are patched
+short_description: Plan the order in which hosts are patched (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Runs on a control plane and changes nothing. Hosts that an interrupted run left out of service come first, then
@@ -40,33 +40,13 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Plan the patching of one worker
-  quorum.kubernetes.kube_patch_plan:
-    hosts:
-      - name: w1
-        node: w1
-        roles: [worker]
-        pending: "{{ hostvars.w1.updates.pending }}"
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-steps:
-  description: >-
-    The hosts with work left, in order. Each has the keys C(host), C(resumed), C(drain) and C(in_batch).
-  returned: success
-  type: list
-  elements: dict
-batches:
-  description: The workers that have work left, in batches.
-  returned: success
-  type: list
-  elements: list
-lines:
-  description: The plan as lines of text.
-  returned: success
-  type: list
-  elements: str
-"""
+# Returns:
+# - steps: the hosts with work left, in order. Each has the keys `host`, `resumed`, `drain` and `in_batch`.
+# - batches: the workers that have work left, in batches.
+# - lines: the plan as lines of text.
 
 from collections.abc import Sequence
 

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: kube_removal
-short_description: Plan the removal of hosts from a running cluster
+short_description: Plan the removal of hosts from a running cluster (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Runs on a control plane that is not being removed. Returns the order of removal and the steps that each host needs.
@@ -46,34 +46,16 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Plan the removal of w3 and cp2
-  quorum.kubernetes.kube_removal:
-    hosts: [w3, cp2]
-    host_plans: "{{ result.plan.hosts }}"
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-removals:
-  description:
-    - The steps for each host, in the order of removal.
-    - C(kind) is V(worker), V(dead_control_plane), V(control_plane) or V(nothing).
-      C(drain), C(member), C(reset) and C(node) say whether the drain, etcd member removal, reset and Node deletion run.
-    - C(name) is the name of the node, C(peer_urls) has the peer URL of its etcd member, and C(balancers) lists the
-      hosts that still run HAProxy at that step.
-  returned: success
-  type: dict
-  sample: {w3: {host: w3, kind: worker, drain: true, member: false, reset: true, node: true}}
-lines:
-  description: A line for each bound local volume of the nodes that are drained.
-  returned: success
-  type: list
-  elements: str
-next:
-  description: Next steps for the administrator after the removal.
-  returned: success
-  type: list
-  elements: str
-"""
+# Returns:
+# - removals: the steps for each host, in the order of removal. `kind` is `worker`, `dead_control_plane`,
+#   `control_plane` or `nothing`. `drain`, `member`, `reset` and `node` say whether the drain, etcd member removal,
+#   reset and Node deletion run. `name` is the name of the node, `peer_urls` has the peer URL of its etcd member, and
+#   `balancers` lists the hosts that still run HAProxy at that step.
+# - lines: a line for each bound local volume of the nodes that are drained.
+# - next: next steps for the administrator after the removal.
 
 from collections.abc import Sequence
 from dataclasses import asdict

@@ -5,7 +5,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: kube_rotation
-short_description: Perform one step of a key rotation on a host
+short_description: Perform one step of a key rotation on a host (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Keeps the old keys, the new keys and the host's progress in C(/etc/kubernetes/pki/rotation).
@@ -78,31 +78,14 @@ seealso:
 """
 
 EXAMPLES = r"""
-- name: Trust the new keys beside the old ones
-  quorum.kubernetes.kube_rotation:
-    step: trust
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-host:
-  description: The input for M(quorum.kubernetes.kube_rotation_plan).
-  returned: for the step inspect
-  type: dict
-request:
-  description: The input for M(quorum.kubernetes.kube_rotation_keys). It contains no private key.
-  returned: for the step request
-  type: dict
-shared:
-  description: The old and the new keys, including the private ones.
-  returned: for the step export
-  type: list
-  elements: dict
-proofs:
-  description: What was proved.
-  returned: for the step verify
-  type: list
-  elements: str
-"""
+# Returns:
+# - host (for the step inspect): the input for kube_rotation_plan.
+# - request (for the step request): the input for kube_rotation_keys. It contains no private key.
+# - shared (for the step export): the old and the new keys, including the private ones.
+# - proofs (for the step verify): what was proved.
 
 from dataclasses import asdict, replace
 from typing import TypedDict

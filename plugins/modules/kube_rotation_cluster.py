@@ -5,7 +5,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: kube_rotation_cluster
-short_description: Prepare the cluster's objects and pods for the next stage of a key rotation
+short_description: Prepare the cluster's objects and pods for the next stage of a key rotation (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Runs on one control plane, after M(quorum.kubernetes.kube_rotation) has finished a stage on all hosts.
@@ -58,23 +58,12 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: List what still depends on the old keys
-  quorum.kubernetes.kube_rotation_cluster:
-    before: pause
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-dependents:
-  description: A line for each workload and each token Secret that may still depend on the keys that will be dropped.
-  returned: success
-  type: list
-  elements: str
-summary:
-  description: The first lines of RV(dependents). If there are more, the last line names a file on the host with all.
-  returned: success
-  type: list
-  elements: str
-"""
+# Returns:
+# - dependents: a line for each workload and each token Secret that may still depend on the keys that will be dropped.
+# - summary: the first lines of `dependents`. If there are more, the last line names a file on the host with all.
 
 import time
 from collections.abc import Collection

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: kube_rotation_keys
-short_description: Generate the new keys of a rotation, and sign the new certificates
+short_description: Generate the new keys of a rotation, and sign the new certificates (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Runs on the controller and writes no file. Run it with C(no_log), because the result contains private keys.
@@ -32,24 +32,10 @@ extends_documentation_fragment:
 """
 
 EXAMPLES = r"""
-- name: Generate the new keys
-  quorum.kubernetes.kube_rotation_keys:
-  run_once: true
-  no_log: true
-  register: new_keys
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-rotation_id:
-  description: A random identifier of this set of keys.
-  returned: for the step prepare
-  type: str
-issued:
-  description: The new keys and certificates by host. A worker gets no private key.
-  returned: success
-  type: dict
-old:
-  description: The old keys and certificates that each host lacks.
-  returned: success
-  type: dict
-"""
+# Returns:
+# - rotation_id (for the step prepare): a random identifier of this set of keys.
+# - issued: the new keys and certificates by host. A worker gets no private key.
+# - old: the old keys and certificates that each host lacks.

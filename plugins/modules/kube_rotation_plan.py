@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: kube_rotation_plan
-short_description: Decide the next stage of a key rotation
+short_description: Decide the next stage of a key rotation (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Fails if a host is missing, or if a key cannot be rotated.
@@ -37,30 +37,9 @@ options:
 """
 
 EXAMPLES = r"""
-- name: Plan the rotation of the cluster CA
-  quorum.kubernetes.kube_rotation_plan:
-    names: ca
-  run_once: true
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-lines:
-  description: The remaining stages, and what each restarts.
-  returned: success
-  type: list
-  elements: str
-plan:
-  description: The next stage.
-  returned: success
-  type: dict
-  contains:
-    stage: {type: str, description: "A step of M(quorum.kubernetes.kube_rotation), or a pause: V(jwks) or V(pause)."}
-    names: {type: list, elements: str, description: "The keys that are rotated."}
-    hosts: {type: list, elements: str, description: "The hosts that have not finished the stage, in rollout order."}
-    one_by_one: {type: int, description: "How many of these go one at a time. The others go in batches."}
-    restarts: {type: dict, description: "The components that restart, by host."}
-    scanner: {type: str, description: "The control plane that checks the Secrets in etcd."}
-    started: {type: bool, description: "Whether a host has started the stage."}
-    abandoned: {type: bool, description: "Whether the cluster returns to the old keys."}
-    resume_after: {type: str, description: "The last stage that an abandoned rotation skips."}
-"""
+# Returns:
+# - lines: the remaining stages, and what each restarts.
+# - plan: the next stage, as a `Plan` of module_utils/_rotation/planner.py.

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: kube_runtime_classes
-short_description: Create and delete the RuntimeClasses of additional container runtimes
+short_description: Create and delete the RuntimeClasses of additional container runtimes (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Each RuntimeClass is named after its handler, and selects the nodes with the label
@@ -30,23 +30,12 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Let pods choose crun
-  quorum.kubernetes.kube_runtime_classes:
-    names: [crun]
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-applied:
-  description: The RuntimeClasses that were created or corrected, or would be in check mode.
-  returned: success
-  type: list
-  elements: str
-deleted:
-  description: The RuntimeClasses that were deleted, or would be in check mode.
-  returned: success
-  type: list
-  elements: str
-"""
+# Returns:
+# - applied: the RuntimeClasses that were created or corrected.
+# - deleted: the RuntimeClasses that were deleted.
 
 import os
 from collections.abc import Sequence

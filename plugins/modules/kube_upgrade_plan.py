@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: kube_upgrade_plan
-short_description: Plan the upgrade of a running cluster
+short_description: Plan the upgrade of a running cluster (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Runs on a control plane. Reports the order in which the hosts are upgraded, the remaining changes on each, the pods
@@ -83,42 +83,17 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Plan the upgrade
-  quorum.kubernetes.kube_upgrade_plan:
-    version: 1.37.1
-    images: ["registry.k8s.io/etcd:3.7.0-0"]
-    hosts: {cp1: cp1, w1: w1}
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-hosts:
-  description:
-    - The remaining work by host. C(kind) is V(control_plane), V(worker) or V(done). C(drain) says whether its pods can
-      move to another node. C(changes) lists components with their old and new versions. C(resumed) marks a worker that
-      an interrupted run left cordoned.
-  returned: success
-  type: dict
-disabled_addons:
-  description: The add-ons that M(quorum.kubernetes.kubeadm_upgrade) has to skip.
-  returned: unless O(trial=true)
-  type: list
-  elements: str
-control_planes:
-  description: The control planes that have work left, in order.
-  returned: unless O(trial=true)
-  type: list
-  elements: str
-batches:
-  description: The workers that have work left, in batches.
-  returned: unless O(trial=true)
-  type: list
-  elements: list
-lines:
-  description: The plan as lines of text.
-  returned: success
-  type: list
-  elements: str
-"""
+# Returns:
+# - hosts: the remaining work by host. `kind` is `control_plane`, `worker` or `done`. `drain` says whether its pods can
+#   move to another node. `changes` lists components with their old and new versions. `resumed` marks a worker that an
+#   interrupted run left cordoned.
+# - disabled_addons (unless `trial=true`): the add-ons that kubeadm_upgrade has to skip.
+# - control_planes (unless `trial=true`): the control planes that have work left, in order.
+# - batches (unless `trial=true`): the workers that have work left, in batches.
+# - lines: the plan as lines of text.
 
 from collections.abc import Callable, Sequence
 from dataclasses import asdict

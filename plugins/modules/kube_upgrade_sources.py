@@ -7,10 +7,10 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: kube_upgrade_sources
-short_description: Try the packages and images of later upgrades
+short_description: Try the packages and images of later upgrades (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
-  - Internal to C(upgrade.yml), and not part of the stable interface.
+  - Internal to C(upgrade.yml).
 extends_documentation_fragment:
   - quorum.kubernetes.proxy
 options:
@@ -39,19 +39,10 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Try an image
-  quorum.kubernetes.kube_upgrade_sources:
-    steps: [{version: 1.37.3, packages: [], containerd: [], images: ["registry.k8s.io/kube-proxy:v1.37.3"]}]
-    repositories: []
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-obstacles:
-  description: An error message for each source that failed.
-  returned: success
-  type: list
-  elements: str
-"""
+# Returns `obstacles`: an error message for each source that failed.
 
 import os
 import platform

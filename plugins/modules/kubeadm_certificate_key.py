@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: kubeadm_certificate_key
-short_description: Upload the control plane certificates with a new certificate key
+short_description: Upload the control plane certificates with a new certificate key (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Encrypts the shared control plane certificates with a new random key and uploads them to the cluster
@@ -23,18 +23,10 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Upload the certificates for the control planes that join
-  quorum.kubernetes.kubeadm_certificate_key:
-  register: certificates
-  no_log: true
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-certificate_key:
-  description: The key, 64 hexadecimal digits. Secret.
-  returned: not in check mode
-  type: str
-"""
+# Returns `certificate_key` (not in check mode): the key, 64 hexadecimal digits. Secret.
 
 from ansible.module_utils.basic import AnsibleModule
 

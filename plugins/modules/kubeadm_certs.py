@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: kubeadm_certs
-short_description: Report and renew the certificates of a host
+short_description: Report and renew the certificates of a host (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Reports every certificate of the host with its remaining validity in days.
@@ -53,43 +53,16 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Renew certificates that expire within 60 days
-  quorum.kubernetes.kubeadm_certs:
-    state: renewed
-    days: 60
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-certificates:
-  description: Every certificate with C(name), C(path), C(days_left), C(renewable), C(not_after) and C(holder).
-  returned: success
-  type: list
-  elements: dict
-report:
-  description: The certificates as lines of text, sorted by expiry.
-  returned: success
-  type: list
-  elements: str
-expired:
-  description: Names of certificates that had expired or were not yet valid.
-  returned: success
-  type: list
-  elements: str
-expired_kubelet_certificate:
-  description: The kubelet's client certificate if it has expired, for M(quorum.kubernetes.kubelet_certificate).
-  returned: success
-  type: str
-renew:
-  description: Names of certificates that were renewed, or are due.
-  returned: success
-  type: list
-  elements: str
-restart:
-  description: Components that were restarted, or are due.
-  returned: success
-  type: list
-  elements: str
-"""
+# Returns:
+# - certificates: every certificate with `name`, `path`, `days_left`, `renewable`, `not_after` and `holder`.
+# - report: the certificates as lines of text, sorted by expiry.
+# - expired: names of certificates that had expired or were not yet valid.
+# - expired_kubelet_certificate: the kubelet's client certificate if it has expired, for kubelet_certificate.
+# - renew: names of certificates that were renewed, or are due.
+# - restart: components that were restarted, or are due.
 
 from typing import TypedDict
 

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: kubeadm_certs_timer
-short_description: Schedule the renewal of the certificates of a control plane or an etcd member
+short_description: Schedule the renewal of the certificates of a control plane or an etcd member (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Installs or removes C(quorum-renew-certs.timer), which renews certificates without a controller.
@@ -39,17 +39,7 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Check the certificates every day
-  quorum.kubernetes.kubeadm_certs_timer:
-    schedule: daily
-"""
-
-RETURN = r"""
-changes:
-  description: One line for each change.
-  returned: success
-  type: list
-  elements: str
+# Not part of the stable interface.
 """
 
 from typing import TypedDict

@@ -12,7 +12,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: kubeadm_config
-short_description: Change the configuration of a running cluster, one host at a time
+short_description: Change the configuration of a running cluster, one host at a time (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Changes arguments, mounts and environment of static pods, the API server's SANs, and the kubelet's configuration
@@ -94,23 +94,12 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Change this host
-  quorum.kubernetes.kubeadm_config:
-    documents: "{{ settings | quorum.kubernetes.kubeadm_documents(kind='init') }}"
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-changes:
-  description: The added (C(+)) and removed (C(-)) settings by component, file or ConfigMap, also in check mode.
-  returned: success
-  type: dict
-  sample: {"kube-apiserver": ["+ --profiling=false"]}
-unverified:
-  description: For each interrupted change, V(verified) or why it was rolled back. V(pending) in check mode.
-  returned: success
-  type: dict
-  sample: {"kube-apiserver": "verified"}
-"""
+# Returns:
+# - changes: the added (`+`) and removed (`-`) settings by component, file or ConfigMap, also in check mode.
+# - unverified: for each interrupted change, `verified` or why it was rolled back. `pending` in check mode.
 
 import contextlib
 from collections.abc import Container, Mapping, Sequence

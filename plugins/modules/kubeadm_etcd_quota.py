@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: kubeadm_etcd_quota
-short_description: Raise the storage quota of stacked etcd while it is full
+short_description: Raise the storage quota of stacked etcd while it is full (internal)
 description:
   - Runs on a control plane. Changes no other setting, and never lowers the quota.
   - While etcd accepts writes, use M(quorum.kubernetes.kubeadm_config) instead.
@@ -41,9 +41,7 @@ seealso:
 """
 
 EXAMPLES = r"""
-- name: Restart this member with a quota of 4 GiB
-  quorum.kubernetes.kubeadm_etcd_quota:
-    quota_bytes: 4294967296
+# Not part of the stable interface.
 """
 
 RETURN = ""

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: kubeadm_etcd_version
-short_description: Change the image tag of stacked etcd
+short_description: Change the image tag of stacked etcd (internal)
 description:
   - Runs on a control plane. Keeps the image's repository and everything else in the manifest.
   - Refuses to go to an older minor version, or to skip one.
@@ -47,17 +47,10 @@ seealso:
 """
 
 EXAMPLES = r"""
-- name: Restart this member with etcd 3.7.1
-  quorum.kubernetes.kubeadm_etcd_version:
-    tag: 3.7.1-0
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-unavailable:
-  description: The intermediate image could not be pulled.
-  returned: if the pull failed
-  type: bool
-"""
+# Returns `unavailable` (if the pull failed): the intermediate image could not be pulled.
 
 import copy
 from dataclasses import replace

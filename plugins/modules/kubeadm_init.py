@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: kubeadm_init
-short_description: Initialize the first control plane node of a cluster
+short_description: Initialize the first control plane node of a cluster (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Runs C(kubeadm init) as a systemd unit, so that it survives a lost connection. A later run waits for that unit.
@@ -46,33 +46,14 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Initialize the cluster
-  quorum.kubernetes.kubeadm_init:
-    documents: "{{ settings | quorum.kubernetes.kubeadm_documents(kind='init') }}"
-    clean: true
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-cluster:
-  description: What other nodes need in order to join.
-  returned: always
-  type: dict
-  contains:
-    ca_cert_hash:
-      description: The hash of the cluster's CA certificate. Null in check mode if there is no CA yet.
-      type: str
-      sample: sha256:397d8c73d83962ccbbc759e8fefba1ddf51f3175a90f40503a09a32349f1f734
-state:
-  description: The state of the host before the task, V(none), V(partial) or V(complete).
-  returned: always
-  type: str
-  sample: none
-reasons:
-  description: Why the state was not V(complete).
-  returned: always
-  type: list
-  elements: str
-"""
+# Returns:
+# - cluster: what other nodes need in order to join.
+# - cluster.ca_cert_hash: the hash of the cluster's CA certificate. Null in check mode if there is no CA yet.
+# - state: the state of the host before the task, `none`, `partial` or `complete`.
+# - reasons: why the state was not `complete`.
 
 from ansible.module_utils.basic import AnsibleModule
 

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: kubeadm_join
-short_description: Join a host to a cluster as a worker or control plane node
+short_description: Join a host to a cluster as a worker or control plane node (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Runs C(kubeadm join) as a systemd unit, so that it survives a lost connection. A later run waits for that unit.
@@ -93,36 +93,14 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Join the cluster
-  quorum.kubernetes.kubeadm_join:
-    documents: "{{ settings | quorum.kubernetes.kubeadm_documents(kind='join') }}"
-    endpoint: 10.0.0.100:6443
-    token: "{{ token }}"
-    ca_cert_hashes: ["{{ ca_cert_hash }}"]
-    clean: true
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-state:
-  description: The state of the host before the task, V(none), V(partial) or V(complete).
-  returned: always
-  type: str
-  sample: none
-reasons:
-  description: Why the state was not V(complete).
-  returned: always
-  type: list
-  elements: str
-removed:
-  description: What was removed from the host before the join, or would be.
-  returned: always
-  type: list
-  elements: str
-kept:
-  description: The path to which the host's old etcd data was moved. Empty if there was none, and in check mode.
-  returned: always
-  type: str
-"""
+# Returns:
+# - state: the state of the host before the task, `none`, `partial` or `complete`.
+# - reasons: why the state was not `complete`.
+# - removed: what was removed from the host before the join.
+# - kept: the path to which the host's old etcd data was moved. Empty if there was none, and in check mode.
 
 import time
 from collections.abc import Callable

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: kubeadm_repair
-short_description: Restore deleted API objects that kubeadm installed
+short_description: Restore deleted API objects that kubeadm installed (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Runs on a control plane. Restores CoreDNS, kube-proxy, the ConfigMaps C(kubeadm-config), C(kubelet-config) and
@@ -58,19 +58,10 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Restore deleted kubeadm objects
-  quorum.kubernetes.kubeadm_repair:
-    documents: "{{ settings | quorum.kubernetes.kubeadm_documents(kind='init') }}"
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-restored:
-  description: The objects that were restored, or would be in check mode.
-  returned: success
-  type: list
-  elements: str
-  sample: ["Deployment kube-system/coredns"]
-"""
+# Returns `restored`: the objects that were restored.
 
 from typing import TypedDict
 

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: kubeadm_reset
-short_description: Remove Kubernetes from a host
+short_description: Remove Kubernetes from a host (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Runs C(kubeadm reset) as a systemd unit, so that it survives a lost connection. Also works without C(kubeadm).
@@ -43,18 +43,7 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Reset the host
-  quorum.kubernetes.kubeadm_reset:
-    leave_cluster: false
-"""
-
-RETURN = r"""
-removed:
-  description: What was removed, or would be in check mode.
-  returned: always
-  type: list
-  elements: str
-  sample: [contents of /etc/kubernetes/pki, interface cni0, chain iptables nat/KUBE-SERVICES]
+# Not part of the stable interface.
 """
 
 import os

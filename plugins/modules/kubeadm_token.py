@@ -34,8 +34,8 @@ options:
     default: ''
   during_rotation:
     description:
-      - Whether to create a token during a key rotation. The joining host then needs the steps C(admit) and C(enroll) of
-        M(quorum.kubernetes.kube_rotation).
+      - Internal. Whether to create a token during a key rotation. The joining host then needs the steps C(admit) and
+        C(enroll) of M(quorum.kubernetes.kube_rotation).
     type: bool
     default: false
   token_id:

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: kubeadm_trial
-short_description: Start, roll back or commit an upgrade trial on one control plane
+short_description: Start, roll back or commit an upgrade trial on one control plane (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - In a trial, the API server, the controller manager and the scheduler run the next minor version, with
@@ -50,23 +50,11 @@ seealso:
 """
 
 EXAMPLES = r"""
-- name: Try the next minor version
-  quorum.kubernetes.kubeadm_trial:
-    version: 1.37.3
-    previous: 1.36.3
-
-- name: Roll back
-  quorum.kubernetes.kubeadm_trial:
-    state: absent
-    previous: 1.36.3
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-ready:
-  description: Whether the components are ready. False if the API server has no healthy etcd member.
-  returned: after a rollback
-  type: bool
-"""
+# Returns `ready` (after a rollback): whether the components are ready. False if the API server has no healthy etcd
+# member.
 
 import time
 from collections.abc import Iterable

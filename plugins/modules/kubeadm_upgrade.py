@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: kubeadm_upgrade
-short_description: Run kubeadm upgrade on one host
+short_description: Run kubeadm upgrade on one host (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Runs C(kubeadm upgrade apply) on the first control plane and C(kubeadm upgrade node) on every other host, as a
@@ -76,27 +76,14 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Upgrade this host
-  quorum.kubernetes.kubeadm_upgrade:
-    version: 1.37.1
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-reasons:
-  description: Why an upgrade was needed. Empty if there was nothing to do.
-  returned: success
-  type: list
-  elements: str
-  sample: [kube-apiserver is 1.36.3, kubelet is 1.36.3]
-previous_kubelet:
-  description: The kubelet version whose files are saved, also by an interrupted run.
-  returned: when the kubelet can be rolled back
-  type: str
-kubelet_is_broken:
-  description: Internal to C(upgrade.yml). Whether the new kubelet is installed, but not healthy.
-  returned: with O(recover)
-  type: bool
-"""
+# Returns:
+# - reasons: why an upgrade was needed. Empty if there was nothing to do.
+# - previous_kubelet (when the kubelet can be rolled back): the kubelet version whose files are saved, also by an
+#   interrupted run.
+# - kubelet_is_broken (with `recover`): whether the new kubelet is installed, but not healthy.
 
 import contextlib
 import re

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: kubelet_certificate
-short_description: Renew a kubelet's client certificate after it has expired
+short_description: Renew a kubelet's client certificate after it has expired (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - A kubelet rotates its client certificate only while it is valid, and does not start with an expired one.
@@ -22,7 +22,7 @@ options:
     choices: [signed, installed]
     required: true
   certificate:
-    description: For V(signed), the expired certificate. For V(installed), the resulting RV(certificate).
+    description: For V(signed), the expired certificate. For V(installed), the resulting C(certificate).
     type: str
     required: true
   node:
@@ -39,25 +39,10 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Sign the certificate that kubeadm_certs has returned
-  quorum.kubernetes.kubelet_certificate:
-    state: signed
-    certificate: "{{ report.expired_kubelet_certificate }}"
-  delegate_to: cp1
-  register: signed
-
-- name: Install it
-  quorum.kubernetes.kubelet_certificate:
-    state: installed
-    certificate: "{{ signed.certificate }}"
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-certificate:
-  description: The new client certificate.
-  returned: when O(state=signed)
-  type: str
-"""
+# Returns `certificate` (when `state=signed`): the new client certificate.
 
 import time
 from functools import partial

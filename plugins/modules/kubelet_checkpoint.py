@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: kubelet_checkpoint
-short_description: Restore or discard the kubelet's files from before an upgrade
+short_description: Restore or discard the kubelet's files from before an upgrade (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - M(quorum.kubernetes.kubeadm_upgrade) saves the kubelet's configuration and flags, and before a minor upgrade also
@@ -23,7 +23,7 @@ options:
 attributes:
   check_mode:
     support: full
-    description: Reports whether there is a checkpoint, and returns RV(log).
+    description: Reports whether there is a checkpoint, and returns C(log).
   diff_mode:
     support: full
     description: Names the change.
@@ -32,17 +32,10 @@ seealso:
 """
 
 EXAMPLES = r"""
-- name: Restore the kubelet's files
-  quorum.kubernetes.kubelet_checkpoint:
-    state: restored
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-log:
-  description: The most relevant recent line of the kubelet's log, from before the restart.
-  returned: when O(state=restored)
-  type: str
-"""
+# Returns `log` (when `state=restored`): the most relevant recent line of the kubelet's log, from before the restart.
 
 from ansible.module_utils.basic import AnsibleModule
 

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: load_balancer_failover
-short_description: Move the virtual IP to another load balancer
+short_description: Move the virtual IP to another load balancer (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Stops keepalived, waits until another host serves the API on the virtual IP, and starts it again as a backup.
@@ -33,18 +33,10 @@ seealso:
 """
 
 EXAMPLES = r"""
-- name: Move the virtual IP away before this host is powered off
-  quorum.kubernetes.load_balancer_failover:
-    peers: ["192.0.2.6:6443"]
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-moved:
-  description: The API endpoints that this host served, and that another host serves now.
-  returned: success
-  type: list
-  elements: str
-"""
+# Returns `moved`: the API endpoints that this host served, and that another host serves now.
 
 from ansible.module_utils.basic import AnsibleModule
 

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: load_balancer_server
-short_description: Drain an API server in a running haproxy, or re-enable it
+short_description: Drain an API server in a running haproxy, or re-enable it (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Runs on a host with haproxy and uses its admin socket. Does not change the configuration or reload haproxy.
@@ -72,19 +72,10 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Drain cp1 in the load balancer before its upgrade
-  quorum.kubernetes.load_balancer_server:
-    name: cp1
-    state: drained
-  delegate_to: lb1
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-serves:
-  description: Whether the server gets new connections afterwards. Without O(name), whether all servers do.
-  returned: success
-  type: bool
-"""
+# Returns `serves`: whether the server gets new connections afterwards. Without `name`, whether all servers do.
 
 import contextlib
 import os

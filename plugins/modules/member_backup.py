@@ -8,7 +8,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: member_backup
-short_description: Back up a cluster from the files of a surviving etcd member
+short_description: Back up a cluster from the files of a surviving etcd member (internal)
 description:
   - Writes the same file as M(quorum.kubernetes.cluster_backup), but needs neither etcd quorum nor the API.
   - A temporary etcd without network access replays a copy of the member's data. The member is not stopped or modified.
@@ -45,11 +45,11 @@ options:
     type: dict
     default: {}
   control_plane:
-    description: For V(write), the value of RV(control_plane).
+    description: For V(write), the value of C(control_plane).
     type: dict
     default: {}
   revisions:
-    description: For V(write), the RV(revisions) of all hosts. The module warns if one is newer than the backup.
+    description: For V(write), the C(revisions) of all hosts. The module warns if one is newer than the backup.
     type: dict
     default: {}
   binaries:
@@ -66,35 +66,16 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Read the revisions of the member and of its snapshots
-  quorum.kubernetes.member_backup:
-    step: inspect
-    name: cp1
-    cluster: kubernetes
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-revisions:
-  description: The etcd revisions of the member's database and of each snapshot and backup.
-  returned: for O(step=inspect)
-  type: dict
-control_plane:
-  description: The control plane's part of the backup.
-  returned: for O(step=keys)
-  type: dict
-path:
-  description: Path of the backup.
-  returned: for O(step=write)
-  type: str
-manifest:
-  description: The backup's manifest.
-  returned: for O(step=write), except in check mode
-  type: dict
-newest_renewal:
-  description: When a Lease in the backup was last renewed, in UTC. Empty if that is unknown.
-  returned: for O(step=write), except in check mode
-  type: str
-"""
+# Returns:
+# - revisions (for `step=inspect`): the etcd revisions of the member's database and of each snapshot and backup.
+# - control_plane (for `step=keys`): the control plane's part of the backup.
+# - path (for `step=write`): path of the backup.
+# - manifest (for `step=write`, except in check mode): the backup's manifest.
+# - newest_renewal (for `step=write`, except in check mode): when a Lease in the backup was last renewed, in UTC. Empty
+#   if that is unknown.
 
 import os
 import tempfile

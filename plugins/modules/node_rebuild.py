@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: node_rebuild
-short_description: Rebuild the state of a node's container runtime, kubelet and CNI plugin
+short_description: Rebuild the state of a node's container runtime, kubelet and CNI plugin (internal)
 description:
   - Internal. Stops all pods, moves that state aside, starts the runtime, gets the images, and starts the kubelet.
   - A healthy etcd member or API server is stopped only if the others can do without it.
@@ -35,22 +35,12 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Rebuild a worker's state
-  quorum.kubernetes.node_rebuild:
-    images: {images: [registry.k8s.io/pause:3.10]}
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-directories:
-  description: The directories with the old state.
-  returned: success
-  type: list
-  elements: str
-unsigned_certificate:
-  description: The kubelet's client certificate, if it has a new key. For M(quorum.kubernetes.kubelet_certificate).
-  returned: success
-  type: str
-"""
+# Returns:
+# - directories: the directories with the old state.
+# - unsigned_certificate: the kubelet's client certificate, if it has a new key. For kubelet_certificate.
 
 import os
 from dataclasses import replace

@@ -5,7 +5,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: pod_security_info
-short_description: List the pods that a default Pod Security level would reject
+short_description: List the pods that a default Pod Security level would reject (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Checks the existing pods against O(level) in every namespace that does not have the label
@@ -34,19 +34,10 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: List the pods that violate the restricted level
-  quorum.kubernetes.pod_security_info:
-    level: restricted
-    exempt: [kube-system]
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-violations:
-  description: The pods and the controls that they violate, by namespace.
-  returned: success
-  type: dict
-  sample: {"shop": ["web-0 (and 2 other pods): runAsNonRoot != true, seccompProfile"]}
-"""
+# Returns `violations`: the pods and the controls that they violate, by namespace.
 
 import re
 from typing import TypedDict

@@ -7,10 +7,10 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: reset_plan
-short_description: Decide which hosts a reset wipes
+short_description: Decide which hosts a reset wipes (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
-  - Internal to C(reset.yml), and not part of the stable interface.
+  - Internal to C(reset.yml).
   - Reads each host's result of M(quorum.kubernetes.kubeadm_info), registered as C(__reset_info). Fails if the cluster
     has another name than in the inventory, or if a host belongs to another cluster.
 extends_documentation_fragment:
@@ -23,25 +23,10 @@ options:
 """
 
 EXAMPLES = r"""
-- name: Decide which hosts are reset
-  quorum.kubernetes.reset_plan:
-  run_once: true
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-hosts:
-  description: The reachable hosts of the play.
-  returned: success
-  type: list
-  elements: str
-related_ca_hashes:
-  description: Hashes of the cluster's current and retired CAs.
-  returned: success
-  type: list
-  elements: str
-summary:
-  description: Lines that describe the cluster and these hosts.
-  returned: success
-  type: list
-  elements: str
-"""
+# Returns:
+# - hosts: the reachable hosts of the play.
+# - related_ca_hashes: hashes of the cluster's current and retired CAs.
+# - summary: lines that describe the cluster and these hosts.

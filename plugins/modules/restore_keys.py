@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: restore_keys
-short_description: Return a control plane or etcd host to the keys of a backup from before a rotation
+short_description: Return a control plane or etcd host to the keys of a backup from before a rotation (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Compares the host's CAs, service account key and encryption key with those of a backup, and warns if they differ.
@@ -56,29 +56,13 @@ requirements:
 """
 
 EXAMPLES = r"""
-- name: Restore the keys of an unpacked backup
-  quorum.kubernetes.restore_keys:
-    state: restored
-    directory: /var/backups/kubernetes/restore
-    passphrase: "{{ kube_backup_passphrase }}"
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-rotated:
-  description: The keys that differed from the backup, such as V(ca) and V(encryption-key).
-  returned: success
-  type: list
-  elements: str
-ca:
-  description: The backup's cluster CA certificate, as PEM.
-  returned: success
-  type: str
-token_key_ids:
-  description: The IDs of the backup's service account keys.
-  returned: success
-  type: list
-  elements: str
-"""
+# Returns:
+# - rotated: the keys that differed from the backup, such as `ca` and `encryption-key`.
+# - ca: the backup's cluster CA certificate, as PEM.
+# - token_key_ids: the IDs of the backup's service account keys.
 
 from typing import TypedDict
 

@@ -6,11 +6,11 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: restore_kubelet
-short_description: Reconnect a worker to a cluster that was restored with earlier keys
+short_description: Reconnect a worker to a cluster that was restored with earlier keys (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - With V(restored), installs the restored CA on a worker and restarts the kubelet. Containers keep running. If the
-    kubelet needs a new client certificate and O(certificate) is empty, it only returns RV(unsigned).
+    kubelet needs a new client certificate and O(certificate) is empty, it only returns C(unsigned).
   - Also restarts the kubelet if pods have tokens of another service account key, so that it requests new ones.
   - With V(signed), issues that client certificate on a control plane. Private keys never leave their host.
 options:
@@ -34,7 +34,7 @@ options:
     elements: str
     default: []
   certificate:
-    description: For V(signed), the worker's RV(unsigned). For V(restored), the resulting RV(certificate).
+    description: For V(signed), the worker's C(unsigned). For V(restored), the resulting C(certificate).
     type: str
     default: ""
   node_name:
@@ -51,23 +51,12 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Update the worker, or get its certificate for signing
-  quorum.kubernetes.restore_kubelet:
-    ca: "{{ backup_keys.ca }}"
-    token_key_ids: "{{ backup_keys.token_key_ids }}"
-    related_ca_hashes: "{{ quorum_plan.related_ca_hashes }}"
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-unsigned:
-  description: The kubelet's client certificate, which the restored CA has to sign.
-  returned: when a new certificate is needed
-  type: str
-certificate:
-  description: The new client certificate.
-  returned: when O(state=signed)
-  type: str
-"""
+# Returns:
+# - unsigned (when a new certificate is needed): the kubelet's client certificate, which the restored CA has to sign.
+# - certificate (when `state=signed`): the new client certificate.
 
 import contextlib
 import glob

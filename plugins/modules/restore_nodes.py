@@ -8,7 +8,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: restore_nodes
-short_description: Reconcile the Node objects of a restored cluster with its hosts
+short_description: Reconcile the Node objects of a restored cluster with its hosts (internal)
 description:
   - Deletes the Node objects that a restore brought back for hosts that are gone. A Node whose kubelet accepts
     connections is kept.
@@ -46,34 +46,15 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Delete the Node objects of all other hosts that are down
-  quorum.kubernetes.restore_nodes:
-    nodes:
-      cp1: [10.0.0.11]
-      w1: [10.0.0.21]
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-deleted:
-  description: The Node objects that were deleted.
-  returned: success
-  type: list
-  elements: str
-registered:
-  description: The Node objects that remain.
-  returned: success
-  type: list
-  elements: str
-stale_bridges:
-  description: The nodes in O(bridges) whose bridge is outside the pod CIDR of their Node object.
-  returned: success
-  type: list
-  elements: str
-cni_daemon_set:
-  description: The C(namespace/name) of the DaemonSet of the restored cluster's CNI plugin, empty if it has none.
-  returned: if the DaemonSets can be listed
-  type: str
-"""
+# Returns:
+# - deleted: the Node objects that were deleted.
+# - registered: the Node objects that remain.
+# - stale_bridges: the nodes in `bridges` whose bridge is outside the pod CIDR of their Node object.
+# - cni_daemon_set (if the DaemonSets can be listed): the `namespace/name` of the DaemonSet of the restored cluster's
+#   CNI plugin, empty if it has none.
 
 import contextlib
 import ipaddress

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: restore_pod_network
-short_description: Reset flannel's network on a node to which a restore gave another pod CIDR
+short_description: Reset flannel's network on a node to which a restore gave another pod CIDR (internal)
 description:
   - Deletes the bridge, whose address the CNI plugin refuses to change, and restarts all pods except static ones.
   - Without flannel, it only restarts the kubelet, which registers the node if its Node object is missing.
@@ -24,17 +24,10 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Reset the pod network of this node
-  quorum.kubernetes.restore_pod_network:
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-pods:
-  description: The names of the pods that were restarted.
-  returned: success
-  type: list
-  elements: str
-"""
+# Returns `pods`: the names of the pods that were restarted.
 
 import json
 

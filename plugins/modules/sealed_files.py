@@ -8,7 +8,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: sealed_files
-short_description: Encrypt files of a host for a backup
+short_description: Encrypt files of a host for a backup (internal)
 description:
   - Archives files and directories, encrypts them with a passphrase, and returns the result as text.
   - On an etcd host of kubespray, C(/etc/etcd/pki/ca.crt) and C(ca.key) are read from C(/etc/ssl/etcd/ssl).
@@ -37,25 +37,12 @@ requirements:
 """
 
 EXAMPLES = r"""
-- name: Encrypt the etcd CA
-  quorum.kubernetes.sealed_files:
-    paths: [/etc/etcd/pki]
-    passphrase: "{{ kube_backup_passphrase }}"
-  no_log: true
-  register: __sealed
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-sealed:
-  description: The encrypted archive as text.
-  returned: success
-  type: str
-paths:
-  description: The entries of O(paths) that exist.
-  returned: success
-  type: list
-  elements: str
-"""
+# Returns:
+# - sealed: the encrypted archive as text.
+# - paths: the entries of `paths` that exist.
 
 import os
 

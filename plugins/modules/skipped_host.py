@@ -11,20 +11,13 @@ short_description: Count a host as unreachable (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - The playbooks end with it for each host that they had to skip, so that C(ansible-playbook) exits with status 4.
-  - This module is internal, and not part of the stable interface.
 extends_documentation_fragment:
   - quorum.kubernetes.on_controller
 options: {}
 """
 
 EXAMPLES = r"""
-- name: Report that the run has skipped this host
-  quorum.kubernetes.skipped_host:
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-code:
-  description: The code of the warning.
-  returned: always
-  type: str
-"""
+# Returns `code`: the code of the warning.

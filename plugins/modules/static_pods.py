@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: static_pods
-short_description: Stop and start the static pods of a control plane
+short_description: Stop and start the static pods of a control plane (internal)
 description:
   - V(stopped) stops the kubelet, then the containers of the given components. Other pods of the host keep running.
   - V(started) starts the kubelet, which starts the static pods again.
@@ -36,17 +36,7 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Stop the control plane of this host
-  quorum.kubernetes.static_pods:
-    state: stopped
-"""
-
-RETURN = r"""
-steps:
-  description: The steps that were taken, or would be in check mode.
-  returned: success
-  type: list
-  elements: str
+# Not part of the stable interface.
 """
 
 from typing import TypedDict

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: support_info
-short_description: Gather versions, logs and events for a support bundle
+short_description: Gather versions, logs and events for a support bundle (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - M(quorum.kubernetes.check_info) runs this module if a support bundle is requested.
@@ -28,20 +28,10 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Gather logs
-  quorum.kubernetes.support_info:
-    max_bytes: 1000000
-    timeout: 25
-  register: logs
-  no_log: true
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-files:
-  description: The text of each item by file name. The names can change in any release.
-  returned: success
-  type: dict
-"""
+# Returns `files`: the text of each item by file name.
 
 from ansible.module_utils.basic import AnsibleModule
 

@@ -7,10 +7,10 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: unmanaged_pods
-short_description: Copy the user's static pods and configuration files, and move the virtual IP that they hold
+short_description: Copy the user's static pods and configuration files, and move their virtual IP (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
-  - Internal to the playbooks, and not part of the stable interface.
+  - Internal to the playbooks.
 options:
   step:
     description:
@@ -23,7 +23,7 @@ options:
     choices: [export, copy, restore, verify, move_endpoint]
     required: true
   exports:
-    description: RV(export) of the other control planes.
+    description: C(export) of the other control planes.
     type: list
     elements: str
     default: []
@@ -57,17 +57,10 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Move the virtual IP away before the API server restarts
-  quorum.kubernetes.unmanaged_pods:
-    step: move_endpoint
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-export:
-  description: The files and their attributes, in base64.
-  returned: for the step V(export)
-  type: str
-"""
+# Returns `export` (for the step `export`): the files and their attributes, in base64.
 
 import socket
 from dataclasses import replace

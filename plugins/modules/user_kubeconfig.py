@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: user_kubeconfig
-short_description: Issue, list and revoke personal kubeconfigs
+short_description: Issue, list and revoke personal kubeconfigs (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Runs on a control plane, and writes a kubeconfig with a short-lived client certificate on the controller.
@@ -85,26 +85,12 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Give Alice read access for a day
-  quorum.kubernetes.user_kubeconfig:
-    state: present
-    user: alice
-    role: view
-    path: "{{ inventory_dir }}/alice.kubeconfig"
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-users:
-  description: The kubeconfigs, with C(user), C(username), C(role), C(namespace), C(lifetime) and C(expires).
-  returned: success
-  type: list
-  elements: dict
-report:
-  description: The changes and the kubeconfigs as lines of text.
-  returned: success
-  type: list
-  elements: str
-"""
+# Returns:
+# - users: the kubeconfigs, with `user`, `username`, `role`, `namespace`, `lifetime` and `expires`.
+# - report: the changes and the kubeconfigs as lines of text.
 
 import time
 from dataclasses import asdict, replace

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: validate_inventory
-short_description: Validate the whole inventory before any host is changed
+short_description: Validate the whole inventory before any host is changed (internal)
 author: quorum.kubernetes contributors (@quorum-kubernetes)
 description:
   - Checks the variables of all hosts together, regardless of C(--limit).
@@ -51,39 +51,12 @@ notes:
 """
 
 EXAMPLES = r"""
-- name: Check the inventory
-  hosts: all
-  gather_facts: false
-  tasks:
-    - name: Report all errors and warnings in the inventory
-      quorum.kubernetes.validate_inventory:
-      run_once: true
+# Not part of the stable interface.
 """
 
-RETURN = r"""
-findings:
-  description: The warnings, one line each. A run with errors fails instead.
-  returned: success
-  type: list
-  elements: str
-  sample: ["W0104 inventory: group 'kube_node' has no hosts, so workload pods would stay Pending. Fix: add workers."]
-allowed:
-  description: The findings that a C(kube_allow_*) variable allows, one line each.
-  returned: success
-  type: list
-  elements: str
-  sample: ["0407 kube_api_endpoint (group_vars/all/cluster.yml) is allowed by kube_allow_single_endpoint"]
-control_plane_files:
-  description: The files that M(quorum.kubernetes.kubeadm_info) should inspect on control planes.
-  returned: success
-  type: list
-  elements: str
-vip:
-  description: The virtual IP that M(quorum.kubernetes.kubeadm_info) should probe on load balancers.
-  returned: success
-  type: str
-deferred:
-  description: The errors that did not stop the operation, for M(quorum.kubernetes.cluster_plan). Its format is private.
-  returned: success
-  type: dict
-"""
+# Returns:
+# - findings: the warnings, one line each. A run with errors fails instead.
+# - allowed: the findings that a `kube_allow_*` variable allows, one line each.
+# - control_plane_files: the files that kubeadm_info should inspect on control planes.
+# - vip: the virtual IP that kubeadm_info should probe on load balancers.
+# - deferred: the errors that did not stop the operation, for cluster_plan.

@@ -54,19 +54,19 @@ class Machine(TypedDict):
     """Hardware and kernel. `swap` lists the active swap devices, and `apparmor` is the result of apparmor.state."""
 
     machine_id: str
-    arch: str
+    arch: str  # as Kubernetes names it, such as amd64
     kernel: str
     cpus: int
     memory_mib: int
     swap: list[str]
     cgroup_version: int
-    missing_cgroups: list[str]
-    missing_kmsg: bool
-    missing_cpu_flags: list[str]
+    missing_cgroups: list[str]  # the cgroup v2 controllers that kubeadm requires
+    missing_kmsg: bool  # /dev/kmsg; always false in a user namespace
+    missing_cpu_flags: list[str]  # those of x86-64-v2
     is_container: bool
-    forwarding_overrides: dict[str, str]
+    forwarding_overrides: dict[str, str]  # the file that turns each forwarding sysctl off at every reload
     apparmor: str
-    python: str
+    python: str  # the version that runs modules
 
 
 class DiskSpace(TypedDict):

@@ -168,6 +168,7 @@ class ClusterFacts:
     servers: Mapping[str, str] | Unknown = field(
         default=NOT_REPORTED, metadata=json_format(probe="configuration", empty={}, requires=_READY)
     )
+    #: The add-ons that this collection has installed.
     addons: Sequence[str] | Unknown = field(
         default=NOT_REPORTED, metadata=json_format(probe="configuration", empty=[], requires=_READY)
     )
@@ -215,55 +216,58 @@ class KubeadmState:
 
 @dataclass(frozen=True)
 class HostFacts(KubeadmState):
-    """All facts of one host, as the RETURN section of kubeadm_info describes them. `failed` has the errors by probe."""
+    """All facts of one host. `failed` has the errors by probe."""
 
     hostname: str = ""
     epoch: float = 0.0  # the host's clock
     asked: float = 0.0  # the controller's clock when it started the module, 0 if unknown
     waited: bool = False  # the module waited for a running kubeadm, so these facts are newer than those of other hosts
-    join_hook_pending: bool = False
+    join_hook_pending: bool = False  # the after_join hooks failed or were interrupted
     restoring: bool = False  # restore.yml has begun to change this control plane, and has not finished
     upgrading_to: str = ""  # the version of an upgrade that kubeadm has begun here, until the node is verified
     upgrade_failed: bool = False  # that upgrade has failed here
     static_pod_references: Mapping[str, str] = field(default_factory=dict)  # see `pod_manifest.api_reference`
     endpoint_pods: Sequence[str] | Unknown = NOT_REPORTED  # see `endpoint.running_pods`
-    trial: Trial | None = None
+    trial: Trial | None = None  # this control plane's record of an upgrade trial
     kubespray: str = ""  # see `kubespray.state`
     failed: Mapping[str, str] = field(default_factory=dict)
     machine: Machine | Unknown = NOT_REPORTED
     os: OperatingSystem | Unknown = NOT_REPORTED
-    addresses: Sequence[Address] | Unknown = NOT_REPORTED
+    addresses: Sequence[Address] | Unknown = NOT_REPORTED  # without loopback and link-local ones
     default_routes: Sequence[DefaultRoute] | Unknown = NOT_REPORTED
-    ssh_address: str | Unknown = NOT_REPORTED
-    etcd_member: ExternalMember | Unknown | None = NOT_REPORTED
-    router_interfaces: Sequence[str] | Unknown = NOT_REPORTED
-    resolvers: Sequence[str] | Unknown = NOT_REPORTED
-    resolver_file: str | Unknown = NOT_REPORTED
-    resolver_files: Mapping[str, Sequence[str]] | Unknown = NOT_REPORTED
-    resolved: Mapping[str, Sequence[str]] | Unknown = NOT_REPORTED
-    ports: Mapping[str, Listener] | Unknown = NOT_REPORTED
-    packet_filter: Mapping[str, Chain] | Unknown = NOT_REPORTED
+    ssh_address: str | Unknown = NOT_REPORTED  # where SSH has reached the host, "" if unknown
+    etcd_member: ExternalMember | Unknown | None = NOT_REPORTED  # None without an external member
+    router_interfaces: Sequence[str] | Unknown = NOT_REPORTED  # those that accept IPv6 router advertisements
+    resolvers: Sequence[str] | Unknown = NOT_REPORTED  # name servers
+    resolver_file: str | Unknown = NOT_REPORTED  # the resolv.conf that kubeadm would configure for the kubelet
+    resolver_files: Mapping[str, Sequence[str]] | Unknown = NOT_REPORTED  # the name servers in each resolv.conf
+    resolved: Mapping[str, Sequence[str]] | Unknown = NOT_REPORTED  # the addresses of each requested name
+    ports: Mapping[str, Listener] | Unknown = NOT_REPORTED  # the requested ports that are in use
+    packet_filter: Mapping[str, Chain] | Unknown = NOT_REPORTED  # input and forward, unless the host is a node
     firewall: Firewall | Unknown = NOT_REPORTED
     tunnel_filter: TunnelFilter | Unknown = NOT_REPORTED
+    #: By requested path; a default data directory stands for the one in use.
     disk: Mapping[str, DiskSpace] | Unknown = NOT_REPORTED
-    unmounted: Sequence[str] | Unknown = NOT_REPORTED
-    missing_baseline: Sequence[str] | Unknown = NOT_REPORTED
-    trusted_cas: Sequence[str] | Unknown = NOT_REPORTED
+    unmounted: Sequence[str] | Unknown = NOT_REPORTED  # mount points of fstab and mount units where nothing is mounted
+    missing_baseline: Sequence[str] | Unknown = NOT_REPORTED  # the steps of host_baseline that would change this host
+    trusted_cas: Sequence[str] | Unknown = NOT_REPORTED  # the files that host_trust has installed
     package_states: Mapping[str, PackageState] | Unknown = field(default=NOT_REPORTED, metadata=json_format("packages"))
-    images: Sequence[str] | Unknown = NOT_REPORTED
-    versions: Mapping[str, str] | Unknown = NOT_REPORTED
+    images: Sequence[str] | Unknown = NOT_REPORTED  # tags and digests in the container runtime
+    versions: Mapping[str, str] | Unknown = NOT_REPORTED  # as kubeadm, kubelet, containerd and etcd print them
+    #: This collection's long commands that are still active after `running_timeout`.
     running_commands: Sequence[str] | Unknown = field(default=NOT_REPORTED, metadata=json_format("running"))
     configuration: Running | Unknown | None = NOT_REPORTED  # None if the kubelet is not configured
     spare_memory_mib: int | Unknown | None = NOT_REPORTED  # see `spare_memory.mib`
     etcd_data: DataFacts | Unknown = NOT_REPORTED
-    kubelet_extra_args: Sequence[str] | Unknown = NOT_REPORTED
-    manager_policies: Mapping[str, str] | Unknown = NOT_REPORTED
-    snapshot_timer: bool | Unknown = NOT_REPORTED
+    kubelet_extra_args: Sequence[str] | Unknown = NOT_REPORTED  # KUBELET_EXTRA_ARGS, without credentials
+    manager_policies: Mapping[str, str] | Unknown = NOT_REPORTED  # in the checkpoints of the CPU and memory managers
+    snapshot_timer: bool | Unknown = NOT_REPORTED  # etcd_snapshot_timer has installed its timer
+    #: A fingerprint of each of this collection's timers, "" if it cannot run.
     timers: Mapping[str, str] | Unknown = NOT_REPORTED
-    tools: bool | Unknown = NOT_REPORTED
-    etcdctl_wrapper: bool | Unknown = NOT_REPORTED
-    kubelet_certificates: bool | Unknown = NOT_REPORTED
-    files: Mapping[str, FileState] | Unknown = NOT_REPORTED
+    tools: bool | Unknown = NOT_REPORTED  # host_tools has installed a tool
+    etcdctl_wrapper: bool | Unknown = NOT_REPORTED  # an external etcd host's wrapper is installed and up to date
+    kubelet_certificates: bool | Unknown = NOT_REPORTED  # this host approves kubelet serving certificates
+    files: Mapping[str, FileState] | Unknown = NOT_REPORTED  # the requested files, and those that this collection wrote
     encryption: secret_encryption.State | Unknown | None = NOT_REPORTED  # None if the host has no key
     rotation: Journal | Unknown | None = NOT_REPORTED  # None unless a key rotation is in progress
     authorities: Authorities | Unknown = NOT_REPORTED

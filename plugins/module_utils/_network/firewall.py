@@ -23,12 +23,12 @@ RECORD = "/var/lib/quorum-firewall.json"
 
 
 class State(TypedDict):
-    """The fact `firewall`, as kubeadm_info documents it."""
+    """The fact `firewall`."""
 
-    active: list[str]
-    fingerprint: str
-    managed: bool
-    obsolete: bool
+    active: list[str]  # the names of the active firewalls
+    fingerprint: str  # of host_firewall's last options, empty if a rule is missing
+    managed: bool  # host_firewall has managed them
+    obsolete: bool  # one of its rules is obsolete
 
 
 class _Record(NamedTuple):

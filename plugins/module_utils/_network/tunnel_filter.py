@@ -50,7 +50,7 @@ ExecStart=-ip6tables-restore --wait --noflush {RULES}
 
 
 class State(TypedDict):
-    """The fact `tunnel_filter`, as kubeadm_info documents it."""
+    """The fact `tunnel_filter`. `fingerprint` is empty if there is no filter."""
 
     fingerprint: str
     has_sources: bool

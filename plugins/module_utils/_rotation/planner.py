@@ -69,17 +69,17 @@ class Cluster:
 
 @dataclass(frozen=True)
 class Plan:
-    """See the return value of the module kube_rotation_plan."""
+    """The next stage of a rotation."""
 
-    stage: str
-    names: Sequence[str]
-    hosts: Sequence[str]
-    abandoned: bool = False
-    resume_after: str = ""
-    one_by_one: int = 0
-    started: bool = False
-    restarts: Mapping[str, Sequence[str]] = field(default_factory=dict)
-    scanner: str = ""
+    stage: str  # a step of kube_rotation, or a pause: "jwks" or "pause"
+    names: Sequence[str]  # the keys that are rotated
+    hosts: Sequence[str]  # those that have not finished the stage, in rollout order
+    abandoned: bool = False  # the cluster returns to the old keys
+    resume_after: str = ""  # the last stage that an abandoned rotation skips
+    one_by_one: int = 0  # how many of the hosts go one at a time; the others go in batches
+    started: bool = False  # a host has started the stage
+    restarts: Mapping[str, Sequence[str]] = field(default_factory=dict)  # the components that restart, by host
+    scanner: str = ""  # the control plane that checks the Secrets in etcd
 
 
 def next_step(cluster: Cluster, order: Order) -> Plan:

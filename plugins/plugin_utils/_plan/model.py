@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """The plan that cluster_plan returns. Roles read `Plan` as `quorum_plan`, and their `HostPlan` as `quorum_host`.
 
-The comment after each field is its documentation: `make docs` copies it into the RETURN of cluster_plan.
+The comment after each field is its documentation.
 """
 
 from typing import TypedDict
@@ -23,7 +23,7 @@ class Etcd(TypedDict):
 
     external: bool  # Whether etcd is external rather than stacked.
     version: str  # Version of external etcd and of the etcd tools.
-    members: list[EtcdMember]  # The hosts in the group C(etcd).
+    members: list[EtcdMember]  # The hosts in the group `etcd`.
     endpoints: list[str]  # Client URLs of external etcd.
     quota_bytes: int  # The storage quota that the inventory specifies.
     expose_metrics: bool  # Whether members serve metrics on all addresses.
@@ -85,8 +85,8 @@ class LoadBalancer(TypedDict):
 class Versions(TypedDict):
     """Component versions. Those that kubeadm chooses are empty for an unknown Kubernetes release."""
 
-    kubernetes: str  # Kubernetes version, without the C(v).
-    minor: str  # Kubernetes minor version, such as C(1.37).
+    kubernetes: str  # Kubernetes version, without the `v`.
+    minor: str  # Kubernetes minor version, such as `1.37`.
     flannel: str  # flannel version.
     flannel_cni_plugin_image: str  # Image of flannel's CNI plugin.
     calico: str  # Calico version.
@@ -144,17 +144,17 @@ class Repair(TypedDict):
 
     unmanaged_network: bool  # Whether the user manages the CNI, which may replace kube-proxy.
     joins: bool  # Whether a node joins in this run.
-    version: str  # The version to store if C(kubeadm-config) is out of date, as after a restore; otherwise empty.
+    version: str  # The version to store if `kubeadm-config` is out of date, as after a restore; otherwise empty.
     upgrade_addons: bool  # Whether CoreDNS and kube-proxy are upgraded to that version.
 
 
 class Upgrade(TypedDict):
     """What upgrade.yml does, and the cluster's upgrade trial."""
 
-    action: str  # V(upgrade), or only in upgrade.yml V(trial), V(rollback), V(commit) or V(downgrade).
+    action: str  # `upgrade`, or only in upgrade.yml `trial`, `rollback`, `commit` or `downgrade`.
     current: str  # The cluster's version, or its version before the trial. Empty if it is unknown.
     trial: dict[str, object]  # The record of the trial, empty if there is none.
-    refuses_removed_apis: bool  # Whether the run starts a minor upgrade without C(kube_allow_removed_apis).
+    refuses_removed_apis: bool  # Whether the run starts a minor upgrade without `kube_allow_removed_apis`.
     hosts: list[str]  # The control planes that a trial or a rollback has yet to change, broken ones first.
     interrupted: list[str]  # The control planes on which the upgrade to this version has begun, and is not verified.
 
@@ -163,16 +163,16 @@ class Corrections(TypedDict):
     """The settings that upgrade.yml takes from the inventory, after it has failed on a node."""
 
     documents: list[dict[str, object]]  # The configuration to store in the cluster, empty if it stays.
-    kubelets: dict[str, dict[str, object]]  # The C(flags) and the C(patch) of each kubelet whose own settings change.
+    kubelets: dict[str, dict[str, object]]  # The `flags` and the `patch` of each kubelet whose own settings change.
     names: list[str]  # The settings that change.
 
 
 class OperatingSystem(TypedDict, total=False):
     """Fields of /etc/os-release."""
 
-    id: str  # Distribution, such as C(debian).
+    id: str  # Distribution, such as `debian`.
     codename: str  # Release codename, or the major version on the Red Hat family.
-    family: str  # C(debian) or C(redhat).
+    family: str  # `debian` or `redhat`.
 
 
 class Package(TypedDict):
@@ -194,7 +194,7 @@ class Probes(TypedDict, total=False):
     load_balancer: bool  # Whether the host runs haproxy.
     node_name: str  # The node that must be Ready.
     services: list[str]  # Cluster IPs and ports that the node must reach.
-    api_server: str  # The host's API server, as C(host:port).
+    api_server: str  # The host's API server, as `host:port`.
     api_server_peers: list[str]  # The other API servers.
     load_balancer_peers: list[str]  # The other load balancers.
 
@@ -202,11 +202,11 @@ class Probes(TypedDict, total=False):
 class HostRollout(TypedDict):
     """How changed host settings are rolled out to one host."""
 
-    step: str  # V(none), V(stage) or V(apply).
-    tier: str  # V(worker) or V(server), empty if the host is not yet a running node or load balancer.
+    step: str  # `none`, `stage` or `apply`.
+    tier: str  # `worker` or `server`, empty if the host is not yet a running node or load balancer.
     probes: Probes  # Health checks of the host.
     keeps_runtime: bool  # Whether containerd's configuration is left unchanged.
-    vip_peers: list[str]  # C(host:port) of the other load balancers, except those known not to run keepalived.
+    vip_peers: list[str]  # `host:port` of the other load balancers, except those known not to run keepalived.
 
 
 class Encryption(TypedDict):
@@ -216,7 +216,7 @@ class Encryption(TypedDict):
     source: str  # The control plane that has or generates the key, empty if the cluster needs none.
     generate: bool  # Whether the key must be generated.
     copy_to: list[str]  # Control planes that need a copy of the key.
-    finish: str  # The last step of kube_encryption, V(rewrite) or V(record). Empty if none is needed.
+    finish: str  # The last step of kube_encryption, `rewrite` or `record`. Empty if none is needed.
 
 
 class PodSecurity(TypedDict):
@@ -248,14 +248,14 @@ class HostPlan(TypedDict):
     node_name: str  # Name of the Node object.
     node_ip: str  # First node IP, empty if unknown.
     node_ips: list[str]  # Node IPs, one for each IP family.
-    roles: list[str]  # One or more of V(control_plane), V(worker), V(load_balancer) and V(etcd).
+    roles: list[str]  # One or more of `control_plane`, `worker`, `load_balancer` and `etcd`.
     is_node: bool  # Whether the host is a control plane or a worker.
     sets_up_node: bool  # Whether the run manages packages, kernel and container runtime. A repair skips intact nodes.
     localhost_port: int  # haproxy's additional port on 127.0.0.1, or 0.
     has_load_balancer: bool  # Whether the host runs haproxy.
-    state: str  # Progress of kubeadm, V(none), V(partial), V(complete) or V(unknown).
-    action: str  # V(init), V(join_control_plane), V(join_worker), V(change_control_plane), V(change_worker), V(none).
-    groups: list[str]  # The C(quorum_*) groups by which later plays select the host.
+    state: str  # Progress of kubeadm, `none`, `partial`, `complete` or `unknown`.
+    action: str  # `init`, `join_control_plane`, `join_worker`, `change_control_plane`, `change_worker`, `none`.
+    groups: list[str]  # The `quorum_*` groups by which later plays select the host.
     clean: bool  # Whether to clean up an incomplete init or join first.
     must_rejoin: bool  # Whether the inventory asks for another role or node name than the host has joined with.
     forget_member: bool  # Whether to remove a stale etcd member of this name first.
@@ -278,9 +278,9 @@ class HostPlan(TypedDict):
     moves_endpoint: bool  # Whether the user's static pods can move the endpoint's address away from this host.
     keeps_node: bool  # Whether only the node's etcd member has to be replaced.
     unusable_member: bool  # Whether its etcd member serves no reads, and may be replaced.
-    rebuild: dict[str, object]  # To rebuild a joined node, its C(documents), and whether the cluster C(has_api).
+    rebuild: dict[str, object]  # To rebuild a joined node, its `documents`, and whether the cluster `has_api`.
     containerd_snapshotter: str  # containerd's current snapshotter, unless it is the default or in the inventory.
-    containerd_directories: dict[str, str]  # containerd's current C(root) and C(state), unless they are the defaults.
+    containerd_directories: dict[str, str]  # containerd's current `root` and `state`, unless they are the defaults.
     mount_guards: list[dict[str, str]]  # Drop-ins that require the data disks, as files for host_config.
     kubelet_patch: dict[str, object]  # Kubelet settings that override those of the cluster.
     files: HostFiles  # The patch of a new node, and the drop-ins for graceful shutdown and automatic updates.
@@ -293,7 +293,7 @@ class HostPlan(TypedDict):
     documents: list[dict[str, object]]  # kubeadm configuration for the action.
     added_kubelet_args: list[dict[str, object]]  # Kubelet flags in addition to kube_kubelet_extra_args.
     file_permissions: bool  # Whether the hardening profile restricts the permissions of files.
-    no_proxy: str  # Value of C(no_proxy), empty without an HTTP proxy.
+    no_proxy: str  # Value of `no_proxy`, empty without an HTTP proxy.
 
 
 class Plan(TypedDict):
@@ -304,19 +304,19 @@ class Plan(TypedDict):
     is_new: bool  # Whether all control planes are without cluster state, including restored data.
     can_check_cluster: bool  # Whether check mode can query the cluster.
     repair_only: bool  # Whether cluster.yml only repairs hosts, and postpones all changes.
-    rotation: dict[str, object]  # For joins during a key rotation, the C(journal) and the C(sources) of the keys.
+    rotation: dict[str, object]  # For joins during a key rotation, the `journal` and the `sources` of the keys.
     restore_only: bool  # Whether restore.yml skips cluster.yml because a setting is invalid.
-    restore_keep_etcd: bool  # C(kube_restore_keep_etcd), for play keywords, which cannot read a host's settings.
+    restore_keep_etcd: bool  # `kube_restore_keep_etcd`, for play keywords, which cannot read a host's settings.
     unreachable: list[str]  # Hosts that were queried, but reported no facts. No task is delegated to them.
     upgrade: Upgrade  # The kind of upgrade, and the state of a trial.
     corrections: Corrections  # Settings that a failed upgrade takes from the inventory.
-    stop: dict[str, object]  # The C(epoch) and the local C(time) of C(kube_stop_after), empty without it.
-    upgrade_batch: str  # C(kube_upgrade_batch), for play keywords.
+    stop: dict[str, object]  # The `epoch` and the local `time` of `kube_stop_after`, empty without it.
+    upgrade_batch: str  # `kube_upgrade_batch`, for play keywords.
     zones: dict[str, str]  # The zone of each host whose Node has one.
-    own_variables: list[str]  # The names that C(kube_own_variables) lists on any host.
+    own_variables: list[str]  # The names that `kube_own_variables` lists on any host.
     repair: Repair  # Options for restoring deleted kubeadm objects.
-    endpoint: str  # API endpoint, as C(host:port).
-    endpoint_kind: str  # V(user), V(vip), V(load_balancer), V(local) or V(direct).
+    endpoint: str  # API endpoint, as `host:port`.
+    endpoint_kind: str  # `user`, `vip`, `load_balancer`, `local` or `direct`.
     former_endpoints: list[str]  # Old API endpoints that the cluster still refers to.
     renewal: Renewal  # Settings of the certificate renewal timer.
     admin_endpoint: str  # API endpoint in the admin kubeconfig.
@@ -329,14 +329,14 @@ class Plan(TypedDict):
     images: Images  # Images that are pulled before kubeadm runs.
     load_balancer: LoadBalancer  # haproxy and keepalived settings.
     firewall_sources: dict[str, list[str]]  # The addresses that firewalls allow, by host group.
-    flannel_interface: str  # flannel's C(--iface), empty for the interface of the default route.
+    flannel_interface: str  # flannel's `--iface`, empty for the interface of the default route.
     network_policies: list[bool]  # Whether each rollout of flannel enforces them. Empty to keep what the cluster has.
     flannel_selector: dict[str, str]  # Selector of the existing flannel DaemonSet.
     flannel_legacy_mtu: int | None  # flannel's MTU, if it is not derived from the MTU of pods. Null if unknown.
-    calico_autodetection: str  # Calico's C(IP_AUTODETECTION_METHOD).
+    calico_autodetection: str  # Calico's `IP_AUTODETECTION_METHOD`.
     has_pod_network: bool  # Whether a CNI plugin runs as a DaemonSet.
     cni_daemon_set: str  # Its namespace/name, whoever installed it.
-    backup_name: str  # The cluster's own name, if backup.yml runs without C(kube_cluster_name).
+    backup_name: str  # The cluster's own name, if backup.yml runs without `kube_cluster_name`.
     backup_deleted_with: str  # What the only copy of backup.yml's backup outside the cluster does not outlive.
     kubespray: Kubespray  # Empty unless kubespray manages the first control plane.
     dns: Dns  # CoreDNS settings.
@@ -347,7 +347,7 @@ class Plan(TypedDict):
     versions: Versions  # Component versions.
     nodes: list[Node]  # Labels and taints of the nodes that this run reached.
     runtime_classes: list[str] | None  # Names of all RuntimeClasses, null if none has to change.
-    left_to_hand_over: Handover  # Final steps that are needed. Empty unless the purpose is V(build).
+    left_to_hand_over: Handover  # Final steps that are needed. Empty unless the purpose is `build`.
     kubelets: dict[str, list[str]]  # IPs allowed in kubelet serving certificates, by node name.
     control_planes_take_pods: bool  # Whether workloads can be scheduled on any control plane.
     hosts: dict[str, HostPlan]  # The plan for each host, by inventory hostname.
@@ -360,4 +360,4 @@ class Plan(TypedDict):
     files: list[dict[str, object]]  # Generated control plane files. The user's are not listed, as they may be secret.
     encryption: Encryption  # Remaining steps of the encryption of Secrets.
     pod_security: PodSecurity  # Default Pod Security level.
-    postponed: list[str]  # Hosts not changed because a control plane is being replaced or C(--limit) has none.
+    postponed: list[str]  # Hosts not changed because a control plane is being replaced or `--limit` has none.

@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Install the selected add-ons and remove all others
+    short_description: Install the selected add-ons and remove all others (internal)
     options:
       addons_names:
         type: list
@@ -31,13 +31,13 @@ argument_specs:
         type: int
         description: Seconds to wait for each add-on to become ready.
   certificates:
-    short_description: Run the approver of kubelet serving certificates on a control plane
+    short_description: Run the approver of kubelet serving certificates on a control plane (internal)
     options:
       addons_kubelets:
         type: dict
         description: The IP addresses that each kubelet's serving certificate may contain, by node name. If empty, the approver is removed.
   tools:
-    short_description: Install the selected command-line tools and remove all others
+    short_description: Install the selected command-line tools and remove all others (internal)
     options:
       addons_tools:
         type: list

@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Inspect a kubespray cluster, and plan its adoption
+    short_description: Inspect a kubespray cluster, and plan its adoption (internal)
     options:
       adopt_directory:
         type: str

@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Back up the cluster on this control plane and fetch the backup
+    short_description: Back up the cluster on this control plane and fetch the backup (internal)
     options:
       backup_cluster:
         type: str

@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Build an air-gap bundle without connecting to any host
+    short_description: Build an air-gap bundle without connecting to any host (internal)
     options:
       bundle_path:
         type: str

@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Report the problems of a cluster and their root causes
+    short_description: Report the problems of a cluster and their root causes (internal)
     options:
       check_version:
         type: str

@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Configure CoreDNS
+    short_description: Configure CoreDNS (internal)
     options:
       cluster_dns_corefile:
         type: str

@@ -171,7 +171,7 @@ argument_specs:
       control_plane_first: *first
       control_plane_endpoint: *endpoint
   leave:
-    short_description: Take a running control plane out of service
+    short_description: Take a running control plane out of service (internal)
     options:
       control_plane_node_name: *node_name
       control_plane_load_balancers: *load_balancers
@@ -184,7 +184,7 @@ argument_specs:
         description: Seconds to wait until the load balancers route to this control plane again. With 0, the role does not wait.
       control_plane_gate_timeout: *gate_timeout
   come_back:
-    short_description: Return a control plane to service
+    short_description: Return a control plane to service (internal)
     options:
       control_plane_node_name: *node_name
       control_plane_load_balancers: *load_balancers

@@ -1,7 +1,7 @@
 # Written by `make docs` from the table of public variables; do not edit.
 ---
 # yamllint disable rule:line-length
-quorum_plan: {}  # set by the preflight role; see the return value of cluster_plan
+quorum_plan: {}  # set by the preflight role; see plugins/plugin_utils/_plan/model.py
 quorum_host: "{{ quorum_plan.hosts[inventory_hostname] | default({}) }}"  # this host's part of the plan
 kube_cluster_name: kubernetes
 kube_dns_domain: cluster.local

@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Compact and defragment etcd, and clear its NOSPACE alarm
+    short_description: Compact and defragment etcd, and clear its NOSPACE alarm (internal)
     options:
       defrag_force:
         type: bool

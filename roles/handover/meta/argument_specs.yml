@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Label the nodes, wait until the cluster is healthy, and fetch the admin kubeconfig
+    short_description: Label the nodes, wait until the cluster is healthy, and fetch the admin kubeconfig (internal)
     options:
       handover_nodes:
         type: list

@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Run the user's task files for one hook point
+    short_description: Run the user's task files for one hook point (internal)
     options: &options
       hooks_files:
         type: dict
@@ -22,8 +22,8 @@ argument_specs:
         type: str
         description: A control plane to which hooks can delegate kubectl.
   before_join:
-    short_description: Record that the hooks after a join are pending
+    short_description: Record that the hooks after a join are pending (internal)
     options: *options
   after_join:
-    short_description: Run the pending hooks after a join
+    short_description: Run the pending hooks after a join (internal)
     options: *options

@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Apply the roles kube_packages, node, container_runtime and load_balancer in one call
+    short_description: Apply the roles kube_packages, node, container_runtime and load_balancer in one call (internal)
     options:
       host_is_node:
         type: bool

@@ -69,7 +69,7 @@ argument_specs:
         type: str
         description: OpenPGP fingerprint that this key must have, or a list of accepted ones.
   removable:
-    short_description: Fail if other packages depend on the packages to remove
+    short_description: Fail if other packages depend on the packages to remove (internal)
     options: &unwanted
       kube_packages_node: *node
       kube_packages_unwanted:
@@ -79,5 +79,5 @@ argument_specs:
         description: Additional packages to remove, in the format of O(absent) of M(quorum.kubernetes.host_packages).
       kube_packages_lock_timeout: *lock_timeout
   absent:
-    short_description: Purge the packages, their leftovers and their repositories
+    short_description: Purge the packages, their leftovers and their repositories (internal)
     options: *unwanted

@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Issue, list or revoke personal kubeconfigs
+    short_description: Issue, list or revoke personal kubeconfigs (internal)
     options:
       kubeconfig_control_planes:
         type: list

@@ -71,6 +71,6 @@ argument_specs:
         default: []
         description: Services that this host no longer needs. C(tasks_from=absent) stops them.
   absent:
-    short_description: Stop haproxy or keepalived on a host that no longer needs it
+    short_description: Stop haproxy or keepalived on a host that no longer needs it (internal)
   balance:
-    short_description: Re-enable all drained API servers in haproxy
+    short_description: Re-enable all drained API servers in haproxy (internal)

@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Cordon and drain a node
+    short_description: Cordon and drain a node (internal)
     options: &options
       maintenance_node_name:
         type: str
@@ -42,8 +42,8 @@ argument_specs:
         type: int
         description: Timeout for draining a node, in seconds.
   check:
-    short_description: Check that the hosts are nodes and include at most one control plane
+    short_description: Check that the hosts are nodes and include at most one control plane (internal)
     options: *options
   end:
-    short_description: Wait until a node is Ready and uncordon it
+    short_description: Wait until a node is Ready and uncordon it (internal)
     options: *options

@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Apply the administrator's manifests
+    short_description: Apply the administrator's manifests (internal)
     options:
       manifests_files:
         type: list

@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Drain, update, reboot and verify one host
+    short_description: Drain, update, reboot and verify one host (internal)
     options: &options
       patch_reboot:
         type: str
@@ -36,8 +36,8 @@ argument_specs:
         default: 300
         description: Timeout for each health check, in seconds.
   plan:
-    short_description: Download the updates and show the plan
+    short_description: Download the updates and show the plan (internal)
     options: *options
   end:
-    short_description: End the run and release the cluster lock
+    short_description: End the run and release the cluster lock (internal)
     options: *options

@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Run preflight checks and plan the changes for each host
+    short_description: Run preflight checks and plan the changes for each host (internal)
     options:
       preflight_purpose:
         type: str
@@ -41,11 +41,11 @@ argument_specs:
         default: []
         description: Control planes on which C(tasks_from=lock) acquires the lock.
   lock:
-    short_description: Acquire the lock on all control planes, for playbooks without a plan
+    short_description: Acquire the lock on all control planes, for playbooks without a plan (internal)
     options:
       preflight_control_planes: *control_planes
   downloads:
-    short_description: List the downloads without connecting to any host
+    short_description: List the downloads without connecting to any host (internal)
     options:
       preflight_downloads_directory:
         type: str

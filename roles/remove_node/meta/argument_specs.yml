@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Remove a node from a running cluster
+    short_description: Remove a node from a running cluster (internal)
     options: &options
       remove_node_hosts:
         type: raw
@@ -51,17 +51,17 @@ argument_specs:
         default: 300
         description: Timeout in seconds for C(kubeadm reset), and for the health check after a control plane is removed.
   check:
-    short_description: Check that the hosts are in the inventory
+    short_description: Check that the hosts are in the inventory (internal)
     options: *options
   plan:
-    short_description: Check that all hosts can be removed, and plan the steps
+    short_description: Check that all hosts can be removed, and plan the steps (internal)
     options: *options
   sort:
-    short_description: Group the hosts by removal type
+    short_description: Group the hosts by removal type (internal)
     options: *options
   speaker:
-    short_description: Find the remaining control planes with a ready API server
+    short_description: Find the remaining control planes with a ready API server (internal)
     options: *options
   report:
-    short_description: Show the next steps
+    short_description: Show the next steps (internal)
     options: *options

@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Renew the certificates of one control plane
+    short_description: Renew the certificates of one control plane (internal)
     options: &options
       renew_certs_node_name:
         type: str
@@ -28,5 +28,5 @@ argument_specs:
         default: 300
         description: Seconds to wait for the new static pods, and for a healthy cluster.
   report:
-    short_description: Show a host's certificates and their remaining validity
+    short_description: Show a host's certificates and their remaining validity (internal)
     options: *options

@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Restore deleted API objects that kubeadm installed
+    short_description: Restore deleted API objects that kubeadm installed (internal)
     options:
       repair_control_plane:
         type: str

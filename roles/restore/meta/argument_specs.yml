@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Unpack a backup on this host and verify it before anything is changed
+    short_description: Unpack a backup on this host and verify it before anything is changed (internal)
     options:
       restore_backup:
         type: str

@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Perform the current stage of a key rotation on a host
+    short_description: Perform the current stage of a key rotation on a host (internal)
     options:
       rotate_keys:
         type: str

@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Encrypt or decrypt the Secrets of a cluster whose API servers have the key
+    short_description: Encrypt or decrypt the Secrets of a cluster whose API servers have the key (internal)
     options:
       security_encrypt:
         type: bool
@@ -17,7 +17,7 @@ argument_specs:
         default: 300
         description: Seconds to wait for an API server to reload the key, and for etcd to be healthy.
   key:
-    short_description: Put the encryption key on control planes
+    short_description: Put the encryption key on control planes (internal)
     options:
       security_key_source:
         type: str
@@ -28,7 +28,7 @@ argument_specs:
           key.
       security_new_cluster: *new_cluster
   pod_security:
-    short_description: Check running pods against a Pod Security level
+    short_description: Check running pods against a Pod Security level (internal)
     options:
       security_pod_level:
         type: str

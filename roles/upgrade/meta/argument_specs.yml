@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Upgrade one worker
+    short_description: Upgrade one worker (internal)
     options: &options
       upgrade_node_name:
         type: str
@@ -94,55 +94,55 @@ argument_specs:
         type: str
         description: Checksum of that archive as C(sha256:HEX). The collection includes the checksums of some releases.
   plan:
-    short_description: Show the remaining upgrade steps of each host
+    short_description: Show the remaining upgrade steps of each host (internal)
     options: *options
   control_plane:
-    short_description: Upgrade one control plane
+    short_description: Upgrade one control plane (internal)
     options: *options
   workloads:
-    short_description: Wait until the evicted workloads are ready
+    short_description: Wait until the evicted workloads are ready (internal)
     options: *options
   fetch:
-    short_description: Download packages and images in advance
+    short_description: Download packages and images in advance (internal)
     options: *options
   recover:
-    short_description: Verify a control plane whose upgrade was interrupted, or roll it back
+    short_description: Verify a control plane whose upgrade was interrupted, or roll it back (internal)
     options: *options
   corrections:
-    short_description: Store the settings that were corrected after a failed upgrade
+    short_description: Store the settings that were corrected after a failed upgrade (internal)
     options: *options
   etcd_fetch:
-    short_description: Pull the images for an upgrade of stacked etcd
+    short_description: Pull the images for an upgrade of stacked etcd (internal)
     options: *options
   etcd_member:
-    short_description: Upgrade one stacked etcd member
+    short_description: Upgrade one stacked etcd member (internal)
     options: *options
   etcd_store:
-    short_description: Store etcd's image tag in kubeadm-config
+    short_description: Store etcd's image tag in kubeadm-config (internal)
     options: *options
   snapshot:
-    short_description: Take and verify an etcd snapshot
+    short_description: Take and verify an etcd snapshot (internal)
     options: *options
   group:
-    short_description: Group the hosts by their remaining upgrade step
+    short_description: Group the hosts by their remaining upgrade step (internal)
     options: *options
   trial_plan:
-    short_description: Show what a trial, its rollback or its commit will do
+    short_description: Show what a trial, its rollback or its commit will do (internal)
     options: *options
   trial_fetch:
-    short_description: Pull the images of a trial or its rollback
+    short_description: Pull the images of a trial or its rollback (internal)
     options: *options
   trial:
-    short_description: Start or roll back the trial on one control plane
+    short_description: Start or roll back the trial on one control plane (internal)
     options: *options
   trial_result:
-    short_description: Show the result of a trial or its rollback
+    short_description: Show the result of a trial or its rollback (internal)
     options: *options
   trial_commit:
-    short_description: Record the commit of a trial on all control planes
+    short_description: Record the commit of a trial on all control planes (internal)
     options: *options
   trial_finish:
-    short_description: Remove the record of a committed trial
+    short_description: Remove the record of a committed trial (internal)
     options: *options
   route_sources:
     short_description: Try the downloads of a route (internal)

@@ -1,7 +1,8 @@
-"""Roles, playbooks and the documentation of cluster_plan agree with `Plan` and `HostPlan`."""
+"""Roles, playbooks and the planner agree with `Plan` and `HostPlan`."""
 
 from __future__ import annotations
 
+import inspect
 import re
 from collections.abc import Iterator
 from typing import get_args, get_origin, get_type_hints, is_typeddict
@@ -13,7 +14,6 @@ from ansible_collections.quorum.kubernetes.plugins.plugin_utils._plan.model impo
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import behind_a_vip
 from jinja2 import nodes
 
-from tools import plan_docs
 from tools.collection_link import ROOT
 
 CONDITIONS = ("when", "that", "until", "failed_when", "changed_when")
@@ -134,12 +134,11 @@ def test_a_misspelled_field_is_found(expression: str) -> None:
     assert checker.check(f"{{{{ {expression} }}}}") == {"typo"}
 
 
-def test_the_documentation_is_current() -> None:
-    assert plan_docs.TARGET.read_text(encoding="utf-8") == plan_docs.render(), "run `make docs`"
+def test_every_field_has_a_comment() -> None:
+    assert re.findall(r"(?m)^    \w+: [^#\n]*$", inspect.getsource(inspect.getmodule(Plan))) == []
 
 
-def test_the_documentation_has_every_key_of_a_plan() -> None:
-    documented = yaml.safe_load(plan_docs.render().split('RETURN = r"""')[1].removesuffix('"""\n'))["plan"]["contains"]
+def test_the_model_has_every_key_of_a_plan() -> None:
     plan = behind_a_vip().plan()
-    assert documented.keys() == plan.keys()
-    assert documented["hosts"]["contains"].keys() == plan["hosts"]["cp1"].keys()
+    assert get_type_hints(Plan).keys() == plan.keys()
+    assert get_type_hints(HostPlan).keys() == plan["hosts"]["cp1"].keys()

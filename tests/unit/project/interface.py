@@ -13,6 +13,8 @@ from typing import Any
 
 import yaml
 
+from tools import plugin_docs
+from tools import variables as reference
 from tools.collection_link import ROOT
 
 _LAB_USAGE = """
@@ -23,33 +25,35 @@ for name, command in commands.choices.items():
 """
 
 
-def read(root: Path) -> dict[str, Any]:
-    """Return what users of that tree may rely on, by kind and name."""
+def read() -> dict[str, Any]:
+    """Return what users may rely on, by kind and name."""
     return {
-        "make": sorted(re.findall(r"^([a-z][a-z-]*):.*## ", text(root / "Makefile"), re.MULTILINE)),
-        "make test-molecule-": sorted(path.parent.name for path in root.glob("molecule/*/molecule.yml")),
-        "lab": lab_commands(root),
-        "playbooks": {path.name: tags(path) for path in sorted(root.glob("playbooks/*.yml"))},
-        "variables": variables(root),
-        "codes": sorted(set(re.findall(r"\b[EW]\d{4}\b", text(root / "docs/errors.md")))),
-        "conditions": conditions(root / "docs/check.md"),
-        "roles": {path.parts[-3]: role(path) for path in sorted(root.glob("roles/*/meta/argument_specs.yml"))},
-        "modules": {path.stem: plugin(path) for path in sorted(root.glob("plugins/modules/*.py"))},
-        "filters": {path.stem: plugin(path) for path in sorted(root.glob("plugins/filter/*.py"))},
-        "callbacks": {path.stem: plugin(path) for path in sorted(root.glob("plugins/callback/*.py"))},
+        "make": sorted(re.findall(r"^([a-z][a-z-]*):.*## ", text(ROOT / "Makefile"), re.MULTILINE)),
+        "make test-molecule-": sorted(path.parent.name for path in ROOT.glob("molecule/*/molecule.yml")),
+        "lab": lab_commands(),
+        "playbooks": {path.name: tags(path) for path in sorted(ROOT.glob("playbooks/*.yml"))},
+        "variables": variables(),
+        "codes": sorted(set(re.findall(r"\b[EW]\d{4}\b", text(ROOT / "docs/errors.md")))),
+        "conditions": conditions(ROOT / "docs/check.md"),
+        "roles": entry_points(),
+        "role variables": {role: role_variables(role) for role in reference.roles()},
+        "modules": plugins("modules"),
+        "filters": plugins("filter"),
+        "callbacks": plugins("callback"),
+        "names": names(),
     }
 
 
-def lab_commands(root: Path) -> dict[str, list[str]]:
+def lab_commands() -> dict[str, list[str]]:
     """Return the commands of `python -m lab`, each with the options and choices of its usage line."""
-    usage = subprocess.run([sys.executable, "-c", _LAB_USAGE], cwd=root, check=True, stdout=subprocess.PIPE, text=True)
+    usage = subprocess.run([sys.executable, "-c", _LAB_USAGE], cwd=ROOT, check=True, stdout=subprocess.PIPE, text=True)
     return {name: words for name, *words in (re.findall(r"[a-z0-9.-]+", line) for line in usage.stdout.splitlines())}
 
 
-def variables(root: Path) -> dict[str, str]:
+def variables() -> dict[str, str]:
     """Return the kind of each public variable that the page has. Overrides are in no table and all bool."""
-    names = re.findall(r"^\| `(kube_\w+)` \|", text(root / "docs/variables.md"), re.MULTILINE)
-    table = root / "plugins/plugin_utils/_inventory/variables.py"
+    names = re.findall(r"^\| `(kube_\w+)` \|", text(ROOT / "docs/variables.md"), re.MULTILINE)
+    table = ROOT / "plugins/plugin_utils/_inventory/variables.py"
     kinds = dict(re.findall(r'Variable\(\s*"(kube_\w+)",\s*"(\w+)"', text(table)))
     return {name: kinds.get(name, "bool") for name in names if name in kinds or name.startswith("kube_allow_")}
 
@@ -69,10 +73,15 @@ def tags(playbook: Path) -> list[str]:
     return sorted({tag for play in yaml.safe_load(text(playbook)) for tag in play.get("tags", ())})
 
 
-def role(specs: Path) -> dict[str, dict[str, str]]:
-    """Return the entry points of a role, each with its options."""
-    found = yaml.safe_load(text(specs))["argument_specs"]
-    return {name: options(entry) for name, entry in found.items()}
+def entry_points() -> dict[str, dict[str, dict[str, str]]]:
+    """Return the public entry points by role, each with its options."""
+    found = {role: reference.public_entry_points(role) for role in reference.roles()}
+    return {role: {name: options(one) for name, one in points.items()} for role, points in found.items() if points}
+
+
+def role_variables(role: str) -> dict[str, str]:
+    """Return the variables of a role. An inventory can set them even if the role is internal."""
+    return {name: kind for point in reference.specification(role).values() for name, kind in options(point).items()}
 
 
 def options(documentation: dict[str, Any]) -> dict[str, str]:
@@ -85,31 +94,23 @@ def options(documentation: dict[str, Any]) -> dict[str, str]:
     }
 
 
-def plugin(path: Path) -> dict[str, Any]:
-    """Return the options and the return values of a plugin, those of its fragments too."""
-    documents = docs_of(path)
-    found = documents.get("DOCUMENTATION", {})
-    own = options(found)
-    for name in found.get("extends_documentation_fragment", ()):
-        if name.startswith("quorum."):
-            _, _, fragment, *part = name.split(".")
-            shared = docs_of(path.parents[1] / "doc_fragments" / f"{fragment}.py")
-            own |= options(shared[part[0].upper() if part else "DOCUMENTATION"])
-    return {"options": own, "returns": sorted(documents.get("RETURN") or {})}
+def plugins(directory: str) -> dict[str, dict[str, Any]]:
+    """Return the public plugins, each with its options and return values."""
+    found = plugin_docs.public(directory)
+    return {name: {"options": options(one.doc), "returns": sorted(one.returns)} for name, one in found.items()}
 
 
-def docs_of(path: Path) -> dict[str, Any]:
-    """Return the YAML that a plugin or a fragment keeps in strings, by their names."""
-    found = re.findall(r'^ *([A-Z_]+) = r?"""\n(.*?)"""', text(path), re.MULTILINE | re.DOTALL)
-    kinds = {name for name, _value in found} if path.parent.name == "doc_fragments" else {"DOCUMENTATION", "RETURN"}
-    return {name: yaml.safe_load(value) for name, value in found if name in kinds}
+def names() -> dict[str, list[str]]:
+    """Return the names of all roles, modules and filters. Internal ones keep their names too."""
+    found = {kind: sorted(path.stem for path in ROOT.glob(f"plugins/{kind}/*.py")) for kind in ("modules", "filter")}
+    return {"roles": reference.roles(), **found}
 
 
 def main() -> None:
     """Print the interface of the working tree."""
     print("# yamllint disable-file")
     print("# What users are promised; written by tests/unit/project/interface.py.\n---")
-    print(yaml.safe_dump(read(ROOT), width=118, default_flow_style=None, sort_keys=False), end="")
+    print(yaml.safe_dump(read(), width=118, default_flow_style=None, sort_keys=False), end="")
 
 
 if __name__ == "__main__":

@@ -145,29 +145,6 @@ conditions: [AddressIsHeld, AdoptionFinished, ApiAnswers, ApiServersAreReady, Ap
   PodNetworkConnects, PodRoutesExist, PodsReachOthers, PodsStart, PoliciesHold, ProbesSucceed, RotationFinished, ServiceAnswers,
   SwapIsOff, SystemPodsRun, VersionsAgree, WebhooksAnswer]
 roles:
-  addons:
-    main: {addons_names: list, addons_images: dict, addons_mirror: str, addons_load_balancer_addresses: list, addons_control_planes_answer: bool,
-      addons_measured_nodes: list, addons_wait: bool, addons_timeout: int}
-    certificates: {addons_kubelets: dict}
-    tools: {addons_tools: list helm kompose kustomize etcdctl, addons_helm_version: str, addons_helm_archive_url: str, addons_helm_archive_checksum: str,
-      addons_kompose_version: str, addons_kompose_url: str, addons_kompose_checksum: str, addons_kustomize_version: str,
-      addons_kustomize_archive_url: str, addons_kustomize_archive_checksum: str, addons_etcd_version: str, addons_etcd_archive_url: str,
-      addons_etcd_archive_checksum: str}
-  adopt:
-    main: {adopt_directory: str, adopt_inventory: bool, adopt_allow_changes: list, adopt_etcd_image_tag: str, adopt_timeout: int,
-      adopt_containerd_version: str, adopt_image_repository: str, adopt_kubelet_extra_args: list}
-  backup:
-    main: {backup_cluster: str, backup_directory: str, backup_keep: int, backup_passphrase: str, backup_fetch_directory: str,
-      backup_more_secrets: dict, backup_schedule: str, backup_snapshot_keep: int, backup_external_etcd: bool, backup_etcd_version: str,
-      backup_etcd_archive_url: str, backup_etcd_archive_checksum: str}
-  bundle:
-    main: {bundle_path: str, bundle_repositories: list}
-  check:
-    main: {check_version: str, check_service: str, check_backup_directory: path, check_cluster: str, check_control_planes: list,
-      check_accept: raw, check_strict: bool, check_timeout: int, check_json: str, check_page: str, check_metrics: str, check_support_bundle: str}
-  cluster_dns:
-    main: {cluster_dns_corefile: str, cluster_dns_replicas: int, cluster_dns_resources: dict, cluster_dns_budget: bool,
-      cluster_dns_service_domain: str, cluster_dns_overwrite: bool, cluster_dns_canary: bool, cluster_dns_timeout: int}
   container_runtime:
     main: {container_runtime_sandbox_image: str, container_runtime_images: list, container_runtime_pull_parallel: int, container_runtime_socket: str,
       container_runtime_is_node: bool, container_runtime_mirrors: dict, container_runtime_registries: dict, container_runtime_config: dict,
@@ -184,62 +161,19 @@ roles:
       control_plane_scheduler_extra_args: list, control_plane_leader_election: dict, control_plane_kubelet_extra_args: list,
       control_plane_kubelet_config: dict, control_plane_proxy_config: dict, control_plane_cluster_configuration: dict, control_plane_ignore_preflight_errors: list,
       control_plane_managed_files: list, control_plane_timeouts: dict, control_plane_timeout: int, control_plane_gate_timeout: int}
-    leave: {control_plane_node_name: str, control_plane_load_balancers: list, control_plane_local_etcd: bool, control_plane_return_timeout: int,
-      control_plane_gate_timeout: int}
-    come_back: {control_plane_node_name: str, control_plane_load_balancers: list, control_plane_return_timeout: int}
-  defrag:
-    main: {defrag_force: bool, defrag_stacked: bool, defrag_quota_bytes: int, defrag_load_balancers: list, defrag_disconnect_mib: int,
-      defrag_timeout: int}
-  etcd:
-    main: {etcd_is_member: bool, etcd_start: bool, etcd_leave_cluster: bool, etcd_name: str, etcd_members: list, etcd_hosts: list,
-      etcd_in_use: bool, etcd_token: str, etcd_version: str, etcd_archive_url: str, etcd_archive_checksum: str, etcd_data_directory: str,
-      etcd_quota_mib: int, etcd_compaction_retention: str, etcd_config: dict, etcd_expose_metrics: bool, etcd_certificate_authority: dict,
-      etcd_certificate_days: int, etcd_renew_days: int, etcd_only_nodes: list, etcd_timeout: int}
-  handover:
-    main: {handover_nodes: list, handover_dns_disabled: bool, handover_endpoint: str, handover_former_endpoints: list, handover_admin_endpoint: str,
-      handover_admin_host: str, handover_timeout: int, handover_cloud_timeout: int, handover_verify_traffic: bool, handover_version: str,
-      handover_network_plugin: str flannel calico cilium manifests none, handover_cluster_name: str, handover_kubeconfig_path: path}
-  hooks:
-    main: {hooks_files: dict, hooks_point: str before_drain after_drain before_uncordon after_join, hooks_operation: str,
-      hooks_node_name: str, hooks_control_plane: str}
-    before_join: {hooks_files: dict, hooks_point: str before_drain after_drain before_uncordon after_join, hooks_operation: str,
-      hooks_node_name: str, hooks_control_plane: str}
-    after_join: {hooks_files: dict, hooks_point: str before_drain after_drain before_uncordon after_join, hooks_operation: str,
-      hooks_node_name: str, hooks_control_plane: str}
-  host:
-    main: {host_is_node: bool, host_has_load_balancer: bool, host_rollout: str none stage apply, host_rollout_timeout: int,
-      host_trusted_cas: str}
+    join_secrets: {control_plane_node_name: str, control_plane_node_ip: str, control_plane_join_as: str control_plane worker,
+      control_plane_join_file: path, control_plane_first: str, control_plane_endpoint: str}
   kube_packages:
     main: {kube_packages_node: bool, kube_packages_required: list, kube_packages_allow_downgrade: bool, kube_packages_more: list,
       kube_packages_only: list, kube_packages_fetch: bool, kube_packages_os: dict, kube_packages_lock_timeout: int, kube_packages_version: str,
       kube_packages_repository: str, kube_packages_key_url: str, kube_packages_key_fingerprint: str, kube_packages_containerd_version: str,
       kube_packages_containerd_repository: dict, kube_packages_containerd_key_url: str, kube_packages_containerd_key_fingerprint: str}
-    removable: {kube_packages_node: bool, kube_packages_unwanted: list, kube_packages_lock_timeout: int}
-    absent: {kube_packages_node: bool, kube_packages_unwanted: list, kube_packages_lock_timeout: int}
-  kubeconfig:
-    main: {kubeconfig_control_planes: list, kubeconfig_admin_conf: str, kubeconfig_cluster_name: str, kubeconfig_user_endpoint: str,
-      kubeconfig_user_name: str, kubeconfig_user_role: str, kubeconfig_user_namespace: str, kubeconfig_user_lifetime: str,
-      kubeconfig_user_revoke: bool, kubeconfig_user_directory: str}
   load_balancer:
     main: {load_balancer_backends: list, load_balancer_bind_addresses: list, load_balancer_os_family: str debian redhat,
       load_balancer_port: int, load_balancer_localhost_port: int, load_balancer_stats_port: int, load_balancer_vip: str,
       load_balancer_vip_prefix: int, load_balancer_vip_interface: str, load_balancer_vip_router_id: int, load_balancer_priority: int,
       load_balancer_address: str, load_balancer_peers: list, load_balancer_before: dict, load_balancer_unneeded: list haproxy
         keepalived}
-    absent: {}
-    balance: {}
-  maintenance:
-    main: {maintenance_node_name: str, maintenance_speaker: str, maintenance_hosts: raw, maintenance_powered_off: raw, maintenance_nodes: list,
-      maintenance_control_planes: list, maintenance_local_etcd: bool, maintenance_empty_dir: bool, maintenance_allow_downtime: bool,
-      maintenance_unmanaged: bool, maintenance_timeout: int}
-    check: {maintenance_node_name: str, maintenance_speaker: str, maintenance_hosts: raw, maintenance_powered_off: raw,
-      maintenance_nodes: list, maintenance_control_planes: list, maintenance_local_etcd: bool, maintenance_empty_dir: bool,
-      maintenance_allow_downtime: bool, maintenance_unmanaged: bool, maintenance_timeout: int}
-    end: {maintenance_node_name: str, maintenance_speaker: str, maintenance_hosts: raw, maintenance_powered_off: raw, maintenance_nodes: list,
-      maintenance_control_planes: list, maintenance_local_etcd: bool, maintenance_empty_dir: bool, maintenance_allow_downtime: bool,
-      maintenance_unmanaged: bool, maintenance_timeout: int}
-  manifests:
-    main: {manifests_files: list, manifests_overwrite: bool, manifests_timeout: int}
   network:
     main: {network_plugin: str flannel calico cilium manifests none, network_manifests: list, network_pod_subnet: str, network_service_subnet: str,
       network_dns_domain: str, network_mtu: int, network_tunnel_port: int, network_verify_traffic: bool, network_flannel_version: str,
@@ -252,253 +186,122 @@ roles:
   node:
     main: {node_kernel_modules: list, node_os_family: str debian redhat, node_sysctls: dict, node_pod_subnet: str, node_router_interfaces: list,
       node_kernel_defaults: bool, node_proxy_mode: str iptables nftables ipvs, node_swap_off: bool, node_file_permissions: bool}
-  patch:
-    main: {patch_reboot: str needed always never, patch_reboot_timeout: int, patch_containerd_version: str, patch_pins: dict,
-      patch_containerd_timeout: int, patch_drain_timeout: int, patch_empty_dir: bool, patch_allow_downtime: bool, patch_unmanaged: bool,
-      patch_gate_timeout: int}
-    plan: {patch_reboot: str needed always never, patch_reboot_timeout: int, patch_containerd_version: str, patch_pins: dict,
-      patch_containerd_timeout: int, patch_drain_timeout: int, patch_empty_dir: bool, patch_allow_downtime: bool, patch_unmanaged: bool,
-      patch_gate_timeout: int}
-    end: {patch_reboot: str needed always never, patch_reboot_timeout: int, patch_containerd_version: str, patch_pins: dict,
-      patch_containerd_timeout: int, patch_drain_timeout: int, patch_empty_dir: bool, patch_allow_downtime: bool, patch_unmanaged: bool,
-      patch_gate_timeout: int}
-  preflight:
-    main: {preflight_purpose: str build upgrade maintain restore, preflight_node_name: str, preflight_api_port: int, preflight_load_balancer_port: int,
-      preflight_local_load_balancer_port: int, preflight_endpoint: str, preflight_resolver_file: str, preflight_paths: list,
-      preflight_snapshot_paths: list, preflight_control_planes: list}
-    lock: {preflight_control_planes: list}
-    downloads: {preflight_downloads_directory: str}
-  remove_node:
-    main: {remove_node_hosts: raw, remove_node_cluster_name: str, remove_node_nodes: list, remove_node_speakers: list, remove_node_load_balancers: list,
-      remove_node_local_etcd: bool, remove_node_empty_dir: bool, remove_node_allow_downtime: bool, remove_node_unmanaged: bool,
-      remove_node_drain_timeout: int, remove_node_keep_snapshots: bool, remove_node_snapshot_directory: str, remove_node_timeout: int}
-    check: {remove_node_hosts: raw, remove_node_cluster_name: str, remove_node_nodes: list, remove_node_speakers: list,
-      remove_node_load_balancers: list, remove_node_local_etcd: bool, remove_node_empty_dir: bool, remove_node_allow_downtime: bool,
-      remove_node_unmanaged: bool, remove_node_drain_timeout: int, remove_node_keep_snapshots: bool, remove_node_snapshot_directory: str,
-      remove_node_timeout: int}
-    plan: {remove_node_hosts: raw, remove_node_cluster_name: str, remove_node_nodes: list, remove_node_speakers: list, remove_node_load_balancers: list,
-      remove_node_local_etcd: bool, remove_node_empty_dir: bool, remove_node_allow_downtime: bool, remove_node_unmanaged: bool,
-      remove_node_drain_timeout: int, remove_node_keep_snapshots: bool, remove_node_snapshot_directory: str, remove_node_timeout: int}
-    sort: {remove_node_hosts: raw, remove_node_cluster_name: str, remove_node_nodes: list, remove_node_speakers: list, remove_node_load_balancers: list,
-      remove_node_local_etcd: bool, remove_node_empty_dir: bool, remove_node_allow_downtime: bool, remove_node_unmanaged: bool,
-      remove_node_drain_timeout: int, remove_node_keep_snapshots: bool, remove_node_snapshot_directory: str, remove_node_timeout: int}
-    speaker: {remove_node_hosts: raw, remove_node_cluster_name: str, remove_node_nodes: list, remove_node_speakers: list,
-      remove_node_load_balancers: list, remove_node_local_etcd: bool, remove_node_empty_dir: bool, remove_node_allow_downtime: bool,
-      remove_node_unmanaged: bool, remove_node_drain_timeout: int, remove_node_keep_snapshots: bool, remove_node_snapshot_directory: str,
-      remove_node_timeout: int}
-    report: {remove_node_hosts: raw, remove_node_cluster_name: str, remove_node_nodes: list, remove_node_speakers: list,
-      remove_node_load_balancers: list, remove_node_local_etcd: bool, remove_node_empty_dir: bool, remove_node_allow_downtime: bool,
-      remove_node_unmanaged: bool, remove_node_drain_timeout: int, remove_node_keep_snapshots: bool, remove_node_snapshot_directory: str,
-      remove_node_timeout: int}
-  renew_certs:
-    main: {renew_certs_node_name: str, renew_certs_load_balancers: list, renew_certs_local_etcd: bool, renew_certs_documents: list,
-      renew_certs_days: int, renew_certs_timeout: int}
-    report: {renew_certs_node_name: str, renew_certs_load_balancers: list, renew_certs_local_etcd: bool, renew_certs_documents: list,
-      renew_certs_days: int, renew_certs_timeout: int}
-  repair:
-    main: {repair_control_plane: str, repair_documents: list, repair_unmanaged_network: bool, repair_joins: bool}
   reset:
     main: {reset_cluster_name: str, reset_confirm: str, reset_node: bool, reset_leave_cluster: bool, reset_load_balancer: bool,
       reset_vip: str, reset_packages: bool, reset_keep_snapshots: bool, reset_snapshot_directory: str, reset_etcd: bool,
       reset_etcd_member: bool, reset_kubeconfig: bool, reset_kubeconfig_path: path, reset_timeout: int}
-  restore:
-    main: {restore_backup: str, restore_from_repository: str, restore_snapshot: str, restore_keep_etcd: bool, restore_can_keep_etcd: bool,
-      restore_confirm: str, restore_cluster: str, restore_passphrase: str, restore_directory: str, restore_ca_cert_hash: str,
-      restore_related_ca_hashes: list, restore_signer: str, restore_silent_hosts: list, restore_secrets: list, restore_members: list,
-      restore_name: str, restore_data_directory: str, restore_owner: str, restore_etcd_version: str, restore_etcd_archive_url: str,
-      restore_etcd_archive_checksum: str, restore_network_plugin: str, restore_timeout: int}
-  rotate:
-    main: {rotate_keys: str, rotate_cluster_name: str, rotate_confirm: str, rotate_abandon: bool, rotate_restart_workloads: bool,
-      rotate_empty_dir: bool, rotate_jwks_pause: str auto always never, rotate_allow_downtime: bool, rotate_pod_timeout: int,
-      rotate_kubeconfig_path: str, rotate_timeout: int}
-  security:
-    main: {security_encrypt: bool, security_new_cluster: bool, security_purge_etcd: bool, security_timeout: int}
-    key: {security_key_source: str, security_generate_key: bool, security_new_cluster: bool}
-    pod_security: {security_pod_level: str, security_pod_exempt: list, security_pod_allow_violations: bool}
-  upgrade:
-    main: {upgrade_node_name: str, upgrade_speaker: str, upgrade_hosts: dict, upgrade_images: list, upgrade_sandbox_image: str,
-      upgrade_load_balancers: list, upgrade_local_etcd: bool, upgrade_cluster: str, upgrade_version: str, upgrade_os: dict,
-      upgrade_drain_policy: str stop continue, upgrade_drain_timeout: int, upgrade_empty_dir: bool, upgrade_batch: str,
-      upgrade_allow_downtime: bool, upgrade_unmanaged: bool, upgrade_ignore_preflight_errors: list, upgrade_timeouts: dict,
-      upgrade_timeout: int, upgrade_gate_timeout: int, upgrade_snapshot: bool, upgrade_snapshot_directory: path, upgrade_snapshot_keep: int,
-      upgrade_etcd_version: str, upgrade_etcd_archive_url: str, upgrade_etcd_archive_checksum: str}
-    plan: {upgrade_node_name: str, upgrade_speaker: str, upgrade_hosts: dict, upgrade_images: list, upgrade_sandbox_image: str,
-      upgrade_load_balancers: list, upgrade_local_etcd: bool, upgrade_cluster: str, upgrade_version: str, upgrade_os: dict,
-      upgrade_drain_policy: str stop continue, upgrade_drain_timeout: int, upgrade_empty_dir: bool, upgrade_batch: str,
-      upgrade_allow_downtime: bool, upgrade_unmanaged: bool, upgrade_ignore_preflight_errors: list, upgrade_timeouts: dict,
-      upgrade_timeout: int, upgrade_gate_timeout: int, upgrade_snapshot: bool, upgrade_snapshot_directory: path, upgrade_snapshot_keep: int,
-      upgrade_etcd_version: str, upgrade_etcd_archive_url: str, upgrade_etcd_archive_checksum: str}
-    control_plane: {upgrade_node_name: str, upgrade_speaker: str, upgrade_hosts: dict, upgrade_images: list, upgrade_sandbox_image: str,
-      upgrade_load_balancers: list, upgrade_local_etcd: bool, upgrade_cluster: str, upgrade_version: str, upgrade_os: dict,
-      upgrade_drain_policy: str stop continue, upgrade_drain_timeout: int, upgrade_empty_dir: bool, upgrade_batch: str,
-      upgrade_allow_downtime: bool, upgrade_unmanaged: bool, upgrade_ignore_preflight_errors: list, upgrade_timeouts: dict,
-      upgrade_timeout: int, upgrade_gate_timeout: int, upgrade_snapshot: bool, upgrade_snapshot_directory: path, upgrade_snapshot_keep: int,
-      upgrade_etcd_version: str, upgrade_etcd_archive_url: str, upgrade_etcd_archive_checksum: str}
-    workloads: {upgrade_node_name: str, upgrade_speaker: str, upgrade_hosts: dict, upgrade_images: list, upgrade_sandbox_image: str,
-      upgrade_load_balancers: list, upgrade_local_etcd: bool, upgrade_cluster: str, upgrade_version: str, upgrade_os: dict,
-      upgrade_drain_policy: str stop continue, upgrade_drain_timeout: int, upgrade_empty_dir: bool, upgrade_batch: str,
-      upgrade_allow_downtime: bool, upgrade_unmanaged: bool, upgrade_ignore_preflight_errors: list, upgrade_timeouts: dict,
-      upgrade_timeout: int, upgrade_gate_timeout: int, upgrade_snapshot: bool, upgrade_snapshot_directory: path, upgrade_snapshot_keep: int,
-      upgrade_etcd_version: str, upgrade_etcd_archive_url: str, upgrade_etcd_archive_checksum: str}
-    fetch: {upgrade_node_name: str, upgrade_speaker: str, upgrade_hosts: dict, upgrade_images: list, upgrade_sandbox_image: str,
-      upgrade_load_balancers: list, upgrade_local_etcd: bool, upgrade_cluster: str, upgrade_version: str, upgrade_os: dict,
-      upgrade_drain_policy: str stop continue, upgrade_drain_timeout: int, upgrade_empty_dir: bool, upgrade_batch: str,
-      upgrade_allow_downtime: bool, upgrade_unmanaged: bool, upgrade_ignore_preflight_errors: list, upgrade_timeouts: dict,
-      upgrade_timeout: int, upgrade_gate_timeout: int, upgrade_snapshot: bool, upgrade_snapshot_directory: path, upgrade_snapshot_keep: int,
-      upgrade_etcd_version: str, upgrade_etcd_archive_url: str, upgrade_etcd_archive_checksum: str}
-    recover: {upgrade_node_name: str, upgrade_speaker: str, upgrade_hosts: dict, upgrade_images: list, upgrade_sandbox_image: str,
-      upgrade_load_balancers: list, upgrade_local_etcd: bool, upgrade_cluster: str, upgrade_version: str, upgrade_os: dict,
-      upgrade_drain_policy: str stop continue, upgrade_drain_timeout: int, upgrade_empty_dir: bool, upgrade_batch: str,
-      upgrade_allow_downtime: bool, upgrade_unmanaged: bool, upgrade_ignore_preflight_errors: list, upgrade_timeouts: dict,
-      upgrade_timeout: int, upgrade_gate_timeout: int, upgrade_snapshot: bool, upgrade_snapshot_directory: path, upgrade_snapshot_keep: int,
-      upgrade_etcd_version: str, upgrade_etcd_archive_url: str, upgrade_etcd_archive_checksum: str}
-    corrections: {upgrade_node_name: str, upgrade_speaker: str, upgrade_hosts: dict, upgrade_images: list, upgrade_sandbox_image: str,
-      upgrade_load_balancers: list, upgrade_local_etcd: bool, upgrade_cluster: str, upgrade_version: str, upgrade_os: dict,
-      upgrade_drain_policy: str stop continue, upgrade_drain_timeout: int, upgrade_empty_dir: bool, upgrade_batch: str,
-      upgrade_allow_downtime: bool, upgrade_unmanaged: bool, upgrade_ignore_preflight_errors: list, upgrade_timeouts: dict,
-      upgrade_timeout: int, upgrade_gate_timeout: int, upgrade_snapshot: bool, upgrade_snapshot_directory: path, upgrade_snapshot_keep: int,
-      upgrade_etcd_version: str, upgrade_etcd_archive_url: str, upgrade_etcd_archive_checksum: str}
-    etcd_fetch: {upgrade_node_name: str, upgrade_speaker: str, upgrade_hosts: dict, upgrade_images: list, upgrade_sandbox_image: str,
-      upgrade_load_balancers: list, upgrade_local_etcd: bool, upgrade_cluster: str, upgrade_version: str, upgrade_os: dict,
-      upgrade_drain_policy: str stop continue, upgrade_drain_timeout: int, upgrade_empty_dir: bool, upgrade_batch: str,
-      upgrade_allow_downtime: bool, upgrade_unmanaged: bool, upgrade_ignore_preflight_errors: list, upgrade_timeouts: dict,
-      upgrade_timeout: int, upgrade_gate_timeout: int, upgrade_snapshot: bool, upgrade_snapshot_directory: path, upgrade_snapshot_keep: int,
-      upgrade_etcd_version: str, upgrade_etcd_archive_url: str, upgrade_etcd_archive_checksum: str}
-    etcd_member: {upgrade_node_name: str, upgrade_speaker: str, upgrade_hosts: dict, upgrade_images: list, upgrade_sandbox_image: str,
-      upgrade_load_balancers: list, upgrade_local_etcd: bool, upgrade_cluster: str, upgrade_version: str, upgrade_os: dict,
-      upgrade_drain_policy: str stop continue, upgrade_drain_timeout: int, upgrade_empty_dir: bool, upgrade_batch: str,
-      upgrade_allow_downtime: bool, upgrade_unmanaged: bool, upgrade_ignore_preflight_errors: list, upgrade_timeouts: dict,
-      upgrade_timeout: int, upgrade_gate_timeout: int, upgrade_snapshot: bool, upgrade_snapshot_directory: path, upgrade_snapshot_keep: int,
-      upgrade_etcd_version: str, upgrade_etcd_archive_url: str, upgrade_etcd_archive_checksum: str}
-    etcd_store: {upgrade_node_name: str, upgrade_speaker: str, upgrade_hosts: dict, upgrade_images: list, upgrade_sandbox_image: str,
-      upgrade_load_balancers: list, upgrade_local_etcd: bool, upgrade_cluster: str, upgrade_version: str, upgrade_os: dict,
-      upgrade_drain_policy: str stop continue, upgrade_drain_timeout: int, upgrade_empty_dir: bool, upgrade_batch: str,
-      upgrade_allow_downtime: bool, upgrade_unmanaged: bool, upgrade_ignore_preflight_errors: list, upgrade_timeouts: dict,
-      upgrade_timeout: int, upgrade_gate_timeout: int, upgrade_snapshot: bool, upgrade_snapshot_directory: path, upgrade_snapshot_keep: int,
-      upgrade_etcd_version: str, upgrade_etcd_archive_url: str, upgrade_etcd_archive_checksum: str}
-    snapshot: {upgrade_node_name: str, upgrade_speaker: str, upgrade_hosts: dict, upgrade_images: list, upgrade_sandbox_image: str,
-      upgrade_load_balancers: list, upgrade_local_etcd: bool, upgrade_cluster: str, upgrade_version: str, upgrade_os: dict,
-      upgrade_drain_policy: str stop continue, upgrade_drain_timeout: int, upgrade_empty_dir: bool, upgrade_batch: str,
-      upgrade_allow_downtime: bool, upgrade_unmanaged: bool, upgrade_ignore_preflight_errors: list, upgrade_timeouts: dict,
-      upgrade_timeout: int, upgrade_gate_timeout: int, upgrade_snapshot: bool, upgrade_snapshot_directory: path, upgrade_snapshot_keep: int,
-      upgrade_etcd_version: str, upgrade_etcd_archive_url: str, upgrade_etcd_archive_checksum: str}
-    group: {upgrade_node_name: str, upgrade_speaker: str, upgrade_hosts: dict, upgrade_images: list, upgrade_sandbox_image: str,
-      upgrade_load_balancers: list, upgrade_local_etcd: bool, upgrade_cluster: str, upgrade_version: str, upgrade_os: dict,
-      upgrade_drain_policy: str stop continue, upgrade_drain_timeout: int, upgrade_empty_dir: bool, upgrade_batch: str,
-      upgrade_allow_downtime: bool, upgrade_unmanaged: bool, upgrade_ignore_preflight_errors: list, upgrade_timeouts: dict,
-      upgrade_timeout: int, upgrade_gate_timeout: int, upgrade_snapshot: bool, upgrade_snapshot_directory: path, upgrade_snapshot_keep: int,
-      upgrade_etcd_version: str, upgrade_etcd_archive_url: str, upgrade_etcd_archive_checksum: str}
-    trial_plan: {upgrade_node_name: str, upgrade_speaker: str, upgrade_hosts: dict, upgrade_images: list, upgrade_sandbox_image: str,
-      upgrade_load_balancers: list, upgrade_local_etcd: bool, upgrade_cluster: str, upgrade_version: str, upgrade_os: dict,
-      upgrade_drain_policy: str stop continue, upgrade_drain_timeout: int, upgrade_empty_dir: bool, upgrade_batch: str,
-      upgrade_allow_downtime: bool, upgrade_unmanaged: bool, upgrade_ignore_preflight_errors: list, upgrade_timeouts: dict,
-      upgrade_timeout: int, upgrade_gate_timeout: int, upgrade_snapshot: bool, upgrade_snapshot_directory: path, upgrade_snapshot_keep: int,
-      upgrade_etcd_version: str, upgrade_etcd_archive_url: str, upgrade_etcd_archive_checksum: str}
-    trial_fetch: {upgrade_node_name: str, upgrade_speaker: str, upgrade_hosts: dict, upgrade_images: list, upgrade_sandbox_image: str,
-      upgrade_load_balancers: list, upgrade_local_etcd: bool, upgrade_cluster: str, upgrade_version: str, upgrade_os: dict,
-      upgrade_drain_policy: str stop continue, upgrade_drain_timeout: int, upgrade_empty_dir: bool, upgrade_batch: str,
-      upgrade_allow_downtime: bool, upgrade_unmanaged: bool, upgrade_ignore_preflight_errors: list, upgrade_timeouts: dict,
-      upgrade_timeout: int, upgrade_gate_timeout: int, upgrade_snapshot: bool, upgrade_snapshot_directory: path, upgrade_snapshot_keep: int,
-      upgrade_etcd_version: str, upgrade_etcd_archive_url: str, upgrade_etcd_archive_checksum: str}
-    trial: {upgrade_node_name: str, upgrade_speaker: str, upgrade_hosts: dict, upgrade_images: list, upgrade_sandbox_image: str,
-      upgrade_load_balancers: list, upgrade_local_etcd: bool, upgrade_cluster: str, upgrade_version: str, upgrade_os: dict,
-      upgrade_drain_policy: str stop continue, upgrade_drain_timeout: int, upgrade_empty_dir: bool, upgrade_batch: str,
-      upgrade_allow_downtime: bool, upgrade_unmanaged: bool, upgrade_ignore_preflight_errors: list, upgrade_timeouts: dict,
-      upgrade_timeout: int, upgrade_gate_timeout: int, upgrade_snapshot: bool, upgrade_snapshot_directory: path, upgrade_snapshot_keep: int,
-      upgrade_etcd_version: str, upgrade_etcd_archive_url: str, upgrade_etcd_archive_checksum: str}
-    trial_result: {upgrade_node_name: str, upgrade_speaker: str, upgrade_hosts: dict, upgrade_images: list, upgrade_sandbox_image: str,
-      upgrade_load_balancers: list, upgrade_local_etcd: bool, upgrade_cluster: str, upgrade_version: str, upgrade_os: dict,
-      upgrade_drain_policy: str stop continue, upgrade_drain_timeout: int, upgrade_empty_dir: bool, upgrade_batch: str,
-      upgrade_allow_downtime: bool, upgrade_unmanaged: bool, upgrade_ignore_preflight_errors: list, upgrade_timeouts: dict,
-      upgrade_timeout: int, upgrade_gate_timeout: int, upgrade_snapshot: bool, upgrade_snapshot_directory: path, upgrade_snapshot_keep: int,
-      upgrade_etcd_version: str, upgrade_etcd_archive_url: str, upgrade_etcd_archive_checksum: str}
-    trial_commit: {upgrade_node_name: str, upgrade_speaker: str, upgrade_hosts: dict, upgrade_images: list, upgrade_sandbox_image: str,
-      upgrade_load_balancers: list, upgrade_local_etcd: bool, upgrade_cluster: str, upgrade_version: str, upgrade_os: dict,
-      upgrade_drain_policy: str stop continue, upgrade_drain_timeout: int, upgrade_empty_dir: bool, upgrade_batch: str,
-      upgrade_allow_downtime: bool, upgrade_unmanaged: bool, upgrade_ignore_preflight_errors: list, upgrade_timeouts: dict,
-      upgrade_timeout: int, upgrade_gate_timeout: int, upgrade_snapshot: bool, upgrade_snapshot_directory: path, upgrade_snapshot_keep: int,
-      upgrade_etcd_version: str, upgrade_etcd_archive_url: str, upgrade_etcd_archive_checksum: str}
-    trial_finish: {upgrade_node_name: str, upgrade_speaker: str, upgrade_hosts: dict, upgrade_images: list, upgrade_sandbox_image: str,
-      upgrade_load_balancers: list, upgrade_local_etcd: bool, upgrade_cluster: str, upgrade_version: str, upgrade_os: dict,
-      upgrade_drain_policy: str stop continue, upgrade_drain_timeout: int, upgrade_empty_dir: bool, upgrade_batch: str,
-      upgrade_allow_downtime: bool, upgrade_unmanaged: bool, upgrade_ignore_preflight_errors: list, upgrade_timeouts: dict,
-      upgrade_timeout: int, upgrade_gate_timeout: int, upgrade_snapshot: bool, upgrade_snapshot_directory: path, upgrade_snapshot_keep: int,
-      upgrade_etcd_version: str, upgrade_etcd_archive_url: str, upgrade_etcd_archive_checksum: str}
-    route_sources: {upgrade_node_name: str, upgrade_speaker: str, upgrade_hosts: dict, upgrade_images: list, upgrade_sandbox_image: str,
-      upgrade_load_balancers: list, upgrade_local_etcd: bool, upgrade_cluster: str, upgrade_version: str, upgrade_os: dict,
-      upgrade_drain_policy: str stop continue, upgrade_drain_timeout: int, upgrade_empty_dir: bool, upgrade_batch: str,
-      upgrade_allow_downtime: bool, upgrade_unmanaged: bool, upgrade_ignore_preflight_errors: list, upgrade_timeouts: dict,
-      upgrade_timeout: int, upgrade_gate_timeout: int, upgrade_snapshot: bool, upgrade_snapshot_directory: path, upgrade_snapshot_keep: int,
-      upgrade_etcd_version: str, upgrade_etcd_archive_url: str, upgrade_etcd_archive_checksum: str}
-    route_gate: {upgrade_node_name: str, upgrade_speaker: str, upgrade_hosts: dict, upgrade_images: list, upgrade_sandbox_image: str,
-      upgrade_load_balancers: list, upgrade_local_etcd: bool, upgrade_cluster: str, upgrade_version: str, upgrade_os: dict,
-      upgrade_drain_policy: str stop continue, upgrade_drain_timeout: int, upgrade_empty_dir: bool, upgrade_batch: str,
-      upgrade_allow_downtime: bool, upgrade_unmanaged: bool, upgrade_ignore_preflight_errors: list, upgrade_timeouts: dict,
-      upgrade_timeout: int, upgrade_gate_timeout: int, upgrade_snapshot: bool, upgrade_snapshot_directory: path, upgrade_snapshot_keep: int,
-      upgrade_etcd_version: str, upgrade_etcd_archive_url: str, upgrade_etcd_archive_checksum: str}
-    route_pause: {upgrade_node_name: str, upgrade_speaker: str, upgrade_hosts: dict, upgrade_images: list, upgrade_sandbox_image: str,
-      upgrade_load_balancers: list, upgrade_local_etcd: bool, upgrade_cluster: str, upgrade_version: str, upgrade_os: dict,
-      upgrade_drain_policy: str stop continue, upgrade_drain_timeout: int, upgrade_empty_dir: bool, upgrade_batch: str,
-      upgrade_allow_downtime: bool, upgrade_unmanaged: bool, upgrade_ignore_preflight_errors: list, upgrade_timeouts: dict,
-      upgrade_timeout: int, upgrade_gate_timeout: int, upgrade_snapshot: bool, upgrade_snapshot_directory: path, upgrade_snapshot_keep: int,
-      upgrade_etcd_version: str, upgrade_etcd_archive_url: str, upgrade_etcd_archive_checksum: str}
   worker:
     main: {worker_node_name: str, worker_node_ip: str, worker_node_ips: list, worker_clean: bool, worker_first_control_plane: str,
       worker_endpoint: str, worker_documents: list, worker_version: str, worker_kubelet_extra_args: list, worker_ignore_preflight_errors: list,
       worker_timeouts: dict, worker_timeout: int}
+role variables:
+  addons: {addons_names: list, addons_images: dict, addons_mirror: str, addons_load_balancer_addresses: list, addons_control_planes_answer: bool,
+    addons_measured_nodes: list, addons_wait: bool, addons_timeout: int, addons_kubelets: dict, addons_tools: list helm
+      kompose kustomize etcdctl, addons_helm_version: str, addons_helm_archive_url: str, addons_helm_archive_checksum: str,
+    addons_kompose_version: str, addons_kompose_url: str, addons_kompose_checksum: str, addons_kustomize_version: str, addons_kustomize_archive_url: str,
+    addons_kustomize_archive_checksum: str, addons_etcd_version: str, addons_etcd_archive_url: str, addons_etcd_archive_checksum: str}
+  adopt: {adopt_directory: str, adopt_inventory: bool, adopt_allow_changes: list, adopt_etcd_image_tag: str, adopt_timeout: int,
+    adopt_containerd_version: str, adopt_image_repository: str, adopt_kubelet_extra_args: list}
+  backup: {backup_cluster: str, backup_directory: str, backup_keep: int, backup_passphrase: str, backup_fetch_directory: str,
+    backup_more_secrets: dict, backup_schedule: str, backup_snapshot_keep: int, backup_external_etcd: bool, backup_etcd_version: str,
+    backup_etcd_archive_url: str, backup_etcd_archive_checksum: str}
+  bundle: {bundle_path: str, bundle_repositories: list}
+  check: {check_version: str, check_service: str, check_backup_directory: path, check_cluster: str, check_control_planes: list,
+    check_accept: raw, check_strict: bool, check_timeout: int, check_json: str, check_page: str, check_metrics: str, check_support_bundle: str}
+  cluster_dns: {cluster_dns_corefile: str, cluster_dns_replicas: int, cluster_dns_resources: dict, cluster_dns_budget: bool,
+    cluster_dns_service_domain: str, cluster_dns_overwrite: bool, cluster_dns_canary: bool, cluster_dns_timeout: int}
+  container_runtime: {container_runtime_sandbox_image: str, container_runtime_images: list, container_runtime_pull_parallel: int,
+    container_runtime_socket: str, container_runtime_is_node: bool, container_runtime_mirrors: dict, container_runtime_registries: dict,
+    container_runtime_config: dict, container_runtime_files: list, container_runtime_runtimes: dict}
+  control_plane: {control_plane_action: str init join_control_plane, control_plane_node_name: str, control_plane_node_ip: str,
+    control_plane_node_ips: list, control_plane_schedulable: bool, control_plane_restarts: bool, control_plane_overwrite_manual_changes: bool,
+    control_plane_clean: bool, control_plane_forget_member: bool, control_plane_join_as: str control_plane worker, control_plane_join_file: path,
+    control_plane_first: str, control_plane_endpoint: str, control_plane_sans: list, control_plane_documents: list, control_plane_certificate_authorities: dict,
+    control_plane_load_balancers: list, control_plane_etcd_endpoints: list, control_plane_version: str, control_plane_cluster_name: str,
+    control_plane_api_port: int, control_plane_image_repository: str, control_plane_pod_subnet: str, control_plane_service_subnet: str,
+    control_plane_node_cidr_mask: int, control_plane_node_cidr_mask_ipv6: int, control_plane_dns_domain: str, control_plane_proxy_mode: str
+      iptables nftables ipvs, control_plane_apiserver_extra_args: list, control_plane_controller_manager_extra_args: list,
+    control_plane_scheduler_extra_args: list, control_plane_leader_election: dict, control_plane_kubelet_extra_args: list,
+    control_plane_kubelet_config: dict, control_plane_proxy_config: dict, control_plane_cluster_configuration: dict, control_plane_ignore_preflight_errors: list,
+    control_plane_managed_files: list, control_plane_timeouts: dict, control_plane_timeout: int, control_plane_gate_timeout: int,
+    control_plane_local_etcd: bool, control_plane_return_timeout: int}
+  defrag: {defrag_force: bool, defrag_stacked: bool, defrag_quota_bytes: int, defrag_load_balancers: list, defrag_disconnect_mib: int,
+    defrag_timeout: int}
+  etcd: {etcd_is_member: bool, etcd_start: bool, etcd_leave_cluster: bool, etcd_name: str, etcd_members: list, etcd_hosts: list,
+    etcd_in_use: bool, etcd_token: str, etcd_version: str, etcd_archive_url: str, etcd_archive_checksum: str, etcd_data_directory: str,
+    etcd_quota_mib: int, etcd_compaction_retention: str, etcd_config: dict, etcd_expose_metrics: bool, etcd_certificate_authority: dict,
+    etcd_certificate_days: int, etcd_renew_days: int, etcd_only_nodes: list, etcd_timeout: int}
+  handover: {handover_nodes: list, handover_dns_disabled: bool, handover_endpoint: str, handover_former_endpoints: list,
+    handover_admin_endpoint: str, handover_admin_host: str, handover_timeout: int, handover_cloud_timeout: int, handover_verify_traffic: bool,
+    handover_version: str, handover_network_plugin: str flannel calico cilium manifests none, handover_cluster_name: str,
+    handover_kubeconfig_path: path}
+  hooks: {hooks_files: dict, hooks_point: str before_drain after_drain before_uncordon after_join, hooks_operation: str,
+    hooks_node_name: str, hooks_control_plane: str}
+  host: {host_is_node: bool, host_has_load_balancer: bool, host_rollout: str none stage apply, host_rollout_timeout: int,
+    host_trusted_cas: str}
+  kube_packages: {kube_packages_node: bool, kube_packages_required: list, kube_packages_allow_downgrade: bool, kube_packages_more: list,
+    kube_packages_only: list, kube_packages_fetch: bool, kube_packages_os: dict, kube_packages_lock_timeout: int, kube_packages_version: str,
+    kube_packages_repository: str, kube_packages_key_url: str, kube_packages_key_fingerprint: str, kube_packages_containerd_version: str,
+    kube_packages_containerd_repository: dict, kube_packages_containerd_key_url: str, kube_packages_containerd_key_fingerprint: str,
+    kube_packages_unwanted: list}
+  kubeconfig: {kubeconfig_control_planes: list, kubeconfig_admin_conf: str, kubeconfig_cluster_name: str, kubeconfig_user_endpoint: str,
+    kubeconfig_user_name: str, kubeconfig_user_role: str, kubeconfig_user_namespace: str, kubeconfig_user_lifetime: str,
+    kubeconfig_user_revoke: bool, kubeconfig_user_directory: str}
+  load_balancer: {load_balancer_backends: list, load_balancer_bind_addresses: list, load_balancer_os_family: str debian
+      redhat, load_balancer_port: int, load_balancer_localhost_port: int, load_balancer_stats_port: int, load_balancer_vip: str,
+    load_balancer_vip_prefix: int, load_balancer_vip_interface: str, load_balancer_vip_router_id: int, load_balancer_priority: int,
+    load_balancer_address: str, load_balancer_peers: list, load_balancer_before: dict, load_balancer_unneeded: list haproxy
+      keepalived}
+  maintenance: {maintenance_node_name: str, maintenance_speaker: str, maintenance_hosts: raw, maintenance_powered_off: raw,
+    maintenance_nodes: list, maintenance_control_planes: list, maintenance_local_etcd: bool, maintenance_empty_dir: bool,
+    maintenance_allow_downtime: bool, maintenance_unmanaged: bool, maintenance_timeout: int}
+  manifests: {manifests_files: list, manifests_overwrite: bool, manifests_timeout: int}
+  network: {network_plugin: str flannel calico cilium manifests none, network_manifests: list, network_pod_subnet: str,
+    network_service_subnet: str, network_dns_domain: str, network_mtu: int, network_tunnel_port: int, network_verify_traffic: bool,
+    network_flannel_version: str, network_flannel_image: str, network_flannel_cni_plugin_image: str, network_flannel_interface: str,
+    network_policies: bool, network_policies_image: str, network_calico_version: str, network_calico_vxlan: str Always CrossSubnet,
+    network_calico_ip_autodetection: str, network_calico_manifest_url: str, network_calico_manifest_checksum: str, network_cilium_version: str,
+    network_cilium_hubble: bool, network_cilium_values: dict, network_cilium_chart_url: str, network_cilium_chart_checksum: str,
+    network_overwrite_manual_changes: bool, network_helm_version: str, network_helm_archive_url: str, network_helm_archive_checksum: str,
+    network_kubernetes_version: str, network_nodes: list, network_api_endpoint: str, network_without_kube_proxy: bool}
+  node: {node_kernel_modules: list, node_os_family: str debian redhat, node_sysctls: dict, node_pod_subnet: str, node_router_interfaces: list,
+    node_kernel_defaults: bool, node_proxy_mode: str iptables nftables ipvs, node_swap_off: bool, node_file_permissions: bool}
+  patch: {patch_reboot: str needed always never, patch_reboot_timeout: int, patch_containerd_version: str, patch_pins: dict,
+    patch_containerd_timeout: int, patch_drain_timeout: int, patch_empty_dir: bool, patch_allow_downtime: bool, patch_unmanaged: bool,
+    patch_gate_timeout: int}
+  preflight: {preflight_purpose: str build upgrade maintain restore, preflight_node_name: str, preflight_api_port: int,
+    preflight_load_balancer_port: int, preflight_local_load_balancer_port: int, preflight_endpoint: str, preflight_resolver_file: str,
+    preflight_paths: list, preflight_snapshot_paths: list, preflight_control_planes: list, preflight_downloads_directory: str}
+  remove_node: {remove_node_hosts: raw, remove_node_cluster_name: str, remove_node_nodes: list, remove_node_speakers: list,
+    remove_node_load_balancers: list, remove_node_local_etcd: bool, remove_node_empty_dir: bool, remove_node_allow_downtime: bool,
+    remove_node_unmanaged: bool, remove_node_drain_timeout: int, remove_node_keep_snapshots: bool, remove_node_snapshot_directory: str,
+    remove_node_timeout: int}
+  renew_certs: {renew_certs_node_name: str, renew_certs_load_balancers: list, renew_certs_local_etcd: bool, renew_certs_documents: list,
+    renew_certs_days: int, renew_certs_timeout: int}
+  repair: {repair_control_plane: str, repair_documents: list, repair_unmanaged_network: bool, repair_joins: bool}
+  reset: {reset_cluster_name: str, reset_confirm: str, reset_node: bool, reset_leave_cluster: bool, reset_load_balancer: bool,
+    reset_vip: str, reset_packages: bool, reset_keep_snapshots: bool, reset_snapshot_directory: str, reset_etcd: bool, reset_etcd_member: bool,
+    reset_kubeconfig: bool, reset_kubeconfig_path: path, reset_timeout: int}
+  restore: {restore_backup: str, restore_from_repository: str, restore_snapshot: str, restore_keep_etcd: bool, restore_can_keep_etcd: bool,
+    restore_confirm: str, restore_cluster: str, restore_passphrase: str, restore_directory: str, restore_ca_cert_hash: str,
+    restore_related_ca_hashes: list, restore_signer: str, restore_silent_hosts: list, restore_secrets: list, restore_members: list,
+    restore_name: str, restore_data_directory: str, restore_owner: str, restore_etcd_version: str, restore_etcd_archive_url: str,
+    restore_etcd_archive_checksum: str, restore_network_plugin: str, restore_timeout: int}
+  rotate: {rotate_keys: str, rotate_cluster_name: str, rotate_confirm: str, rotate_abandon: bool, rotate_restart_workloads: bool,
+    rotate_empty_dir: bool, rotate_jwks_pause: str auto always never, rotate_allow_downtime: bool, rotate_pod_timeout: int,
+    rotate_kubeconfig_path: str, rotate_timeout: int}
+  security: {security_encrypt: bool, security_new_cluster: bool, security_purge_etcd: bool, security_timeout: int, security_key_source: str,
+    security_generate_key: bool, security_pod_level: str, security_pod_exempt: list, security_pod_allow_violations: bool}
+  upgrade: {upgrade_node_name: str, upgrade_speaker: str, upgrade_hosts: dict, upgrade_images: list, upgrade_sandbox_image: str,
+    upgrade_load_balancers: list, upgrade_local_etcd: bool, upgrade_cluster: str, upgrade_version: str, upgrade_os: dict,
+    upgrade_drain_policy: str stop continue, upgrade_drain_timeout: int, upgrade_empty_dir: bool, upgrade_batch: str, upgrade_allow_downtime: bool,
+    upgrade_unmanaged: bool, upgrade_ignore_preflight_errors: list, upgrade_timeouts: dict, upgrade_timeout: int, upgrade_gate_timeout: int,
+    upgrade_snapshot: bool, upgrade_snapshot_directory: path, upgrade_snapshot_keep: int, upgrade_etcd_version: str, upgrade_etcd_archive_url: str,
+    upgrade_etcd_archive_checksum: str}
+  worker: {worker_node_name: str, worker_node_ip: str, worker_node_ips: list, worker_clean: bool, worker_first_control_plane: str,
+    worker_endpoint: str, worker_documents: list, worker_version: str, worker_kubelet_extra_args: list, worker_ignore_preflight_errors: list,
+    worker_timeouts: dict, worker_timeout: int}
 modules:
-  admin_kubeconfig:
-    options: {path: path required, state: str present absent, server: str, related_ca_hashes: list, identity: str}
-    returns: [exists]
-  adoption_info:
-    options: {}
-    returns: [survey]
-  adoption_plan:
-    options: {directory: path required, described: bool, allow_changes: list, preflight: bool}
-    returns: [lines, plan, probes]
-  adoption_step:
-    options: {step: str required recover begin node etcd_ca etcd control_plane store release stop_proxy finish_proxy clean,
-      documents: list, endpoint: str, kubelet_extra_args: list, kubelet_patch: dict, services: list, etcd_image_tag: str,
-      keep_runtime: bool, signs: bool, port: int, timeout: int}
-    returns: [steps]
-  api_server_info:
-    options: {peers: list required, timeout: int}
-    returns: [etcd_endpoints, ready]
-  backup_repository:
-    options: {cluster: str required, upload: path, passphrase: str, id: str, related_ca_hashes: list, dest: path, repository: str}
-    returns: [backups, id]
-  check_info:
-    options: {cluster: str, paths: list, version: str, service: str, probe: bool, backups: path, delegate_address: str,
-      timeout: int, support_bundle: path, repository: str}
-    returns: [cause, host, late, logs, silent]
-  check_report:
-    options: {accept: list, strict: bool, json: path, html: path, metrics: path, support_bundle: path}
-    returns: [older, report]
-  cluster_addons:
-    options: {addons: dict, images: dict, mirror: str, metrics_nodes: list, wait: bool, timeout: int, kubeconfig: path,
-      proxy: dict}
-    returns: [others, removed, shared]
-  cluster_backup:
-    options: {cluster: str required, directory: path, keep: int, passphrase: str required, host_archives: dict, require_etcd_ca: bool,
-      exports: dict, etcdutl: path, api_server_manifest: path, ca_cert: path, client_cert: path, client_key: path, request_timeout: float,
-      control_planes: list, endpoints: list}
-    returns: [manifest, path, removed]
-  cluster_bundle:
-    options: {path: path required, repositories: list}
-    returns: [checksum, sha256]
-  cluster_dns:
-    options: {corefile: str, replicas: int, resources: dict, budget: bool, domain: str, overwrite: bool, canary: bool, timeout: int,
-      kubeconfig: path}
-    returns: [manual]
-  cluster_downloads:
-    options: {directory: path}
-    returns: []
-  cluster_manifests:
-    options: {manifests: list required, overwrite: bool, timeout: int, kubeconfig: path}
-    returns: [steps]
-  cluster_plan:
-    options: {purpose: str build upgrade maintain restore}
-    returns: [allowed, bundle, findings, plan, restore]
   cluster_restore:
     options: {backup: path, snapshot: path, control_plane: bool, keys_since: str, cluster: str required, ca_cert_hash: str,
       related_ca_hashes: list, etcd_ca: path, passphrase: str, directory: path required, paths: list, from_host_archive: bool,
@@ -507,298 +310,29 @@ modules:
   container_images:
     options: {images: list required, parallel: int, attempts: int, timeout: int, cri_socket: str}
     returns: [pulled]
-  containerd_swap:
-    options: {step: str required prepare apply, version: str required, setup: dict required, hidden: list, proxy: dict}
-    returns: [route]
-  etcd_certificates:
-    options: {state: str required requested signed shared, directory: path, owner: str, certificates: list, renew_days: int,
-      plan: dict, common_name: str, ca_certificate: str, ca_key: str, days: int}
-    returns: [ca, ca_key_hash, certificates, changes, has_ca_key, is_rotating, requests]
-  etcd_defrag:
-    options: {step: str required compact defragment disarm, member: str, force: bool, quota_bytes: int, api_server_manifest: path,
-      timeout: float, ca_cert: path, client_cert: path, client_key: path, request_timeout: float, control_planes: list,
-      endpoints: list}
-    returns: [below_quota, fragmented, full, sizes]
-  etcd_info:
-    options: {healthy: bool, members: list, only_nodes: list, list_nodes: bool, step: dict, timeout: float, ca_cert: path,
-      client_cert: path, client_key: path, request_timeout: float, control_planes: list, endpoints: list}
-    returns: [agreement, cluster_id, decision, leader, members, nodes, reasons, versions]
   etcd_member:
     options: {state: str required learner voter absent follower, name: str, id: str, peer_urls: list, timeout: float, ca_cert: path,
       client_cert: path, client_key: path, request_timeout: float, control_planes: list, endpoints: list}
     returns: [members, steps]
-  etcd_release:
-    options: {version: str required, url: str, checksum: str, programs: list etcd etcdctl etcdutl, directory: path, data_directory: path,
-      proxy: dict}
-    returns: [has_data, installed]
-  etcd_reset:
-    options: {leave_cluster: bool, quorum_lost: bool, service: str, data_directory: path, configuration: path, bin_directory: path}
-    returns: [removed]
-  etcd_restore:
-    options: {snapshot: path required, expected: dict, verify_only: bool, name: str, members: list, token: str, data_directory: path,
-      owner: str, replace: bool, bump_revision: int, etcdutl: path}
-    returns: [kept, snapshot]
-  etcd_service:
-    options: {state: str started joined restarted, name: str required, members: list required, all_members_empty: bool,
-      in_use: bool, token: str, data_directory: path, bootstrap_file: path, service: str, restart_on: list, files: list,
-      unusable: bool, ignore_nospace: bool, timeout: float, ca_cert: path, client_cert: path, client_key: path, request_timeout: float,
-      control_planes: list}
-    returns: [needs, pending_files, steps]
   etcd_snapshot:
     options: {cluster: str required, directory: path required, keep: int, etcdutl: path, api_server_manifest: path, ca_cert: path,
       client_cert: path, client_key: path, request_timeout: float, control_planes: list, endpoints: list}
     returns: [path, removed, snapshot]
-  etcd_snapshot_info:
-    options: {host: str required, cluster: str required, directory: path required}
-    returns: [etcd_cas, has_etcd_ca_key, keys_since, snapshots]
-  etcd_snapshot_timer:
-    options: {state: str present absent, schedule: str, directory: path, cluster: str, keep: int, etcd_version: str, external_etcd: bool,
-      etcd_ca: str, initialize: bool, delete: dict, service: str, timer: str, repository: str}
-    returns: [changes]
-  guarded:
-    options: {}
-    returns: [code]
-  host_baseline:
-    options: {steps: list required dbus inotify local_volumes time_sync, proxy: dict}
-    returns: [changes]
-  host_bundle:
-    options: {needs: dict required, packages: list, offer: str, uploader: int}
-    returns: [changes, in_service, lacks_files, transferred]
-  host_config:
-    options: {files: list, hidden: list, absent: list, purge: list, unmanaged_patterns: list, kernel_modules: list, selinux_booleans: list,
-      sysctls: dict, swap_off: bool, services: list}
-    returns: [changes, services]
-  host_firewall:
-    options: {state: str present pruned absent, ports: list, sources: dict, pod_cidrs: list, interfaces: list, tunnel: dict}
-    returns: [changes]
-  host_packages:
-    options: {repositories: list, packages: list, fetch: list, hold: list, absent: list, absent_repositories: list, lock_timeout: int,
-      proxy: dict}
-    returns: [changes, versions]
-  host_patch:
-    options: {step: str required plan update stop verify complete end, containerd_version: str, keep_runtime: bool, pins: dict,
-      repositories: list, reboot: str needed always never, controller_boot_id: str, probes: dict, virtual_endpoint: str,
-      timeout: int, proxy: dict}
-    returns: [pending, reboot]
-  host_reset:
-    options: {}
-    returns: [changes]
-  host_setup:
-    options: {packages: dict, configurations: list, images: dict, rollout: dict, runtimes: dict, backend: dict, registries: list,
-      hidden: list, proxy: dict}
-    returns: [changes, restarts, rollout]
-  host_tools:
-    options: {tools: list helm kompose kustomize etcdctl, helm_url: str, helm_checksum: str, kompose_url: str, kompose_checksum: str,
-      kustomize_url: str, kustomize_checksum: str, etcd_version: str, etcd_url: str, etcd_checksum: str, proxy: dict}
-    returns: [theirs, unmanaged]
-  host_trust:
-    options: {certificates: str required}
-    returns: [changes]
   kube_apply:
     options: {name: str, objects: list, manifests: list, url: str, checksum: str, patches: list, new: bool, skip_owned: bool,
       kubeconfig: path, proxy: dict, timeout: int, verify_traffic: bool}
     returns: [applied]
-  kube_chart:
-    options: {name: str required, namespace: str required, url: str required, checksum: str, values: dict, kubernetes_version: str
-        required, helm_url: str required, helm_checksum: str, overwrite: bool, skip_owned: bool, kubeconfig: path, proxy: dict,
-      timeout: int, verify_traffic: bool}
-    returns: [applied, removed]
   kube_drain:
-    options: {node: str required, state: str required cordoned drained schedulable recovered admitted recorded powered_off
-        steered absent, batch: list, pending: list, purpose: str run maintenance, own_cordon_only: bool, wait_for_workloads: bool,
-      timeout: int, recovery_timeout: int, kubeconfig: path, empty_dir: bool, unmanaged: bool, allow_downtime: bool, ignore_budgets: list}
+    options: {node: str required, state: str required cordoned drained schedulable recovered absent, purpose: str run maintenance,
+      own_cordon_only: bool, wait_for_workloads: bool, timeout: int, recovery_timeout: int, kubeconfig: path, empty_dir: bool,
+      unmanaged: bool, allow_downtime: bool, ignore_budgets: list}
     returns: [blockers, pods, steps]
-  kube_drain_plan:
-    options: {nodes: list required, restart_batch: str, recheck: bool, kubeconfig: path, ignore_budgets: list}
-    returns: [alone, apart, lines, obstacle]
-  kube_encryption:
-    options: {step: str required generate export install verify switch rewrite record, encrypt: bool, content: str, purge: str
-        now defer always_defer never, timeout: int}
-    returns: [content, needs_purge]
-  kube_health:
-    options: {api_ready: bool, api_servers: list, nodes_ready: list, nodes_changed: list, node_versions: dict, coredns: bool,
-      spread_coredns: bool, cloud_timeout: int, daemon_set: str, pod_traffic: bool, kube_proxy: bool, advance_kube_proxy: bool,
-      etcd: bool, static_pods: bool, record_version: bool, all_nodes: bool, timeout: int, kubeconfig: path}
-    returns: [elapsed, missing, moved, next, nodes]
-  kube_lock:
-    options: {state: str present absent, lease: int, keep_alive: bool, required: bool, wait: bool, break_lock: str, shared: bool,
-      run_id: str, who: str, dead_run: str}
-    returns: [holder]
-  kube_node:
-    options: {nodes: list required, kubeconfig: path}
-    returns: [changed_nodes]
-  kube_patch_plan:
-    options: {hosts: list required, batch: str, kubeconfig: path, empty_dir: bool, unmanaged: bool, allow_downtime: bool,
-      ignore_budgets: list}
-    returns: [batches, lines, steps]
-  kube_removal:
-    options: {hosts: list required, host_plans: dict required, local_etcd: bool, confirm_stranded_data: list, kubeconfig: path}
-    returns: [lines, next, removals]
-  kube_rotation:
-    options: {step: str required inspect request prepare trust switch serve distrust verify cleanup abandon export admit
-        enroll, names: list encryption-key service-account-key ca etcd-ca front-proxy-ca, rotation_id: str, issued: dict,
-      old: dict, is_etcd_host: bool, journal: dict, resume_after: str trust serve verify, scan_etcd: bool, timeout: int}
-    returns: [host, proofs, request, shared]
-  kube_rotation_cluster:
-    options: {before: str required switch pause serve distrust verify, restart_workloads: bool, empty_dir: bool, allow_downtime: bool,
-      nodes: list, timeout: int}
-    returns: [dependents, summary]
-  kube_rotation_keys:
-    options: {step: str prepare admit enroll, exports: dict}
-    returns: [issued, old, rotation_id]
-  kube_rotation_plan:
-    options: {names: str, confirmed: bool, abandon: bool, jwks_pause: str auto always never}
-    returns: [lines, plan]
-  kube_runtime_classes:
-    options: {names: list required, kubeconfig: path}
-    returns: [applied, deleted]
-  kube_upgrade_plan:
-    options: {version: str required, images: list, hosts: dict required, control_planes: list, batch: str, disabled_addons: list
-        dns proxy, ignore_preflight_errors: list, trial: bool, refuse_removed_apis: bool, emulated: str, downgrade: bool,
-      route: dict, kubeconfig: path, empty_dir: bool, unmanaged: bool, allow_downtime: bool, ignore_budgets: list}
-    returns: [batches, control_planes, disabled_addons, hosts, lines]
-  kube_upgrade_sources:
-    options: {steps: list required, repositories: list required, etcd_archive: dict, proxy: dict}
-    returns: [obstacles]
-  kubeadm_certificate_key:
-    options: {kubeconfig: path}
-    returns: [certificate_key]
-  kubeadm_certs:
-    options: {state: str reported renewed, days: int, only_signable: bool, documents: list, timeout: int}
-    returns: [certificates, expired, expired_kubelet_certificate, renew, report, restart]
-  kubeadm_certs_timer:
-    options: {schedule: str required, days: int, validity: str, algorithm: str}
-    returns: [changes]
-  kubeadm_config:
-    options: {documents: list required, kubelet_extra_args: list, kubelet_patch: dict, files: list, part: str host cluster
-        kubeconfigs kubelet files unverified record, overwrite: bool, timeout: int}
-    returns: [changes, unverified]
-  kubeadm_etcd_quota:
-    options: {quota_bytes: int required, part: str host cluster, timeout: int}
-    returns: []
-  kubeadm_etcd_version:
-    options: {tag: str required, part: str image host cluster, intermediate: bool, timeout: int}
-    returns: [unavailable]
-  kubeadm_info:
-    options: {node_name: str, resolve: list, resolver_file: str, ports: list, paths: list, files: list, controller_time: float,
-      peers: bool, vip: str, compare_setup: bool, api_timeout: int, running_timeout: int}
-    returns: [converged, host]
-  kubeadm_init:
-    options: {documents: list required, certificate_authorities: dict, clean: bool, timeout: int, ignore_preflight_errors: list}
-    returns: [cluster, reasons, state]
-  kubeadm_join:
-    options: {documents: list required, token: str, ca_cert_hashes: list, certificate_key: str, endpoint: str required,
-      clean: bool, removed_from_etcd: bool, keep_node: bool, local_etcd: bool, after: list, trial: dict, timeout: int, ignore_preflight_errors: list}
-    returns: [kept, reasons, removed, state]
-  kubeadm_repair:
-    options: {documents: list required, unmanaged_network: bool, joins: bool, version: str, upgrade_addons: bool}
-    returns: [restored]
-  kubeadm_reset:
-    options: {leave_cluster: bool, quorum_lost: bool, timeout: int}
-    returns: [removed]
   kubeadm_token:
-    options: {state: str present absent cleanup, ttl: str, description: str, during_rotation: bool, token_id: str, kubeconfig: path}
+    options: {state: str present absent cleanup, ttl: str, description: str, token_id: str, kubeconfig: path}
     returns: [ca_cert_hash, deleted, expires, token, token_id]
-  kubeadm_trial:
-    options: {state: str present absent committed finished, version: str, previous: str, prepare_only: bool, timeout: int}
-    returns: [ready]
-  kubeadm_upgrade:
-    options: {version: str required, timeouts: dict, drained: bool, disabled_addons: list dns proxy, keeps_kubelet: bool,
-      images: list, kubelet: dict, recover: bool, timeout: int, ignore_preflight_errors: list}
-    returns: [kubelet_is_broken, previous_kubelet, reasons]
-  kubelet_certificate:
-    options: {state: str required signed installed, certificate: str required, node: str}
-    returns: [certificate]
-  kubelet_checkpoint:
-    options: {state: str required restored absent failed}
-    returns: [log]
-  load_balancer_failover:
-    options: {peers: list required}
-    returns: [moved]
-  load_balancer_server:
-    options: {name: str, state: str required drained ready, backend: str, grace: float, close_connections: bool, exclusive: bool,
-      skip_unavailable: bool, timeout: float, socket: path, master_socket: path}
-    returns: [serves]
-  member_backup:
-    options: {step: str required inspect keys write, name: str required, cluster: str required, directory: path, passphrase: str,
-      host_archives: dict, control_plane: dict, revisions: dict, binaries: path}
-    returns: [control_plane, manifest, newest_renewal, path, revisions]
-  node_rebuild:
-    options: {images: dict required, documents: list, rollout: dict}
-    returns: [directories, unsigned_certificate]
-  pod_security_info:
-    options: {level: str required baseline restricted, exempt: list, fail: bool, kubeconfig: path}
-    returns: [violations]
-  reset_plan:
-    options: {confirmation: str}
-    returns: [hosts, related_ca_hashes, summary]
-  restore_keys:
-    options: {state: str compared restored, directory: path, content: str, passphrase: str required, ca_cert_hash: str,
-      related_ca_hashes: list, keep_etcd: bool}
-    returns: [ca, rotated, token_key_ids]
-  restore_kubelet:
-    options: {state: str restored signed, ca: str, token_key_ids: list, related_ca_hashes: list, certificate: str, node_name: str}
-    returns: [certificate, unsigned]
-  restore_nodes:
-    options: {nodes: dict required, restarted: list, bridges: dict, timeout: int}
-    returns: [cni_daemon_set, deleted, registered, stale_bridges]
-  restore_pod_network:
-    options: {}
-    returns: [pods]
-  sealed_files:
-    options: {paths: list required, passphrase: str required}
-    returns: [paths, sealed]
-  skipped_host:
-    options: {}
-    returns: [code]
-  static_pods:
-    options: {state: str required stopped started, components: list, grace: int}
-    returns: [steps]
-  support_info:
-    options: {max_bytes: int required, timeout: int required}
-    returns: [files]
-  unmanaged_pods:
-    options: {step: str required export copy restore verify move_endpoint, exports: list, node_name: str, node_ip: str,
-      directory: path, passphrase: str, endpoint: str}
-    returns: [export]
-  user_kubeconfig:
-    options: {state: str present absent listed, user: str, role: str, namespace: str, lifetime: str, path: str, cluster: str,
-      expected_cluster: str, server: str, kubeconfig: path, timeout: int, request: str, username: str, current_username: str}
-    returns: [report, users]
-  validate_inventory:
-    options: {confirmations: list, operation: str inventory first_build build upgrade check backup restore after_restore
-        reset maintenance remove_node defrag patch rotate renew_certs kubeconfig adopt downloads, warnings: bool}
-    returns: [allowed, control_plane_files, deferred, findings, vip]
 filters:
-  api_server_sans:
-    options: {_input: list required, endpoint: str, vip: str, load_balancers: list, extra: list}
-    returns: [_value]
   ca_cert_hash:
     options: {_input: str required}
-    returns: [_value]
-  containerd_hosts_files:
-    options: {_input: dict required, folder: str, logins: list}
-    returns: [_value]
-  etcd_initial_cluster:
-    options: {_input: list required}
-    returns: [_value]
-  etcd_signing:
-    options: {_input: dict required, candidates: list required}
-    returns: [_value]
-  kubeadm_documents:
-    options: {_input: dict required, kind: str required init join}
-    returns: [_value]
-  registry_logins:
-    options: {_input: dict required}
-    returns: [_value]
-  to_toml:
-    options: {_input: dict required}
-    returns: [_value]
-  upgrade_path:
-    options: {_input: str required, target: str required}
-    returns: [_value]
-  worker_batches:
-    options: {_input: list required, plan: dict required, one_by_one: int, apart: list}
     returns: [_value]
 callbacks:
   cost:
@@ -807,3 +341,21 @@ callbacks:
   timeline:
     options: {}
     returns: []
+names:
+  roles: [addons, adopt, backup, bundle, check, cluster_dns, container_runtime, control_plane, defrag, etcd, handover, hooks,
+    host, kube_packages, kubeconfig, load_balancer, maintenance, manifests, network, node, patch, preflight, remove_node,
+    renew_certs, repair, reset, restore, rotate, security, upgrade, worker]
+  modules: [admin_kubeconfig, adoption_info, adoption_plan, adoption_step, api_server_info, backup_repository, check_info,
+    check_report, cluster_addons, cluster_backup, cluster_bundle, cluster_dns, cluster_downloads, cluster_manifests, cluster_plan,
+    cluster_restore, container_images, containerd_swap, etcd_certificates, etcd_defrag, etcd_info, etcd_member, etcd_release,
+    etcd_reset, etcd_restore, etcd_service, etcd_snapshot, etcd_snapshot_info, etcd_snapshot_timer, guarded, host_baseline,
+    host_bundle, host_config, host_firewall, host_packages, host_patch, host_reset, host_setup, host_tools, host_trust,
+    kube_apply, kube_chart, kube_drain, kube_drain_plan, kube_encryption, kube_health, kube_lock, kube_node, kube_patch_plan,
+    kube_removal, kube_rotation, kube_rotation_cluster, kube_rotation_keys, kube_rotation_plan, kube_runtime_classes, kube_upgrade_plan,
+    kube_upgrade_sources, kubeadm_certificate_key, kubeadm_certs, kubeadm_certs_timer, kubeadm_config, kubeadm_etcd_quota,
+    kubeadm_etcd_version, kubeadm_info, kubeadm_init, kubeadm_join, kubeadm_repair, kubeadm_reset, kubeadm_token, kubeadm_trial,
+    kubeadm_upgrade, kubelet_certificate, kubelet_checkpoint, load_balancer_failover, load_balancer_server, member_backup,
+    node_rebuild, pod_security_info, reset_plan, restore_keys, restore_kubelet, restore_nodes, restore_pod_network, sealed_files,
+    skipped_host, static_pods, support_info, unmanaged_pods, user_kubeconfig, validate_inventory]
+  filter: [api_server_sans, ca_cert_hash, containerd_hosts_files, etcd_initial_cluster, etcd_signing, kubeadm_documents,
+    registry_logins, to_toml, upgrade_path, worker_batches]

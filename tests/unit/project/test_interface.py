@@ -1,17 +1,20 @@
-"""The interface that interface.yml records still exists."""
+"""The interface that interface.yml records still exists, and only what the guides show is public."""
 
 from __future__ import annotations
 
+import re
 from typing import Any
 
 import pytest
 from ansible_collections.quorum.kubernetes.tests.unit.project import interface
 from ansible_collections.quorum.kubernetes.tests.unit.project.project import load
 
+from tests.support.runs import by_hand
+from tools import plugin_docs, variables
 from tools.collection_link import ROOT
 
 PROMISED = load(ROOT / "tests/unit/project/interface.yml")
-NOW = interface.read(ROOT)
+NOW = interface.read()
 
 
 def missing(promised: Any, now: Any, place: str = "") -> list[str]:
@@ -33,6 +36,31 @@ def missing(promised: Any, now: Any, place: str = "") -> list[str]:
 @pytest.mark.parametrize("kind", NOW)
 def test_the_promised_interface_still_exists(kind: str) -> None:
     assert missing(PROMISED[kind], NOW[kind]) == []
+
+
+def test_the_public_plugins_are_those_that_the_guides_use() -> None:
+    """Mark a new one with "(internal)" at the end of its short description, or show it in docs/own-playbook.md."""
+    guides = [path for path in ROOT.glob("docs/*.md") if path.name not in variables.MADE]
+    text = "\n".join(path.read_text(encoding="utf-8") for path in guides)
+    used = set(re.findall(r"(?<!role: )(?<!name: )quorum\.kubernetes\.(\w+)", text))
+    for directory in ("modules", "filter", "lookup"):
+        existing = {path.stem for path in ROOT.glob(f"plugins/{directory}/*.py")}
+        assert set(plugin_docs.public(directory)) == used & existing
+
+
+def test_the_public_entry_points_are_those_that_the_guides_call() -> None:
+    page = ROOT.joinpath("docs/own-playbook.md").read_text(encoding="utf-8")
+    called = {(name, "main") for name in re.findall(r"- role: (\S+)", page)}
+    manual_join, _command = by_hand.documented()
+    imports = [task["ansible.builtin.import_role"] for task in manual_join["tasks"]]
+    called |= {(one["name"], one["tasks_from"]) for one in imports}
+    assert {(f"quorum.kubernetes.{role}", name) for role, points in NOW["roles"].items() for name in points} == called
+
+
+@pytest.mark.parametrize("role", variables.roles())
+def test_the_readme_of_a_role_says_whether_it_is_public(role: str) -> None:
+    readme = ROOT.joinpath("roles", role, "README.md").read_text(encoding="utf-8")
+    assert ("This role is [internal]" in readme) == (role not in NOW["roles"])
 
 
 def test_a_breaking_change_is_detected() -> None:

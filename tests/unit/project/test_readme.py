@@ -9,6 +9,7 @@ import pytest
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory import codes, variables
 from ansible_collections.quorum.kubernetes.tests.unit.project.project import PLAYBOOKS, ROLES, files
 
+from tools import plugin_docs
 from tools.collection_link import ROOT
 from tools.gate_list import GATES
 from tools.manual.navigation import sections
@@ -70,7 +71,7 @@ def test_links_lead_to_a_file_and_its_heading(page: Path) -> None:
 
 def test_variables_that_are_named_exist() -> None:
     of_roles = set(re.findall(r"`(\w+)`", text(ROOT / "docs/roles.md")))
-    others = {"kube_control_plane", "kube_node", *(role.name for role in ROLES)}
+    others = {"kube_control_plane", "kube_node", *(role.name for role in ROLES), *plugin_docs.public("modules")}
     others |= {"kube_api_anonymous_auth", "kube_encrypt_secret_data"}  # kubespray's
     others.add("kube_pod_subnets")  # the typo that the tutorial shows
     assert (
