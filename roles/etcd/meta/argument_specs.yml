@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Run an external etcd member on this host, or issue an etcd client certificate for it (internal)
+    short_description: Run an external etcd member on this host, or issue an etcd client certificate for it
     options:
       etcd_is_member:
         type: bool

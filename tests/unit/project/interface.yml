@@ -163,6 +163,11 @@ roles:
       control_plane_managed_files: list, control_plane_timeouts: dict, control_plane_timeout: int, control_plane_gate_timeout: int}
     join_secrets: {control_plane_node_name: str, control_plane_node_ip: str, control_plane_join_as: str control_plane worker,
       control_plane_join_file: path, control_plane_first: str, control_plane_endpoint: str}
+  etcd:
+    main: {etcd_is_member: bool, etcd_start: bool, etcd_leave_cluster: bool, etcd_name: str, etcd_members: list, etcd_hosts: list,
+      etcd_in_use: bool, etcd_token: str, etcd_version: str, etcd_archive_url: str, etcd_archive_checksum: str, etcd_data_directory: str,
+      etcd_quota_mib: int, etcd_compaction_retention: str, etcd_config: dict, etcd_expose_metrics: bool, etcd_certificate_authority: dict,
+      etcd_certificate_days: int, etcd_renew_days: int, etcd_only_nodes: list, etcd_timeout: int}
   kube_packages:
     main: {kube_packages_node: bool, kube_packages_required: list, kube_packages_allow_downgrade: bool, kube_packages_more: list,
       kube_packages_only: list, kube_packages_fetch: bool, kube_packages_os: dict, kube_packages_lock_timeout: int, kube_packages_version: str,

@@ -22,7 +22,7 @@ from tests.support.runs import by_hand
 from tools.collection_link import ROOT
 
 PAGE = ROOT.joinpath("docs/own-playbook.md").read_text(encoding="utf-8")
-APPLY, DRAIN, SNAPSHOT, TOKEN, BUILD, RESET = EXAMPLES = re.findall(r"(?ms)^```yaml\n(.*?)^```", PAGE)
+APPLY, DRAIN, SNAPSHOT, TOKEN, BUILD, ETCD, RESET = EXAMPLES = re.findall(r"(?ms)^```yaml\n(.*?)^```", PAGE)
 (INVENTORY,) = re.findall(r"(?ms)^```ini\n(.*?)^```", PAGE)
 JOIN = by_hand.play_for("w9")
 KEY = ec.generate_private_key(ec.SECP256R1())
@@ -51,7 +51,7 @@ def certificate() -> bytes:
 def runs(tmp_path_factory: pytest.TempPathFactory) -> Runs:
     """The run of each playbook, by its text."""
     directory, playbooks = tmp_path_factory.mktemp("own"), [*EXAMPLES, JOIN, *WRONG.values()]
-    directory.joinpath("inventory.ini").write_text(f"w9\n{INVENTORY}", encoding="utf-8")
+    directory.joinpath("inventory.ini").write_text(f"w9\n[etcd]\netcd[1:3]\n{INVENTORY}", encoding="utf-8")
     directory.joinpath("ca.crt").write_bytes(certificate())
     for number, text in enumerate(playbooks):
         directory.joinpath(f"{number}.yml").write_text(text, encoding="utf-8")
@@ -120,6 +120,14 @@ def test_the_roles_initialize_one_node_and_join_the_others(runs: Runs) -> None:
         assert ("controlPlane" in options["documents"][0]) == host.startswith("cp")
     tokens = calls(runs, BUILD, "kubeadm_token")
     assert {host for host, _options in tokens} == {"cp1"} and tokens[-1][1] == {"state": "cleanup"}
+
+
+def test_external_etcd_starts_only_on_its_members(runs: Runs) -> None:
+    started = calls(runs, ETCD, "etcd_service")
+    assert {host for host, _options in started} == {"etcd1", "etcd2", "etcd3"}
+    assert all(len(options["members"]) == 3 for _host, options in started)
+    certified = {host for host, options in calls(runs, ETCD, "host_config") if "/apiserver.crt" in str(options)}
+    assert certified == {"cp1", "cp2", "cp3"}
 
 
 def test_a_worker_is_drained_reset_and_deleted(runs: Runs) -> None:
