@@ -96,6 +96,12 @@ releases:
           ``kube_*_version``, ``kube_flannel_cni_plugin_image`` or ``kube_addon_images``.
           If you set a ``*_checksum`` or a URL for one of these defaults, or for etcd,
           also set its version.
+        - Your own playbooks - The stable interface now has only the roles, modules
+          and filter of ``docs/own-playbook.md``. All other roles, entry points, modules
+          and filters are internal. They keep their names and work as before, but
+          have no reference, and their options and results can change in any version.
+          If you call one that ``ansible-doc`` shows with ``(internal)``, import the
+          playbook that does the job instead, or pin the collection's version.
         - '``check.yml`` fails when a certificate has fewer than 14 days left, or
           ``br_netfilter`` is not loaded on a node.'
         - '``check.yml`` reports an error after a restore has brought back rotated
@@ -203,11 +209,15 @@ releases:
         - Network - ``kube_network_port`` sets the tunnel port of flannel, Calico
           or Cilium, and the firewall rules follow it. The next run of ``cluster.yml``
           restarts flannel's pods once.
+        - Nodes - The entry point ``join_secrets`` of the role ``control_plane`` validates
+          its variables.
         - Output - The node list shows a cordon as ``Ready,SchedulingDisabled``.
         - Repair - ``cluster.yml -e kube_rebuild_hosts=HOST`` rebuilds the damaged
           state of containerd, the kubelet and the CNI plugin.
         - The snapshot timer no longer downloads etcdutl. Without it, a snapshot is
           verified by its digest and its number of keys.
+        - Your own playbooks - A new guide shows the roles, join tokens, ``kube_apply``,
+          ``kube_drain`` and ``etcd_snapshot`` at work.
         - '``check.yml`` warns before a disk reaches the kubelet''s eviction threshold.'
         - '``node_sysctls`` and ``node_kernel_modules`` are validated (E1175, W1176),
           and a kubelet size below 1 MiB gets a warning (W1177).'
@@ -248,6 +258,7 @@ releases:
       - leak.yml
       - node.yml
       - pod-traffic.yml
+      - public-interface.yml
       - snapshots.yml
       - vxlan.yml
-    release_date: '2027-01-08'
+    release_date: '2027-01-09'
