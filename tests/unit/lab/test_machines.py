@@ -126,7 +126,8 @@ def test_box_has_the_images_that_a_cluster_needs() -> None:
     names = images(RELEASE)
     assert "registry.k8s.io/kube-apiserver:v1.37.1" in names
     assert "registry.k8s.io/pause:3.10.2" in names
-    assert len(names) == len(set(names)) == 10
+    assert "docker.io/cloudnativelabs/kube-router:v2.12.1" in names
+    assert len(names) == len(set(names)) == 11
 
 
 def test_machines_are_destroyed_with_their_original_box(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
