@@ -7,9 +7,9 @@ This way a systemd timer runs the same code as the playbooks, and the host needs
 
 from __future__ import annotations
 
-import ast
 import inspect
 import io
+import re
 import zipfile
 from collections.abc import Iterator
 from importlib import import_module
@@ -18,6 +18,8 @@ from types import ModuleType
 
 # A fixed timestamp, so that a program has the same bytes on every host and in every run.
 _EPOCH = (1980, 1, 1, 0, 0, 0)
+# Functions import too. Every plan builds the programs, and parsing all their sources would take most of that time.
+_RELATIVE_IMPORT = re.compile(r"^ *from (\.[\w.]*) import (\([^)]*|.*)", re.MULTILINE)
 
 
 def build(entry: ModuleType) -> bytes:
@@ -48,10 +50,10 @@ def sources(entry: ModuleType) -> dict[str, str]:
 
 
 def _relative_imports(source: str, package: str) -> Iterator[ModuleType]:
-    for node in ast.walk(ast.parse(source)):  # functions import too
-        if isinstance(node, ast.ImportFrom) and node.level:
-            origin = import_module("." * node.level + (node.module or ""), package)
-            if hasattr(origin, "__path__"):
-                yield from (import_module(f"{origin.__name__}.{alias.name}") for alias in node.names)
-            else:
-                yield origin
+    for name, members in _RELATIVE_IMPORT.findall(source):
+        origin = import_module(name, package)
+        if hasattr(origin, "__path__"):
+            names = re.findall(r"(\w+)(?: as \w+)?", re.sub("#.*", "", members))
+            yield from (import_module(f"{origin.__name__}.{member}") for member in names)
+        else:
+            yield origin
