@@ -39,6 +39,7 @@ def emulation_overrides() -> Mapping[str, object]:
         "kube_kubelet_config": {"runtimeRequestTimeout": "15m"},
         "kube_containerd_config": {"plugins": {"io.containerd.cri.v1.runtime": {"stats_collect_period": "30s"}}},
         "kube_cluster_configuration": {"encryptionAlgorithm": "ECDSA-P256"},
+        "kube_network_policies": False,
         "kube_check_timeout": 300,
         "control_plane_timeout": 3000,
         "control_plane_gate_timeout": 1800,

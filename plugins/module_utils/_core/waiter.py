@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import os
 import time
 from typing import Callable, TypeVar
 
@@ -12,6 +13,9 @@ from . import progress
 from .errors import QuorumError
 
 State = TypeVar("State")
+
+#: Polling takes at most a quarter of a CPU, or it would starve what it waits for on a slow host.
+PAUSE_PER_BUSY_SECOND = 3
 
 
 def wait_until(
@@ -33,7 +37,9 @@ def wait_until(
     """
     deadline, has_waited = clock() + timeout, False
     while True:
+        started, used = clock(), _cpu_seconds()
         state = observe()
+        busy = min(clock() - started, _cpu_seconds() - used)
         unmet = missing(state)
         if not unmet:
             if has_waited:
@@ -45,4 +51,9 @@ def wait_until(
             raise QuorumError(code, f"{prefix} {round(timeout, 1):g} s: {details}", fix)
         progress.report(f"Waiting: {'; '.join(unmet)}")
         has_waited = True
-        sleep(interval)
+        sleep(max(interval, min(busy * PAUSE_PER_BUSY_SECOND, deadline - clock())))
+
+
+def _cpu_seconds() -> float:
+    """The CPU time of this process and of the commands that it has run."""
+    return sum(os.times()[:4])

@@ -38,3 +38,17 @@ def test_zero_timeout_polls_once() -> None:
     with pytest.raises(QuorumError):
         wait_until(lambda: polls.append(1), lambda _seen: ["x"], 0, "E1", sleep=lambda _seconds: None)
     assert len(polls) == 1
+
+
+@pytest.mark.parametrize(("cpu", "pauses"), [(0, [1, 1]), (2, [6, 4])], ids=["blocked", "computing"])
+def test_polling_leaves_the_cpu_to_what_it_waits_for(monkeypatch, cpu, pauses) -> None:
+    clock, seen, used = FakeClock(), iter([["a"], ["a"], []]), [0.0]
+    monkeypatch.setattr("os.times", lambda: (used[0] / 2, 0, used[0] / 2, 0, 0))
+
+    def observe():
+        clock.now += 2
+        used[0] += cpu
+        return next(seen)
+
+    wait_until(observe, list, 14, "E1", interval=1, clock=clock, sleep=clock.sleep)
+    assert clock.slept == pauses
