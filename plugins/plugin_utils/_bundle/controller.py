@@ -19,7 +19,7 @@ REQUIREMENTS = (f"ansible-core=={ansible_version}", "cryptography<51")  # as in 
 _CONTENT = (
     *("LICENSE", "README.md", "CHANGELOG.md", "SECURITY.md", "docs/**/*.md", "docs/images/*", "meta/*"),
     *("playbooks/*.yml", "playbooks/steps/**/*.yml", "plugins/**/*.py"),
-    *("roles/**/*.yml", "roles/**/*.j2", "roles/*/README.md"),
+    *("roles/**/*.yml", "roles/**/*.j2", "roles/*/files/*.sh", "roles/*/README.md"),
 )
 
 
