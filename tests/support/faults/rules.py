@@ -111,7 +111,7 @@ def violations(operation: Operation, reference: Run, run: Run) -> Iterator[str]:
     yield from _messages(run)
     yield from _lock(operation, run)
     yield from _taints(run)
-    if not operation.goal:
+    if not operation.goal and run.case != "tags=list":  # a list needs no confirmation
         if run.changes or run.status != 2:
             yield f"not refused without confirmation: status {run.status}, {len(run.changes)} changes"
     elif fatal := next((call for call in run.faults if not call.is_tolerated), None):
@@ -159,7 +159,10 @@ def _stopped(operation: Operation, run: Run, fatal: Call) -> Iterator[str]:
 
     # A broken worker must not block the recovery of the control plane, nor a damaged host the reset of the others.
     recovers_worker = fatal.owner[0] == "w" and fatal.action.startswith(("restore_kubelet", "kubelet_certificate"))
-    is_isolated = fatal.fault == FAILS and (recovers_worker or (operation.playbook == "reset" and fatal.writes))
+    is_resetting = fatal.writes or any(
+        call.action == "kubeadm_reset" for call in run.calls if call.batch == fatal.batch
+    )
+    is_isolated = fatal.fault == FAILS and (recovers_worker or (operation.playbook == "reset" and is_resetting))
     after = (call for call in run.changes if call.step > fatal.step and (call.owner == fatal.owner or not is_isolated))
     if later := [call for call in after if not (call.undoes or ends_rollback(call) or finishes_batch(call))]:
         yield f"change after a fault: {later[0]} and {len(later) - 1} more, after {fatal}"
