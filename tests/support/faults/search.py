@@ -202,7 +202,7 @@ class Search:
         """Stands in for ActionBase._execute_module."""
         task = action._task
         if task.delegate_to == "localhost":
-            return {"changed": False, "path": "temporary"}
+            return {"changed": False, "path": os.path.abspath("temporary")}  # not relative to the playbooks
         module = (module_name or task.action).rpartition(".")[2].removeprefix("builtin_")
         arguments = dict(module_args or task.args)
         call = self._record(task, module, arguments, task_vars["inventory_hostname"])
