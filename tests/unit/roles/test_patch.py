@@ -71,7 +71,9 @@ def run(tmp_path: Path, collections: str) -> Run:
             },
             "kube_control_plane": {"hosts": {"cp1": {}}},
         }
-        plays = [{"hosts": "cluster", "gather_facts": False, "tasks": [{"group_by": {"key": "quorum_planned"}}]}]
+        # group_by adds hosts in the order of their results, and run_once picks the first.
+        grouping = {"group_by": {"key": "quorum_planned"}, "throttle": 1}
+        plays = [{"hosts": "cluster", "gather_facts": False, "tasks": [grouping]}]
         plays += [play for play in load(ROOT / "playbooks/patch.yml") if "hosts" in play]
         done = run_plays(plays, inventory, tmp_path, f"--limit={limit}", ANSIBLE_COLLECTIONS_PATH=collections)
         assert bool(done.returncode) == bool(fails), done.stdout + done.stderr

@@ -55,7 +55,7 @@ def test_a_run_limited_to_a_worker_releases_the_lock(state: str, released: bool,
     (task,) = play["tasks"]
     del task["ansible.builtin.import_role"]
     plan = {"first_control_plane": "cp1", "hosts": {"cp1": {"state": state}}}
-    group = {"ansible.builtin.group_by": {"key": "quorum_planned"}}
+    group = {"ansible.builtin.group_by": {"key": "quorum_planned"}, "throttle": 1}  # in a fixed order
     planned = {"hosts": "all", "gather_facts": False, "tasks": [group]}
     ping = {**play, "become": False, "tasks": [{**task, "ansible.builtin.debug": {}}]}
     nodes = {"hosts": {"w1": {}, "w2": {}, "cp1": {}}, "vars": {"ansible_connection": "local", "quorum_plan": plan}}
