@@ -199,10 +199,7 @@ GATES: tuple[Gate, ...] = (
         15,
         inputs=(":!docs/", ":!tests/*.py"),  # .ansible-lint excludes these
     ),
-    # Some machines disable bytecode files. Every worker and subprocess would then compile the same sources.
-    Gate(
-        "unit", "unit", "the unit tests pass", (PYTHON, *UNIT_TESTS), 30, environment=(("PYTHONDONTWRITEBYTECODE", ""),)
-    ),
+    Gate("unit", "unit", "the unit tests pass", (PYTHON, *UNIT_TESTS), 30),
     Gate(
         "dead-ends",
         "unit",
@@ -216,7 +213,6 @@ GATES: tuple[Gate, ...] = (
         "runs with a seeded sample of injected faults stop, unlock, and report the truth",
         (PYTHON, "-m", "pytest", "tests/faults", "-qrfsP", "-k", "not every_fault", "--numprocesses=2"),
         5,
-        environment=(("PYTHONDONTWRITEBYTECODE", ""),),
     ),
     Gate("artefact", "artefact", "the collection builds, installs and is found", (PYTHON, "-m", "tools.artefact"), 3),
     Gate(
@@ -258,7 +254,7 @@ GATES: tuple[Gate, ...] = (
         "integration",
         "the quorum rule and membership changes work on real etcd",
         (PYTHON, "-m", "pytest", "tests/etcd", "-q", "-s"),
-        12,
+        20,  # it may have to build three versions of etcd
         expensive=True,
     ),
     *(_scenario(name, "molecule", *about) for name, about in SCENARIOS.items()),
@@ -316,7 +312,6 @@ GATES: tuple[Gate, ...] = (
         "after a fault at any module call, a run stops, unlocks, and reports the truth",
         (PYTHON, "-m", "pytest", "tests/faults", "-qrfsP", "-k", "every_fault", "--numprocesses=logical"),
         120,
-        environment=(("PYTHONDONTWRITEBYTECODE", ""),),
     ),
     Gate(
         "dead-ends-deep",

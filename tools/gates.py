@@ -253,7 +253,8 @@ def count_tests(lines: Sequence[str]) -> Counter[str]:
 def environment(gate: Gate) -> dict[str, str]:
     """Return a gate's environment: this virtual environment first on PATH, and no colors."""
     path = f"{Path(sys.executable).parent}{os.pathsep}{os.environ.get('PATH', os.defpath)}"
-    return {**os.environ, "PATH": path, "NO_COLOR": "1", **dict(gate.environment)}
+    # Some machines disable bytecode files. Every worker and subprocess would then compile the same sources.
+    return {**os.environ, "PATH": path, "NO_COLOR": "1", "PYTHONDONTWRITEBYTECODE": "", **dict(gate.environment)}
 
 
 def wait(process: subprocess.Popen[bytes], limit: float) -> str:
