@@ -47,6 +47,8 @@ releases:
         - Disaster recovery - In the ``cluster_restore`` command that extracts the
           etcd CA key, replace ``of_other_host`` with ``from_host_archive``. Update
           your runbook if it has a copy of that command.
+        - Error codes - W0947 is no longer reported. Remove it from scripts that match
+          on it.
         - 'Every etcd member saves a snapshot at the next ``cluster.yml``, and then
           every six hours. With ``kube_backup_repository``, the control planes store
           its credentials and upload each snapshot. To keep the old behavior, set
@@ -87,9 +89,15 @@ releases:
           ``answer`` of ``renew_certs``, and ``earlier`` and ``lost`` of ``restore``
           are gone. So does a copy of the ``restore.yml`` of 1.2.0, which uses ``legacy_cleanup``.
           Replace each copy with an import, such as ``import_playbook: quorum.kubernetes.cluster``.'
+        - Role variables that only copied a setting are removed, such as ``control_plane_apiserver_extra_args``,
+          ``worker_timeouts`` and ``network_mtu``. Run ``cluster.yml --tags inventory``,
+          and rename each variable as E0907 says. In your own plays, which have no
+          such check, pass the ``kube_*`` variable to the role.
         - Scheduled snapshots take at most 10% of a file system that etcd or the kubelet
           uses too. To keep more, set ``kube_backup_directory`` to a file system of
           its own.
+        - The playbooks fill more groups that begin with ``quorum_``, and empty them
+          first. Rename a group of your own with that prefix.
         - Versions - The next ``cluster.yml`` rolls out flannel 0.29.0 with its plugin
           1.10.0-flannel1, Calico 3.32.4, Cilium 1.20.6, Helm 4.3.3, Kustomize 5.8.3,
           metrics-server 0.9.2 and cert-manager 1.21.4. To keep a version, set its
@@ -111,6 +119,10 @@ releases:
         - '``cluster.yml``, ``upgrade.yml``, ``renew_certs.yml`` and ``rotate.yml``
           stop if a host''s clock differs from the controller''s by more than five
           minutes. Synchronize the clocks, or set ``kube_allow_time_difference: true``.'
+        - '``kube_own_variables`` no longer turns a setting off. If one of your own
+          variables has the name of a setting, rename it (E0948). A name that resembles
+          a setting now also stops a run on an existing cluster (E0901); correct it,
+          or list it in ``kube_own_variables``.'
         - '``remove_node.yml`` stops at every bound local volume of a running node
           (E2522), because a pod on another node may hold another shard instead of
           a copy. Add ``-e kube_confirm_stranded_data=HOST``.'
@@ -138,6 +150,10 @@ releases:
           that includes all others (E0478).
       bugfixes:
         - A backup keeps a static pod's file if its package could not be verified.
+        - A restore gives new hosts the certificates in ``kube_trusted_cas`` before
+          its first download.
+        - A restore that skips the settings, because one of them is invalid, now waits
+          until the restored cluster is healthy.
         - A static pod that is copied from a single control plane node keeps the images,
           paths and labels that contain that node's name. W2373 lists the lines that
           were changed.
@@ -255,10 +271,13 @@ releases:
       - cert.yml
       - defaults.yml
       - etcd_voters.yml
+      - groups.yml
       - leak.yml
       - node.yml
+      - one-name.yml
       - pod-traffic.yml
       - public-interface.yml
       - snapshots.yml
+      - steps.yml
       - vxlan.yml
     release_date: '2027-01-09'

@@ -805,8 +805,10 @@ Variables and their values:
     explanation: >-
       This happens when a YAML key has no value. Remove the line to get the default. A string that is empty by default may be null.
   E0907:
-    title: A variable has its name from another collection or an older version
-    explanation: This collection would ignore it and use the default of its own variable.
+    title: A setting is given under another name
+    explanation: >-
+      The name is that of another collection, of an older version or of a role. Each setting has one name, and this collection
+      would ignore the other.
   W0908:
     title: Unknown kube_* variable
     explanation: It has no effect. List variables of your own in `kube_own_variables`.
@@ -895,9 +897,9 @@ Variables and their values:
     title: >-
       A # in an INI inventory changes a value
     explanation: A comment becomes part of the value, or the `#` truncates the value.
-  W0947:
-    title: A role variable is overridden by the playbooks
-    explanation: This role variable has its full effect only when you call the role yourself.
+  E0948:
+    title: One of your own variables has the name of a setting
+    explanation: The collection would apply its value. `kube_own_variables` cannot turn a setting off.
   E0999:
     title: A check crashed
     explanation: This is a bug in the collection. The other checks still ran. Please report it with your inventory, without its secrets.

@@ -22,7 +22,7 @@
 
 # Only in check mode, in which the later plays have no hosts.
 - name: Check the hosts
-  hosts: "{{ groups['quorum_adopt_checked'] | default([]) }}"
+  hosts: quorum_adopt_checked
   gather_facts: false
   become: true
   any_errors_fatal: true
@@ -33,7 +33,7 @@
         tasks_from: check
 
 - name: Acquire the cluster lock
-  hosts: "{{ groups['quorum_adopt_hosts'] | default([]) }}"
+  hosts: quorum_adopt_hosts
   gather_facts: false
   become: true
   any_errors_fatal: true
@@ -52,18 +52,17 @@
     __required_group: quorum_adopt_hosts
     __queried_hosts: >-
       {{ '~^(kube_control_plane|kube_node|load_balancer|etcd)$'
-         if 'quorum_adopt_unfinished' in groups or 'quorum_adopt_backup' in groups else [] }}
+         if groups['quorum_adopt_unfinished'] | default([]) or groups['quorum_adopt_backup'] | default([]) else [] }}
 
 - name: Transfer the bundle
   ansible.builtin.import_playbook: steps/bundle.yml
 
 - name: Back up the cluster
   ansible.builtin.import_playbook: steps/backup.yml
-  vars:
-    __skip_backup: "{{ 'quorum_adopt_backup' not in groups }}"
+  when: groups['quorum_adopt_backup'] | length > 0
 
 - name: Download what the adoption needs
-  hosts: "{{ groups['quorum_adopt_unfinished'] | default([]) }}"
+  hosts: quorum_adopt_unfinished
   gather_facts: false
   become: true
   any_errors_fatal: true
@@ -73,45 +72,28 @@
         name: quorum.kubernetes.adopt
         tasks_from: prepare
 
-- name: Plan the batches of kubelet restarts
-  ansible.builtin.import_playbook: steps/restart_batches.yml
-  vars:
-    __restarting: "{{ groups['quorum_adopt_in_batches'] | default([]) }}"
+    - name: Split the nodes into batches
+      ansible.builtin.import_role:
+        name: quorum.kubernetes.rollout
+        tasks_from: plan
+      vars:
+        rollout_phase: adoption
 
-# One worker goes first, then each control plane, then the other workers in batches. A node that fails is rolled back.
+# A node that fails is rolled back.
 - name: Switch the nodes to packages
-  hosts: "{{ __batches | flatten }}"
+  hosts: quorum_adopt_nodes
   gather_facts: false
   become: true
   any_errors_fatal: true
-  serial: "{{ __batches | map('length') }}"
-  vars:
-    __one_by_one: "{{ groups['quorum_adopt_one_by_one'] | default([]) }}"
-    __plan: &plan "{{ hostvars[(groups['quorum_planned'] | default(['localhost']))[0]].quorum_plan | default({}) }}"
-    __hosts: "{{ __one_by_one + groups['quorum_adopt_in_batches'] | default([]) }}"
-    __apart: "{{ hostvars[(groups['quorum_first'] | default(['localhost']))[0]].__maintenance_apart | default([]) }}"
-    __batches: "{{ __hosts | quorum.kubernetes.worker_batches(__plan, __one_by_one | length, apart=__apart) }}"
-    __maintenance_restarted: "{{ ansible_play_batch | select('in', groups['quorum_restart_disturbs_pods'] | default([])) }}"
-  tasks:
-    - name: Record what the nodes provide
-      ansible.builtin.include_role:
-        name: quorum.kubernetes.maintenance
-        tasks_from: before_restart
-      when: __maintenance_restarted | length > 0 and not ansible_check_mode
-
-    - name: Switch the node
-      ansible.builtin.import_role:
-        name: quorum.kubernetes.adopt
-        tasks_from: node
-
-    - name: Wait for their workloads
-      ansible.builtin.include_role:
-        name: quorum.kubernetes.maintenance
-        tasks_from: after_restart
-      when: __maintenance_restarted | length > 0 and not ansible_check_mode
+  serial: "{{ query('quorum.kubernetes.batches', 'quorum_adopt_nodes') }}"
+  roles:
+    - role: quorum.kubernetes.rollout
+      rollout_step: quorum_adopt_nodes
+      rollout_role: quorum.kubernetes.adopt
+      rollout_tasks: node
 
 - name: Prepare external etcd
-  hosts: "{{ groups['etcd'] + groups['kube_control_plane'] if 'quorum_adopt_etcd' in groups and groups['etcd'] | default([]) else [] }}"
+  hosts: quorum_adopt_external_etcd
   gather_facts: false
   become: true
   any_errors_fatal: true
@@ -123,7 +105,7 @@
 
 # One at a time: the other members must be healthy. Meanwhile each API server still uses all of them.
 - name: Take over etcd
-  hosts: "{{ groups['quorum_adopt_etcd'] | default([]) }}"
+  hosts: quorum_adopt_etcd
   gather_facts: false
   become: true
   serial: 1
@@ -135,7 +117,7 @@
 
 # One at a time: another API server must be ready.
 - name: Take over the control planes
-  hosts: "{{ groups['quorum_adopt_control_planes'] | default([]) }}"
+  hosts: quorum_adopt_control_planes
   gather_facts: false
   become: true
   serial: 1
@@ -146,7 +128,7 @@
         tasks_from: control_plane
 
 - name: Store the new configuration
-  hosts: "{{ groups['quorum_adopt_unfinished'] | default([]) }}"
+  hosts: quorum_adopt_unfinished
   gather_facts: false
   become: true
   any_errors_fatal: true
@@ -159,10 +141,9 @@
 - name: Apply the inventory and move the API endpoint
   ansible.builtin.import_playbook: cluster.yml
   vars:
-    __keeps_lock: true
     __required_group: quorum_adopt_hosts
-    __queried_hosts: "{{ '~^(kube_control_plane|kube_node|load_balancer|etcd)$' if 'quorum_adopt_hosts' in groups else [] }}"
-  when: "'quorum_adopt_hosts' in groups"
+    __queried_hosts: "{{ '~^(kube_control_plane|kube_node|load_balancer|etcd)$' if groups['quorum_adopt_hosts'] | default([]) else [] }}"
+  when: groups['quorum_adopt_hosts'] | length > 0
 
 # In batches, because a worker has no API on localhost for a few seconds.
 - name: Replace nginx-proxy
@@ -172,8 +153,9 @@
   any_errors_fatal: true
   serial: "{{ __batches | map('length') }}"
   vars:
-    __plan: *plan
-    __batches: "{{ groups['quorum_adopt_proxy'] | default([]) | quorum.kubernetes.worker_batches(__plan) }}"
+    __batches: >-
+      {{ groups['quorum_adopt_proxy'] | quorum.kubernetes.worker_batches(hostvars[groups['quorum_planned'][0]].quorum_plan)
+         if groups['quorum_adopt_proxy'] | default([]) else [] }}
   tasks:
     - name: Hand its port over to haproxy
       ansible.builtin.import_role:
@@ -183,11 +165,10 @@
 # The first backup has kubespray's configuration, which does not fit the hosts any more.
 - name: Back up the adopted cluster
   ansible.builtin.import_playbook: steps/backup.yml
-  vars:
-    __skip_backup: "{{ 'quorum_adopt_second_backup' not in groups }}"
+  when: groups['quorum_adopt_second_backup'] | length > 0
 
 - name: Clean up
-  hosts: "{{ groups['quorum_adopt_hosts'] | default([]) }}"
+  hosts: quorum_adopt_hosts
   gather_facts: false
   become: true
   any_errors_fatal: true
@@ -197,5 +178,5 @@
         name: quorum.kubernetes.adopt
         tasks_from: clean
 
-- name: Release the cluster lock
-  ansible.builtin.import_playbook: steps/unlock.yml
+- name: Release the lock, and report the skipped hosts
+  ansible.builtin.import_playbook: steps/finish.yml

@@ -22,14 +22,12 @@
 
 - name: Back up the cluster
   ansible.builtin.import_playbook: steps/backup.yml
-  vars:
-    __member: "{{ kube_backup_from_member | default('', true) }}"
 
 - name: Release the cluster lock
   ansible.builtin.import_playbook: steps/unlock.yml
 
 - name: Verify that the backup is kept
-  hosts: "{{ (groups['quorum_planned'] | default([]))[:1] }}"
+  hosts: quorum_planned[0]
   gather_facts: false
   tasks:
     - name: Fail if no copy outside the cluster outlives the run

@@ -22,7 +22,7 @@
 
 # The next two plays do the same as upgrade.yml --tags plan. They run in check mode so that they do not take the cluster lock.
 - name: Run the preflight checks of an upgrade
-  hosts: "{{ '~^(kube_control_plane|kube_node|load_balancer|etcd)$' if 'quorum_needs_upgrade' in groups else [] }}"
+  hosts: quorum_needs_upgrade
   gather_facts: false
   become: true
   any_errors_fatal: true
@@ -32,7 +32,7 @@
       preflight_purpose: upgrade
 
 - name: Preview the upgrade
-  hosts: "{{ groups['quorum_first'] if 'quorum_needs_upgrade' in groups else [] }}"
+  hosts: quorum_upgrade_plan
   gather_facts: false
   become: true
   check_mode: true
@@ -41,6 +41,3 @@
       ansible.builtin.import_role:
         name: quorum.kubernetes.upgrade
         tasks_from: plan
-      vars:
-        upgrade_hosts: "{{ dict(__nodes | zip(__nodes | map('extract', quorum_plan.hosts, 'node_name'))) }}"
-        __nodes: "{{ (groups['kube_control_plane'] + groups['kube_node'] | default([])) | unique }}"

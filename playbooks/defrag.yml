@@ -21,8 +21,5 @@
 - name: Re-enable API servers in the load balancers
   ansible.builtin.import_playbook: steps/enable_api_servers.yml
 
-- name: Release the cluster lock
-  ansible.builtin.import_playbook: steps/unlock.yml
-
-- name: Report the skipped hosts
-  ansible.builtin.import_playbook: steps/exit_status.yml
+- name: Release the lock, and report the skipped hosts
+  ansible.builtin.import_playbook: steps/finish.yml

@@ -31,7 +31,7 @@
         preflight_purpose: maintain
 
 - name: Drain the nodes
-  hosts: "{{ hostvars[(groups['quorum_planned'] | default(['localhost']))[0]].__maintenance_selected | default([]) }}"
+  hosts: quorum_selected
   gather_facts: false
   become: true
   tags: [begin]
@@ -41,7 +41,7 @@
       maintenance_control_planes: "{{ groups['kube_control_plane'] }}"
 
 - name: Return the nodes to service
-  hosts: "{{ hostvars[(groups['quorum_planned'] | default(['localhost']))[0]].__maintenance_selected | default([]) }}"
+  hosts: quorum_selected
   gather_facts: false
   become: true
   tags: [never, end]

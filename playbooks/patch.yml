@@ -20,7 +20,7 @@
 
 # Download in advance, so that no host waits for downloads while it is out of service.
 - name: Find and download updates
-  hosts: "{{ groups['quorum_planned'] | default([]) }}"
+  hosts: quorum_planned
   gather_facts: false
   become: true
   any_errors_fatal: true
@@ -32,36 +32,30 @@
 
 # One at a time, because the others must stay healthy. Hosts that an interrupted run left out of service go first.
 - name: Patch load balancers, etcd hosts and control planes
-  hosts: "{{ groups['quorum_patch_one_by_one'] | default([]) }}"
+  hosts: quorum_patch_one_by_one
   gather_facts: false
   become: true
   serial: 1
-  pre_tasks:
-    - name: Check the deadline
-      ansible.builtin.include_role:
-        name: quorum.kubernetes.maintenance
-        tasks_from: deadline
-      vars:
-        __later_hosts: "{{ __patch_plan.batches | flatten }}"
-      when: quorum_plan.stop | length > 0 and inventory_hostname not in __patch_plan.steps | selectattr('resumed') | map(attribute='host')
   roles:
-    - role: quorum.kubernetes.patch
+    - role: quorum.kubernetes.rollout
+      rollout_step: quorum_patch_one_by_one
+      rollout_role: quorum.kubernetes.patch
+      rollout_tasks: main
 
 # Workers are patched in batches, so that the pods of drained workers fit on the others.
 - name: Patch the workers
-  hosts: "{{ __batches | flatten }}"
+  hosts: quorum_patch_worker
   gather_facts: false
   become: true
-  serial: "{{ __batches | map('length') }}"
-  vars:
-    __batches: "{{ hostvars[(groups['quorum_planned'] | default(['localhost']))[0]].__patch_plan.batches | default([]) }}"
+  serial: "{{ query('quorum.kubernetes.batches', 'quorum_patch_worker') }}"
   tasks:
-    - name: Patch this batch
+    - name: Process this batch
       ansible.builtin.import_role:
-        name: quorum.kubernetes.maintenance
+        name: quorum.kubernetes.rollout
         tasks_from: batch
       vars:
-        __maintenance_role: quorum.kubernetes.patch
+        rollout_step: quorum_patch_worker
+        rollout_role: quorum.kubernetes.patch
 
 - name: Re-enable API servers in the load balancers
   ansible.builtin.import_playbook: steps/enable_api_servers.yml
@@ -70,7 +64,7 @@
   ansible.builtin.import_playbook: steps/handover.yml
 
 - name: End the patch run
-  hosts: "{{ groups['quorum_planned'] | default([]) }}"
+  hosts: quorum_planned
   gather_facts: false
   become: true
   any_errors_fatal: true

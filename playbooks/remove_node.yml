@@ -40,13 +40,13 @@
 
 # A host that the inventory has moved to kube_node is a control plane until it is removed.
 - name: Plan the removal
-  hosts: "{{ groups['kube_control_plane'] | default([]) + groups['quorum_remaining_control_plane'] | default([]) }}"
+  hosts: kube_control_plane,quorum_remaining_control_plane
   gather_facts: false
   become: true
   any_errors_fatal: true
   vars:
     # API calls are delegated to the first of these hosts.
-    remove_node_speakers: "{{ groups['quorum_remaining_control_plane'] | default([]) }}"
+    remove_node_speakers: "{{ groups['quorum_remaining_control_plane'] }}"
     remove_node_local_etcd: "{{ not quorum_plan.etcd.external | default(groups['etcd'] | default([]) | length > 0) }}"
   tasks:
     - name: Plan the removal of all hosts
@@ -55,7 +55,7 @@
         tasks_from: plan
 
 - name: Group the hosts to remove
-  hosts: "{{ hostvars[(groups['quorum_planned'] | default(['localhost']))[0]].__remove_node_selected | default([]) }}"
+  hosts: quorum_selected
   gather_facts: false
   tasks:
     - name: Group the hosts by role and health
@@ -69,7 +69,7 @@
 # Nodes are removed one at a time, so that evicted pods fit on the other nodes. Failed control planes are removed before
 # healthy ones, because their etcd members raise the quorum size but cannot vote.
 - name: Remove the workers and the failed control planes
-  hosts: "{{ groups['quorum_remove_worker'] | default([]) + groups['quorum_remove_dead_control_plane'] | default([]) }}"
+  hosts: quorum_remove_worker,quorum_remove_dead_control_plane
   gather_facts: false
   become: true
   serial: 1
@@ -83,7 +83,7 @@
 
 # One at a time: etcd must be healthy before the next member leaves.
 - name: Remove the control planes
-  hosts: "{{ groups['quorum_remove_control_plane'] | default([]) }}"
+  hosts: quorum_remove_control_plane
   gather_facts: false
   become: true
   serial: 1
@@ -92,7 +92,7 @@
     - role: quorum.kubernetes.remove_node
 
 - name: Report the result of the removal
-  hosts: "{{ groups['quorum_remaining_control_plane'] | default([]) | first | default([], true) }}"
+  hosts: quorum_remaining_control_plane[0]
   gather_facts: false
   become: true
   vars: *remove

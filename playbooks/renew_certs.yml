@@ -13,7 +13,7 @@
     __purpose: maintain
 
 - name: Report the certificates
-  hosts: "{{ '~^(kube_control_plane|kube_node|etcd)$,&quorum_planned' if 'quorum_planned' in groups else [] }}"
+  hosts: ~^(kube_control_plane|kube_node|etcd)$,&quorum_planned
   gather_facts: false
   become: true
   any_errors_fatal: true
@@ -23,15 +23,19 @@
         name: quorum.kubernetes.renew_certs
         tasks_from: report
 
+    - name: Group the hosts by what has expired or is due
+      ansible.builtin.import_role:
+        name: quorum.kubernetes.rollout
+        tasks_from: plan
+      vars:
+        rollout_phase: renewal
+
 # cluster.yml renews these before they expire, but it needs a running API server.
 - name: Renew expired certificates of external etcd
-  hosts: "{{ __users | select('in', groups['quorum_planned']) | list if 'quorum_renew_etcd' in groups and __members else [] }}"
+  hosts: quorum_renew_etcd
   gather_facts: false
   become: true
   any_errors_fatal: true
-  vars:
-    __members: "{{ groups['etcd'] | default([]) }}"
-    __users: "{{ __members + groups['kube_control_plane'] }}"
   tasks:
     - name: Renew etcd's certificates
       ansible.builtin.import_role:
@@ -40,7 +44,7 @@
 
 # With an expired certificate, a kubelet does not start, and neither do its static pods.
 - name: Renew expired kubelet certificates of control planes
-  hosts: "{{ groups['quorum_renew_kubelet'] | default([]) | select('in', groups['kube_control_plane'] | default([])) | list }}"
+  hosts: quorum_renew_kubelet,&kube_control_plane
   gather_facts: false
   become: true
   any_errors_fatal: true
@@ -50,17 +54,12 @@
         name: quorum.kubernetes.renew_certs
         tasks_from: kubelet
 
-# Renewal restarts the static pods, including etcd, so it runs on one control plane at a time. Control planes with expired
-# certificates come first: renewal on the others requires a healthy etcd, and etcd may need the expired members for quorum.
+# One at a time: the static pods restart, including etcd.
 - name: Renew the certificates
-  hosts: "{{ __control_planes | select('in', __expired) | list + __control_planes | select('in', __due) | list }}"
+  hosts: quorum_renew_control_plane
   gather_facts: false
   become: true
   serial: 1
-  vars:
-    __control_planes: "{{ hostvars[(groups['quorum_planned'] | default(['localhost']))[0]].quorum_plan.restart_order | default([]) }}"
-    __expired: "{{ groups['quorum_renew_expired'] | default([]) }}"
-    __due: "{{ groups['quorum_renew_due'] | default([]) }}"
   roles:
     - role: quorum.kubernetes.renew_certs
 
@@ -80,7 +79,7 @@
 
 # Workers come last, so that none of them can block the control plane. One that fails does not stop the others.
 - name: Renew expired kubelet certificates of workers
-  hosts: "{{ groups['quorum_renew_kubelet'] | default([]) | reject('in', groups['kube_control_plane'] | default([])) | list }}"
+  hosts: quorum_renew_kubelet,!kube_control_plane
   gather_facts: false
   become: true
   tasks:
@@ -92,8 +91,5 @@
 - name: Finalize the cluster
   ansible.builtin.import_playbook: steps/handover.yml
 
-- name: Release the cluster lock
-  ansible.builtin.import_playbook: steps/unlock.yml
-
-- name: Report the skipped hosts
-  ansible.builtin.import_playbook: steps/exit_status.yml
+- name: Release the lock, and report the skipped hosts
+  ansible.builtin.import_playbook: steps/finish.yml

@@ -19,7 +19,7 @@
     __etcd_hosts: "{{ groups['etcd'] | default([]) }}"
     __balancers: "{{ groups['load_balancer'] | default([]) }}"
     __is_node: "{{ inventory_hostname in __control_planes + (groups['kube_node'] | default([])) }}"
-    __api_on_localhost: "{{ quorum_settings.kube_api_on_localhost | default(false) }}"
+    __api_on_localhost: "{{ kube_api_on_localhost | default(false) }}"
     __has_local_haproxy: >-
       {{ not __balancers and not kube_api_endpoint | default('')
          and (__control_planes | length > 1 or __api_on_localhost | bool) }}
@@ -55,10 +55,10 @@
         reset_node: "{{ __is_node }}"
         reset_leave_cluster: "{{ ansible_limit is defined }}"
         reset_etcd_member: "{{ inventory_hostname in __etcd_hosts }}"
-        __reset_etcd_directory: "{{ etcd_data_directory | default(kube_etcd_data_directory) }}"
+        __reset_etcd_directory: "{{ kube_etcd_data_directory }}"
 
 - name: Reset the cluster
-  hosts: "{{ groups['quorum_reset'] | default([]) }}"
+  hosts: quorum_reset
   gather_facts: false
   become: true
   vars: *host_roles
@@ -80,5 +80,3 @@
 
 - name: Report the skipped hosts
   ansible.builtin.import_playbook: steps/exit_status.yml
-  vars:
-    __reached_group: quorum_reset

@@ -11,7 +11,7 @@
   ansible.builtin.import_playbook: steps/inventory.yml
   vars:
     __operation: restore
-    __confirmations: [kube_confirm_restore, restore_confirm, kube_confirm_lost]
+    __confirmations: [kube_confirm_restore, kube_confirm_lost]
   tags: [list]
 
 - name: List the snapshots and backups
@@ -40,7 +40,7 @@
     __purpose: restore
 
 - name: Keep the plan of the restore
-  hosts: "{{ groups['quorum_planned'] | default([]) }}"
+  hosts: quorum_planned
   gather_facts: false
   tasks:
     - name: Keep the plan
@@ -55,23 +55,23 @@
   ansible.builtin.import_playbook: steps/trust.yml
 
 - name: Verify the backup
-  hosts: "{{ groups['quorum_restore_servers'] | default([]) }}"
+  hosts: quorum_restore_servers
   gather_facts: false
   become: true
   any_errors_fatal: true
-  vars:
-    __etcd_data: &etcd_data "{{ quorum_host.etcd_directory | default(kube_etcd_data_directory, true) | default('/var/lib/etcd') }}"
   roles:
     - role: quorum.kubernetes.restore
       restore_ca_cert_hash: "{{ __restore_plan.ca_cert_hash }}"
-      restore_data_directory: "{{ __etcd_data if 'etcd' in group_names else '/var/lib/etcd' }}"
+      restore_data_directory: &etcd_data >-
+        {{ quorum_host.etcd_directory | default(kube_etcd_data_directory, true) | default('/var/lib/etcd')
+           if 'etcd' in group_names else '/var/lib/etcd' }}
       restore_can_keep_etcd: "{{ __restore_plan.can_keep_etcd }}"
 
 - name: Open the firewalls
   ansible.builtin.import_playbook: steps/firewall.yml
 
 - name: Check that etcd is healthy if its data is kept
-  hosts: "{{ groups['quorum_restore_kept_etcd'] | default([]) }}"
+  hosts: quorum_restore_kept_etcd
   gather_facts: false
   become: true
   any_errors_fatal: true
@@ -83,7 +83,7 @@
 
 # From here on the API is unavailable. All etcd members stop at once, because a running member would keep its pre-restore data.
 - name: Stop the control planes
-  hosts: "{{ groups['quorum_restore_control_planes'] | default([]) }}"
+  hosts: quorum_restore_control_planes
   gather_facts: false
   become: true
   any_errors_fatal: true
@@ -96,45 +96,21 @@
       ansible.builtin.include_role:
         name: quorum.kubernetes.restore
         tasks_from: stop
-      when: "'quorum_restore_stop' in group_names"
+      when: inventory_hostname in __restore_plan.phases.stop
 
-# The other control planes get the PKI when they join, but kubeadm does not copy an EncryptionConfiguration or managed files.
 - name: Restore the private keys
-  hosts: "{{ groups['quorum_restore_control_planes'] | default([]) }}"
+  hosts: quorum_restore_control_planes
   gather_facts: false
   become: true
   any_errors_fatal: true
-  vars:
-    __needs_pki: "{{ 'quorum_restore_pki' in group_names }}"
   tasks:
-    - name: Undo key rotations since the backup
+    - name: Restore the PKI and the user's files
       ansible.builtin.include_role:
         name: quorum.kubernetes.restore
-        tasks_from: keys
-    - name: Restore the PKI, the EncryptionConfiguration and missing managed files
-      ansible.builtin.include_role:
-        name: quorum.kubernetes.restore
-        tasks_from: secrets
-      vars:
-        restore_secrets: "{{ ['/etc'] if __needs_pki else [] }}"
-      when: >-
-        __needs_pki or __restore_unpacked_backup.encryption_config | default([]) | length > 0
-        or __restore_unpacked_backup.managed_files | default([]) | length > 0
-    - name: End a rotation that was in progress when the backup was taken
-      ansible.builtin.include_role:
-        name: quorum.kubernetes.restore
-        tasks_from: keys
-      when: __needs_pki
-    - name: Restore the user's static pods and files
-      ansible.builtin.include_role:
-        name: quorum.kubernetes.restore
-        tasks_from: unmanaged
-      vars:
-        __restore_step: restore
-      when: __restore_unpacked_backup.manifest.unmanaged is defined
+        tasks_from: pki
 
 - name: Restore the data of stacked etcd
-  hosts: "{{ groups['quorum_restore_stacked'] | default([]) }}"
+  hosts: quorum_restore_stacked
   gather_facts: false
   become: true
   any_errors_fatal: true
@@ -148,7 +124,7 @@
         restore_members: "{{ __restore_plan.members }}"
 
 - name: Restore the data of external etcd
-  hosts: "{{ groups['quorum_restore_external'] | default([]) }}"
+  hosts: quorum_restore_external
   gather_facts: false
   become: true
   any_errors_fatal: true
@@ -189,7 +165,7 @@
         tasks_from: start
 
 - name: Start the control planes
-  hosts: "{{ groups['quorum_restore_start'] | default([]) }}"
+  hosts: quorum_restore_start
   gather_facts: false
   become: true
   any_errors_fatal: true
@@ -201,7 +177,7 @@
 
 # The play includes all hosts, because Ansible ends the playbook if all hosts of a play fail.
 - name: Return the workers to the restored keys
-  hosts: "{{ groups['quorum_planned'] | default([]) }}"
+  hosts: quorum_planned
   gather_facts: false
   become: true
   tasks:
@@ -211,10 +187,10 @@
         tasks_from: worker
       vars:
         restore_name: "{{ quorum_host.node_name }}"
-      when: not ansible_check_mode and 'quorum_restore_workers' in group_names
+      when: not ansible_check_mode and inventory_hostname in __restore_plan.phases.workers
 
 - name: Remove the extracted backup
-  hosts: "{{ groups['quorum_restore_servers'] | default([]) }}"
+  hosts: quorum_restore_servers
   gather_facts: false
   become: true
   any_errors_fatal: true
@@ -229,36 +205,36 @@
         tasks_from: done
 
 - name: Finish a restore onto existing control planes
-  ansible.builtin.import_playbook: steps/finish_restore.yml
-  vars:
-    __phase: quorum_restore_finish
+  hosts: quorum_restore_finish
+  gather_facts: false
+  become: true
+  any_errors_fatal: true
+  tasks:
+    - name: Reconcile the Node objects, and allow the other playbooks again
+      ansible.builtin.include_role:
+        name: quorum.kubernetes.restore
+        tasks_from: finish
 
 # cluster.yml rejoins lost control planes, checks the nodes and fetches the kubeconfig. If the inventory has an invalid
-# setting and no node needs to rejoin, the plan sets restore_only, which skips the rest of cluster.yml.
+# setting and no node needs to rejoin, its plays get no hosts, and the next one verifies the cluster.
 - name: Rejoin missing nodes and apply the settings
   ansible.builtin.import_playbook: cluster.yml
   vars:
     __is_restored: true
     __operation: after_restore
     __required_group: quorum_planned
-  when: not quorum_plan.restore_only | default(false)
 
 - name: Verify the cluster if the settings were not applied
-  hosts: "{{ groups['quorum_first'] | default([]) }}"
+  hosts: quorum_restore_verify
   gather_facts: false
   become: true
   tasks:
     - name: Wait until the cluster is healthy
-      ansible.builtin.import_role:
+      ansible.builtin.include_role:
         name: quorum.kubernetes.restore
         tasks_from: verify
-      when: quorum_plan.restore_only | default(false)
 
-- name: Release the lock if the settings were not applied
-  ansible.builtin.import_playbook: steps/unlock.yml
-  when: quorum_plan.restore_only | default(false)
-
-- name: Report the skipped hosts
-  ansible.builtin.import_playbook: steps/exit_status.yml
+- name: Release the lock, and report the skipped hosts
+  ansible.builtin.import_playbook: steps/finish.yml
   vars:
-    __expected_down: "{{ hostvars[(groups['quorum_planned'] | default(['localhost']))[0]].__restore_plan.lost | default([]) }}"
+    __expected_down: "{{ hostvars[groups['quorum_planned'][0]].__restore_plan.lost | default([]) }}"

@@ -8,7 +8,7 @@
   ansible.builtin.import_playbook: steps/inventory.yml
   vars:
     __operation: rotate
-    __confirmations: [kube_rotate, kube_confirm_rotate, kube_rotate_abandon, rotate_confirm]
+    __confirmations: [kube_rotate, kube_confirm_rotate, kube_rotate_abandon]
 
 - name: Gather facts and plan
   ansible.builtin.import_playbook: steps/hosts.yml
@@ -16,7 +16,7 @@
     __purpose: maintain
 
 - name: Plan the rotation
-  hosts: "{{ '~^(kube_control_plane|kube_node|etcd)$,&quorum_planned' if 'quorum_planned' in groups else [] }}"
+  hosts: ~^(kube_control_plane|kube_node|etcd)$,&quorum_planned
   gather_facts: false
   become: true
   any_errors_fatal: true
@@ -33,11 +33,6 @@
 - name: Re-enable API servers that an interrupted run disabled in the load balancers
   ansible.builtin.import_playbook: steps/enable_api_servers.yml
 
-- name: Plan the batches of kubelet restarts
-  ansible.builtin.import_playbook: steps/restart_batches.yml
-  vars:
-    __restarting: "{{ groups['quorum_planned'] | default([]) }}"
-
 - name: Turn back, if the rotation is abandoned
   ansible.builtin.import_playbook: steps/rotation_stage.yml
   vars:
@@ -45,9 +40,7 @@
 
 - name: Back up the cluster with the old keys
   ansible.builtin.import_playbook: steps/backup.yml
-  vars:
-    __next_stage: &next_stage "{{ hostvars[(groups['quorum_first'] | default(['localhost']))[0]].__rotate_next.plan.stage }}"
-    __skip_backup: "{{ __next_stage | default('') != 'prepare' }}"
+  when: __rotate_next.plan.stage == 'prepare'
 
 - name: Generate the new keys
   ansible.builtin.import_playbook: steps/rotation_stage.yml
@@ -60,11 +53,9 @@
     __stage: trust
 
 - name: Pause until external verifiers have the new service account key
-  hosts: "{{ groups['quorum_first'] if __next_stage | default('') == 'jwks' else [] }}"
+  hosts: quorum_rotation_jwks_cluster
   gather_facts: false
   become: true
-  vars:
-    __next_stage: *next_stage
   tasks:
     - name: Explain the pause
       ansible.builtin.include_role:
@@ -78,9 +69,7 @@
 
 - name: Back up the cluster with both keys, because the pause may be long
   ansible.builtin.import_playbook: steps/backup.yml
-  vars:
-    __next_stage: *next_stage
-    __skip_backup: "{{ __next_stage | default('') != 'pause' }}"
+  when: __rotate_next.plan.stage == 'pause'
 
 - name: List what depends on the old keys, unless the rotation is confirmed
   ansible.builtin.import_playbook: steps/rotation_stage.yml
@@ -104,17 +93,12 @@
 
 - name: Back up the cluster with the new keys
   ansible.builtin.import_playbook: steps/backup.yml
-  vars:
-    __next_stage: *next_stage
-    __skip_backup: "{{ __next_stage | default('') != 'cleanup' }}"
+  when: __rotate_next.plan.stage == 'cleanup'
 
 - name: Delete the old keys
   ansible.builtin.import_playbook: steps/rotation_stage.yml
   vars:
     __stage: cleanup
 
-- name: Release the cluster lock
-  ansible.builtin.import_playbook: steps/unlock.yml
-
-- name: Report the skipped hosts
-  ansible.builtin.import_playbook: steps/exit_status.yml
+- name: Release the lock, and report the skipped hosts
+  ansible.builtin.import_playbook: steps/finish.yml

@@ -1,6 +1,5 @@
 """Write roles/decisions/defaults/main.yml, the defaults of all public variables, from their table: `make docs`."""
 
-import json
 import sys
 
 import yaml
@@ -9,8 +8,6 @@ from tools.collection_link import ROOT, ensure_link
 
 sys.path.insert(0, str(ensure_link()))
 
-from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.own_variables import ADDED_LATER
-from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.values import may_be_null
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.variables import VARIABLES
 
 TARGET = ROOT / "roles" / "decisions" / "defaults" / "main.yml"
@@ -19,10 +16,6 @@ HEAD += "# yamllint disable rule:line-length\n"  # a URL cannot be wrapped
 PLAN = """\
 quorum_plan: {}  # set by the preflight role; see plugins/plugin_utils/_plan/model.py
 quorum_host: "{{ quorum_plan.hosts[inventory_hostname] | default({}) }}"  # this host's part of the plan
-"""
-SETTINGS = """\
-# Roles read these variables from here, so that a name in kube_own_variables has its default.
-quorum_settings:
 """
 
 
@@ -49,14 +42,7 @@ def render() -> str:
     found = [variable for variable in VARIABLES.values() if not variable.required and "{{" not in str(variable.default)]
     defaults = {variable.name: variable.default for variable in found}
     dumped = yaml.dump(defaults, Dumper=Dumper, sort_keys=False, width=1000, allow_unicode=True)
-    return HEAD + PLAN + dumped + SETTINGS + "".join(guard(name) for name in defaults if name in ADDED_LATER)
-
-
-def guard(name: str) -> str:
-    """Return a variable's entry in quorum_settings."""
-    is_unset = f"{name!r} in __quorum_own_variables" + (f" or {name} is none" if may_be_null(VARIABLES[name]) else "")
-    expression = f"{{{{ {VARIABLES[name].default!r} if {is_unset} else {name} }}}}"
-    return f"  {name}: {json.dumps(expression)}\n"
+    return HEAD + PLAN + dumped
 
 
 if __name__ == "__main__":

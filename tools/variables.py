@@ -199,7 +199,7 @@ def choices(values: Iterable[str]) -> str:
 def code(value: object) -> str:
     """Return a default in inventory syntax, or the name of the variable that it refers to."""
     if isinstance(value, str):
-        value = without_plan(" ".join(value.split()).replace("quorum_settings.", ""))
+        value = without_plan(re.sub(r"__quorum_(?=\w*version)", "kube_", " ".join(value.split())))
     if value in ("", None):
         return ""
     text = value if isinstance(value, str) else json.dumps(value)

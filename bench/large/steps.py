@@ -73,7 +73,7 @@ class Step:
 
     def _upgrade_plan(self) -> None:
         hosts = {name: name for name in (HOST, *map(objects.node_name, range(self.size)))}
-        self._play("upgrade", "--tags=plan", kube_version=DEFAULT_KUBERNETES, upgrade_hosts=hosts)
+        self._play("upgrade", "--tags=plan", kube_version=DEFAULT_KUBERNETES, __upgrade_nodes=hosts)
 
     def _patch_plan(self) -> None:
         with reboots.enabled(LAB.name, [HOST]):  # with the controller's boot ID, no reboot would be planned

@@ -1,9 +1,8 @@
 ---
-# Install the add-ons and tools that the inventory lists, and remove the others. A playbook sets `__has_cluster` if the
-# cluster is known to exist, so that check mode can query it for pending changes.
+# Install the add-ons and tools that the inventory lists, and remove the others.
 
 - name: Install and remove add-ons
-  hosts: "{{ groups['quorum_addons'] | default([]) }}"
+  hosts: quorum_addons
   gather_facts: false
   become: true
   any_errors_fatal: true
@@ -12,11 +11,11 @@
       ansible.builtin.include_role:
         name: quorum.kubernetes.addons
       when:
-        - not ansible_check_mode or __has_cluster | default(quorum_plan.can_check_cluster)
+        - not ansible_check_mode or quorum_plan.can_check_cluster or __purpose | default('') == 'upgrade'
         - not (ansible_check_mode and __host_bundle.lacks_files | default(false))  # check mode has not transferred them
 
 - name: Install and remove tools
-  hosts: "{{ groups['quorum_tools'] | default([]) }}"
+  hosts: quorum_tools
   gather_facts: false
   become: true
   any_errors_fatal: true

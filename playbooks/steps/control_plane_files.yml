@@ -1,9 +1,9 @@
 ---
 # Write the files that API server flags refer to, before the API server starts. Running control planes receive changed
-# files in changes.yml, together with their flags.
+# files in cluster_reconfigure.yml, together with their flags.
 
 - name: Distribute the encryption key
-  hosts: "{{ groups['quorum_encryption_key'] | default([]) }}"
+  hosts: quorum_encryption_key
   gather_facts: false
   become: true
   any_errors_fatal: true
@@ -14,7 +14,7 @@
         tasks_from: key
 
 - name: Write the files of new control planes
-  hosts: "{{ groups['quorum_control_plane_files'] | default([]) }}"
+  hosts: quorum_control_plane_files
   gather_facts: false
   become: true
   any_errors_fatal: true
@@ -25,7 +25,7 @@
         tasks_from: files
 
 - name: Copy the user's static pods and files to new control planes
-  hosts: "{{ groups['quorum_copy_files'] | default([]) }}"
+  hosts: quorum_copy_files
   gather_facts: false
   become: true
   any_errors_fatal: true
@@ -34,4 +34,3 @@
       ansible.builtin.include_role:
         name: quorum.kubernetes.control_plane
         tasks_from: copy
-      when: quorum_host.action == 'join_control_plane'

@@ -2,7 +2,7 @@
 # An interrupted run may have left an API server disabled in the load balancers.
 
 - name: Re-enable API servers in the load balancers
-  hosts: "{{ groups['quorum_load_balancer'] | default([]) }}"
+  hosts: quorum_load_balancer
   gather_facts: false
   become: true
   any_errors_fatal: true

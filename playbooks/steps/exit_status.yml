@@ -7,7 +7,7 @@
   hosts: "{{ __reached + __skipped if __skipped else [] }}"
   gather_facts: false
   vars:
-    __reached: "{{ groups[__reached_group | default('quorum_planned')] | default([]) }}"
+    __reached: "{{ groups['quorum_planned'] | default([]) + groups['quorum_reset'] | default([]) }}"
     __skipped: "{{ groups['quorum_unreachable'] | default([]) | reject('in', __reached + __expected_down | default([])) }}"
   tasks:
     - name: Count the host as unreachable

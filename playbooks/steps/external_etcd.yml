@@ -3,7 +3,7 @@
 
 # This play also runs on the control planes, to issue the API server's etcd client certificate.
 - name: Prepare etcd
-  hosts: "{{ 'etcd,kube_control_plane,&quorum_planned' if 'quorum_planned' in groups and groups['etcd'] | default([]) else [] }}"
+  hosts: quorum_etcd
   gather_facts: false
   become: true
   any_errors_fatal: true
@@ -17,7 +17,7 @@
 
 # One at a time: etcd accepts only one learner.
 - name: Add new etcd members
-  hosts: "{{ groups['quorum_etcd_join'] | default([]) }}"
+  hosts: quorum_etcd_join
   gather_facts: false
   become: true
   vars: *plan
@@ -30,7 +30,7 @@
 
 # One at a time: the other members must be healthy during a restart.
 - name: Restart changed etcd members
-  hosts: "{{ groups['quorum_etcd_restart'] | default([]) }}"
+  hosts: quorum_etcd_restart
   gather_facts: false
   become: true
   vars: *plan
@@ -43,8 +43,7 @@
       when: not quorum_plan.repair_only
 
 - name: Wait for etcd
-  hosts: >-
-    {{ hostvars[groups['quorum_planned'][0]].quorum_plan.etcd.members[:1] | map(attribute='host') if 'quorum_planned' in groups else [] }}
+  hosts: quorum_etcd_first
   gather_facts: false
   become: true
   vars: *plan
@@ -55,5 +54,6 @@
         tasks_from: gate  # the health check
       vars:
         # Only an interrupted kubeadm init may have stored a node. No node has an empty name.
-        __first_node: "{{ '' if quorum_plan.is_new else quorum_plan.hosts[quorum_plan.first_control_plane].node_name }}"
-        etcd_only_nodes: "{{ [] if quorum_plan.initialized or __is_restored | default(false) else [__first_node] }}"
+        etcd_only_nodes: >-
+          {{ [] if quorum_plan.initialized or __is_restored | default(false)
+             else [''] if quorum_plan.is_new else [quorum_plan.hosts[quorum_plan.first_control_plane].node_name] }}

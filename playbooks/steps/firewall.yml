@@ -2,7 +2,7 @@
 # This denies no traffic between nodes, so it needs no rollout.
 
 - name: Open the firewalls
-  hosts: "{{ groups['quorum_firewall'] | default([]) }}"
+  hosts: quorum_firewall
   gather_facts: false
   become: true
   any_errors_fatal: true

@@ -2,7 +2,7 @@
 # Set labels and taints, wait until the cluster is healthy, fetch the admin kubeconfig.
 
 - name: Finalize the cluster
-  hosts: "{{ groups['quorum_first'] | default([]) }}"
+  hosts: quorum_first
   gather_facts: false
   become: true
   roles:
@@ -10,7 +10,7 @@
       when: not ansible_check_mode or quorum_plan.can_check_cluster
 
 - name: Finalize the hosts when --limit excludes all control planes
-  hosts: "{{ [] if 'quorum_first' in groups else (groups['quorum_planned'] | default([]))[:1] }}"
+  hosts: quorum_delegating
   gather_facts: false
   become: true
   roles:

@@ -1,12 +1,13 @@
 ---
-# Sets `quorum_plan` (what this run will do), `quorum_host` (one host's part of it) and the `quorum_*` groups that later
-# plays target. The importing playbook sets `__purpose`: build, upgrade, maintain or restore.
+# Sets `quorum_plan` (what this run will do), `quorum_host` (one host's part of it) and the groups that later plays name
+# (plugin_utils/_plan/steps.py). The importing playbook sets `__purpose`: build, upgrade, maintain or restore.
 
 # With --tags inventory this play gets no hosts, because Ansible spends time on each host even if all tasks are skipped.
-# The `quorum_*` groups are then not created, so the later plays have no hosts either.
+# The groups then stay empty, so the later plays have no hosts either.
 - name: Gather facts and plan
   hosts: >-
-    {{ [] if 'inventory' in ansible_run_tags else __queried_hosts | default('~^(kube_control_plane|kube_node|load_balancer|etcd)$') }}
+    {{ [] if 'inventory' in ansible_run_tags
+       else query('quorum.kubernetes.hosts_to_plan', __queried_hosts | default('~^(kube_control_plane|kube_node|load_balancer|etcd)$')) }}
   gather_facts: false
   become: true
   any_errors_fatal: true
@@ -32,7 +33,7 @@
              | unique | reject('in', ansible_play_hosts_all) }}
 
 - name: Check the bundle
-  hosts: "{{ groups['quorum_bundle'] | default([]) if __queried_hosts | default(true) else [] }}"
+  hosts: quorum_bundle
   gather_facts: false
   become: true
   any_errors_fatal: true
@@ -41,6 +42,10 @@
       ansible.builtin.include_role:
         name: quorum.kubernetes.host
         tasks_from: bundle_check
+
+    - name: Plan the transfer
+      ansible.builtin.include_role:
+        name: quorum.kubernetes.rollout
+        tasks_from: plan
       vars:
-        __host_bundle_needs: "{{ __preflight_plan.bundle[inventory_hostname] }}"
-      when: inventory_hostname in __preflight_plan.bundle | default({})  # a restore plans twice, and groups only grow
+        rollout_phase: bundle

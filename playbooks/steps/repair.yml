@@ -3,7 +3,7 @@
 # rolled back.
 
 - name: Rebuild the state of damaged nodes
-  hosts: "{{ groups['quorum_rebuild'] | default([]) }}"
+  hosts: quorum_rebuild
   gather_facts: false
   become: true
   any_errors_fatal: true
@@ -16,7 +16,7 @@
 
 # This play targets all hosts and delegates its task to a control plane, so that it works even if --limit excludes that host.
 - name: Restore kubeadm's objects
-  hosts: "{{ groups['quorum_repair'] | default([]) }}"
+  hosts: quorum_repair
   gather_facts: false
   become: true
   any_errors_fatal: true
@@ -29,6 +29,5 @@
 - name: Gather facts and plan again
   ansible.builtin.import_playbook: hosts.yml
   vars:
-    __queried_hosts: "{{ groups['quorum_planned'] if __is_repaired and not ansible_check_mode else [] }}"
-    __is_repaired: "{{ 'quorum_repair' in groups or 'quorum_rebuild' in groups }}"
+    __queried_hosts: quorum_replan
     __required_group: quorum_planned

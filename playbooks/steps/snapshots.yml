@@ -2,7 +2,7 @@
 # Install or remove the systemd timer that takes etcd snapshots.
 
 - name: Schedule etcd snapshots
-  hosts: "{{ groups['quorum_etcd_snapshot'] | default([]) }}"
+  hosts: quorum_etcd_snapshot
   gather_facts: false
   become: true
   any_errors_fatal: true

@@ -1,8 +1,8 @@
 ---
-# Runs before the first download. The container runtimes restart later, in the rollout of prepare.yml.
+# Runs before the first download. The container runtimes restart later, in the rollout of host_settings.yml.
 
 - name: Install private CA certificates
-  hosts: "{{ groups['quorum_trust'] | default([]) }}"
+  hosts: quorum_trust
   gather_facts: false
   become: true
   any_errors_fatal: true

@@ -1,7 +1,7 @@
 ---
 # Releases the lock on all control planes. A run that does not get here releases it when ansible-playbook exits.
 - name: Release the cluster lock
-  hosts: "{{ groups['quorum_planned'] | default([]) }}"
+  hosts: quorum_planned
   gather_facts: false
   become: true
   any_errors_fatal: true

@@ -96,10 +96,10 @@ class ActionModule(ControllerAction):
             result["plan"] = plan = report.plan(context, check_report)
             plan["unreachable"] = unreachable
             earlier = cast("Json", task_vars.get("quorum_plan") or {}).get("stop", {})
-            plan["stop"] = deadline.plan(inventory.text(deadline.VARIABLE), context.now, earlier)
+            stop = deadline.plan(inventory.text(deadline.VARIABLE), context.now, earlier)
+            plan["stop"] = stop and {**stop, "applies": purpose == UPGRADE or context.patches}
             if purpose == RESTORE:
-                result["restore"] = phases = restore.make(inventory, facts, plan)
-                result["plan"] = restore.with_groups(plan, phases)
+                result["restore"] = restore.make(inventory, facts, plan)
             if decision.steps:
                 result["route"] = upgrade_route.describe(inventory, decision, task_vars)
             if inventory.text("kube_bundle"):

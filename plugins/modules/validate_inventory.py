@@ -21,8 +21,7 @@ options:
     description:
       - Variables that confirm a destructive operation. They must be passed as extra variables, because a value in the
         inventory would confirm every run.
-      - By default these are C(kube_confirm_endpoint), C(kube_confirm_rejoin), C(kube_confirm_reset),
-        C(kube_confirm_restore), C(kube_overwrite_manual_changes), C(reset_confirm) and C(restore_confirm).
+      - By default, all of them.
     type: list
     elements: str
   operation:

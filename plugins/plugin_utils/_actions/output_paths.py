@@ -21,21 +21,20 @@ from . import kubeconfig_files
 
 
 class _Target(NamedTuple):
-    role: str
+    directory: str  # in roles/; its main.yml defines the role variable
     role_variable: str  # holds the effective path
     setting: str
     is_file: bool
 
 
-_ADMIN = _Target("handover", "handover_kubeconfig_path", "kube_kubeconfig_path", True)
-_ROTATED = _Target("rotate", "rotate_kubeconfig_path", "kube_kubeconfig_path", True)
-_PERSONAL = _Target("kubeconfig", "kubeconfig_user_directory", "kube_kubeconfig_path", False)
-_BACKUPS = _Target("backup", "backup_fetch_directory", "kube_backup_fetch_directory", False)
+_ADMIN = _Target("decisions/vars", "__quorum_kubeconfig_path", "kube_kubeconfig_path", True)
+_PERSONAL = _Target("kubeconfig/defaults", "kubeconfig_user_directory", "kube_kubeconfig_path", False)
+_BACKUPS = _Target("backup/defaults", "backup_fetch_directory", "kube_backup_fetch_directory", False)
 _TARGETS: dict[str, tuple[_Target, ...]] = {
     **dict.fromkeys((BUILD, UPGRADE, RESTORE, "patch", "renew_certs"), (_ADMIN,)),
     scope.INVENTORY: (_ADMIN, _BACKUPS),
     scope.ADOPT: (_ADMIN, _BACKUPS),
-    scope.ROTATE: (_ROTATED, _BACKUPS),
+    scope.ROTATE: (_ADMIN, _BACKUPS),
     "backup": (_BACKUPS,),
     "kubeconfig": (_PERSONAL,),
 }
@@ -99,7 +98,7 @@ def _issues_kubeconfig(settings: Mapping[str, object]) -> bool:
 
 def _render(target: _Target, variables: Mapping[str, object], templar: Templar, loader: DataLoader) -> str:
     """The path as the role computes it; "" if it depends on facts or on an invalid setting."""
-    file = COLLECTION / "roles" / target.role / "defaults" / "main.yml"
+    file = COLLECTION / "roles" / target.directory / "main.yml"
     available = {
         **DEFAULTS,
         **loader.load_from_file(str(file), trusted_as_template=True),

@@ -24,7 +24,7 @@ UPGRADE = "upgrade"
 MAINTAIN = "maintain"
 RESTORE = "restore"
 ALL = frozenset({BUILD, UPGRADE, MAINTAIN, RESTORE})
-#: The group that adopt.yml creates.
+#: The group that adopt.yml fills.
 ADOPTED_HOSTS = "quorum_adopt_hosts"
 
 
@@ -76,7 +76,7 @@ class Context:
     @property
     def adopts(self) -> bool:
         """Whether the playbook is part of adopt.yml, which has derived the inventory from what the hosts run."""
-        return ADOPTED_HOSTS in self.inventory.groups
+        return bool(self.inventory.groups.get(ADOPTED_HOSTS))
 
     @cached_property
     def plan(self) -> Plan:

@@ -262,7 +262,7 @@ def report(inventory: Inventory, findings: Iterable[Finding], run_scope: scope.S
     scoped = scope.downgrade_errors((finding for finding in redacted if finding not in allowed), run_scope, inventory)
     downgraded = tuple(finding for finding in scoped if finding.downgrade_reason)
     sorted_allowed = in_order(finding for finding in redacted if finding in allowed)
-    if ADOPTED_HOSTS in inventory.groups:  # adopt.yml has written these settings. W0851 announces a change to one.
+    if inventory.groups.get(ADOPTED_HOSTS):  # adopt.yml has written these settings. W0851 announces a change to one.
         own = (one for one in scoped if one.subject in takeover.DESCRIBING and one.code != "W0851")
         silenced = {one for one in own if severity(one.code) != ERROR}
         scoped = [one for one in scoped if one not in silenced]

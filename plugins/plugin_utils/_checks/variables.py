@@ -9,10 +9,10 @@ from collections.abc import Iterator
 from functools import cache
 
 from ...module_utils._core.versions import DEFAULT
-from .._inventory import own_variables, role_variables
-from .._inventory.model import ALWAYS, IF_CLUSTER_IS_NEW, UNLESS_CLUSTER_EXISTS, Inventory, RawInventory
+from .._inventory import role_variables
+from .._inventory.model import IF_CLUSTER_IS_NEW, UNLESS_CLUSTER_EXISTS, Inventory, RawInventory
 from .._inventory.other_tools import IMMUTABLE, UNAMBIGUOUS_IMMUTABLE, equivalents, is_essential, replacement
-from .._inventory.reading import own_groups, strings
+from .._inventory.reading import own_groups, own_variables, strings
 from .._inventory.spelling import closest, is_about_kubernetes
 from .._inventory.values import TOO_DEEP, TOO_LARGE, WrongType, invalid_choice, may_be_null, misread, show, typed
 from .._inventory.variables import CIDR_VARIABLES, CLUSTER, GROUPS, VARIABLES, VERSIONS, Variable, default_of
@@ -49,7 +49,7 @@ def check_unknown_names(raw: RawInventory) -> Iterator[Finding]:
 
     If no known name is similar, it probably belongs to another tool. Such variables are reported once per file.
     """
-    user_defined = own_variables.listed(raw)
+    user_defined = own_variables(raw)
     for host, values in raw.values.items():
         unmatched: dict[str, list[str]] = {}
         for name in dict.fromkeys([*values, *(one for one in raw.broken.get(host, {}) if one.startswith("kube_"))]):
@@ -67,9 +67,7 @@ def check_unknown_names(raw: RawInventory) -> Iterator[Finding]:
             # kube_network_plugin_multus next to kube_network_plugin is not a typo.
             if suggestion and not (suggestion in values and name.startswith(f"{suggestion}_")):
                 fix = f"did you mean {suggestion}? If the name is intended, list it in kube_own_variables"
-                # An existing inventory may have used this name before the collection added the similar variable.
-                blocks = ALWAYS if suggestion in own_variables.ALWAYS_READ else IF_CLUSTER_IS_NEW
-                yield Finding("E0901", name, "", "is not a variable of this collection", fix, host, file, blocks)
+                yield Finding("E0901", name, "", "is not a variable of this collection", fix, host, file)
             else:
                 unmatched.setdefault(file, []).append(name)
         for file, names in unmatched.items():
@@ -87,7 +85,7 @@ def _suggestion(name: str) -> str:
 
 def check_misspelled_connection_variables(raw: RawInventory) -> Iterator[Finding]:
     """Report misspelled connection variables such as ansible_host, which Ansible silently ignores."""
-    user_defined = own_variables.listed(raw)
+    user_defined = own_variables(raw)
     for host, found in raw.misspelt.items():
         for name, intended in found.items():
             if name not in user_defined:
@@ -140,7 +138,7 @@ def check_broken_values(raw: RawInventory) -> Iterator[Finding]:
     """Report variables whose template fails, or whose vault cannot be decrypted."""
     for host, found in raw.broken.items():
         for name, reason in found.items():
-            if _needs_facts(name, reason) or (name.startswith("kube_") and name not in VARIABLES):
+            if name.startswith("kube_") and name not in VARIABLES:
                 continue
             missing = _UNDEFINED.search(reason)
             secret = missing[0] if missing else "(the error is hidden because it may contain a secret)"
@@ -167,35 +165,30 @@ def check_broken_values(raw: RawInventory) -> Iterator[Finding]:
             yield Finding("E0904", name, "", problem, fix, host, raw.origins.get(host, {}).get(name, ""))
 
 
-def _needs_facts(name: str, reason: str) -> bool:
-    """Whether a role's variable fails here only because it uses facts or the plan, which come later."""
-    return name in role_variables.NAMES and bool(re.search(r"\b(ansible_|quorum_|__preflight)", reason))
+def check_second_names(raw: RawInventory) -> Iterator[Finding]:
+    """Refuse a role's name for a setting, unless the setting has the same value.
+
+    The setting is the subject, so that the playbooks that read it are stopped.
+    """
+    user_defined = own_variables(raw)
+    for host, files in raw.origins.items():
+        values = raw.plain.get(host, {}) | raw.values[host]
+        for name, file in files.items():
+            setting = "" if name in user_defined else role_variables.setting_of(name)
+            if setting and (name not in values or values[name] != values.get(setting, default_of(setting))):
+                fix = f"rename it to {setting}; if it has another purpose, list it in kube_own_variables"
+                problem = f"is the only name of this setting, but {name} is set"
+                yield Finding("E0907", setting, "", problem, fix, host, file)
 
 
-def check_role_overrides(raw: RawInventory) -> Iterator[Finding]:
-    """Warn about control_plane and worker role variables that the playbooks ignore, or apply only in part."""
-    for name, file in raw.partly_applied.items():
-        public = role_variables.NAMES[name]
-        problem = f"only affects kubeadm's configuration; other roles use {public}, which has a different value"
-        yield Finding("W0947", name, "", problem, f"rename it to {public}", file=file)
-    for host, values in raw.plain.items():
-        for name, public in role_variables.NAMES.items():
-            file = raw.origins.get(host, {}).get(name, "")
-            if _needs_facts(name, raw.broken.get(host, {}).get(name, "")):
-                problem = "cannot be evaluated before facts are gathered, so the playbooks ignore it"
-                yield Finding("W0947", name, "", problem, "use a value that does not depend on facts", host, file)
-            elif public in VERSIONS and name in values and values[name] != raw.values[host].get(public):
-                problem = f"is ignored: the playbooks install the version set in {public}"
-                yield Finding("W0947", name, "", problem, "remove it", host, file)
-
-
-def check_role_copies(inventory: Inventory) -> Iterator[Finding]:
-    """Warn about a role variable that gives one role another value than the rest of the cluster has."""
-    for host in inventory.nodes:
-        for name, public in role_variables.COPIES.items():
-            if inventory.plain_text(host, name) not in ("", inventory.text(public)):
-                problem = f"only affects one role; kubeadm and the checks use {public}, which has a different value"
-                yield Finding("W0947", name, "", problem, f"rename it to {public}", host, inventory.origin(name, host))
+def check_own_variables(raw: RawInventory) -> Iterator[Finding]:
+    """Refuse to apply a value that the user meant for another purpose."""
+    listed = sorted(own_variables(raw) & VARIABLES.keys())
+    for host, values in raw.values.items():
+        for name in filter(values.__contains__, listed):
+            problem = "is a setting of this collection, but kube_own_variables lists it"
+            fix = "rename your own variable; or, if you mean the setting, remove it from kube_own_variables"
+            yield Finding("E0948", name, "", problem, fix, host, raw.origins.get(host, {}).get(name, ""))
 
 
 def check_types(raw: RawInventory) -> Iterator[Finding]:
@@ -417,7 +410,8 @@ RAW_RULES = (
     Rule("W0943", check_duplicate_definitions),
     Rule("W0927", check_unused_vars_files),
     Rule("E0904", check_broken_values),
-    Rule("W0947", check_role_overrides),
+    Rule("E0907", check_second_names),
+    Rule("E0948", check_own_variables),
     Rule("E0903", check_types),
     Rule("E0911", check_manifest_files),
 )
@@ -429,5 +423,4 @@ INVENTORY_RULES = (
     Rule("E0902", check_ignored_budgets),
     Rule("W0940", check_unused_variables),
     Rule("E0910", check_paths),
-    Rule("W0947", check_role_copies),
 )

@@ -154,8 +154,6 @@ class RawInventory:
     """Variables that are defined twice in one file, with that file."""
     exposed: dict[str, dict[str, str]] = field(default_factory=dict)
     """Plaintext secrets in a world-readable file, with the file's mode."""
-    partly_applied: dict[str, str] = field(default_factory=dict)
-    """Role variables that conflict with a kube_* variable used by other roles, with their file."""
     missing_files: frozenset[str] = frozenset()
     """Files on the controller that are referenced by a variable but do not exist."""
     sources: dict[str, Source] = field(default_factory=dict)
@@ -174,13 +172,6 @@ class RawInventory:
     addons: Mapping[str, Mapping[str, object]] = field(default_factory=dict)
     """The definitions of all add-ons by name, if the inventory enables any."""
     deferred: Deferred = field(default_factory=Deferred)
-
-    def forget(self, name: str) -> None:
-        """Remove a variable from all hosts."""
-        for values in (*self.values.values(), *self.plain.values()):
-            values.pop(name, None)
-        for texts in (*self.broken.values(), self.repeated):
-            texts.pop(name, None)
 
 
 class Inventory:

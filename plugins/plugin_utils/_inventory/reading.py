@@ -52,6 +52,11 @@ def own_groups(raw: RawInventory) -> frozenset[str]:
     return frozenset(name for host_vars in raw.values.values() for name in strings(host_vars, "kube_own_groups"))
 
 
+def own_variables(raw: RawInventory) -> frozenset[str]:
+    """The user's own variables, as listed in kube_own_variables."""
+    return frozenset(name for host_vars in raw.values.values() for name in strings(host_vars, "kube_own_variables"))
+
+
 def strings(host_vars: Mapping[str, object], name: str) -> list[str]:
     """A host's value of a variable that is a list of strings. It is empty if the value has another type."""
     try:

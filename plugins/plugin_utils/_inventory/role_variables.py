@@ -1,74 +1,89 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Variables of the control_plane and worker roles that an inventory sets instead of kube_* variables.
+"""Recognizes a variable that gives a setting a second name, such as control_plane_pod_subnet for kube_pod_subnet.
 
-They override the kube_* variable, as they do in the roles, so that checks, plan and drift detection see one value.
+A role would ignore it, or would use it without the checks and the plan. The setting follows from the words of both
+names and of its description, and must be one that the role reads.
 """
 
-from collections.abc import Iterator
+import re
+from functools import cache
+from pathlib import Path
 
-from . import own_variables
-from .model import Inventory, RawInventory
-from .variables import HOST, VARIABLES
+from ansible.module_utils.common.yaml import yaml_load
 
-CONTROL_PLANE, WORKER = "control_plane", "worker"
+from .other_tools import replacement
+from .variables import VARIABLES
 
-#: Settings that other roles read from the kube_* variable, so a role variable does not override them everywhere.
-SHARED = ("cluster_name", "pod_subnet", "dns_domain", "api_port", "proxy_mode")
-_CLUSTER_SETTINGS = tuple(name.removeprefix("kube_") for name, variable in VARIABLES.items() if variable.in_role)
-_OVERRIDABLE = {CONTROL_PLANE: (*_CLUSTER_SETTINGS, "kubelet_extra_args"), WORKER: ("kubelet_extra_args",)}
-NAMES: dict[str, str] = {
-    f"{role}_{name}": f"kube_{name}" for role, names in _OVERRIDABLE.items() for name in (*names, "timeouts", "version")
-}
-"""The kube_* variable that each role variable overrides."""
-COPIES = {
-    "network_plugin": "kube_network_plugin",
-    "network_pod_subnet": "kube_pod_subnet",
-    "network_dns_domain": "kube_dns_domain",
-    "network_tunnel_port": "kube_network_port",
-    "node_pod_subnet": "kube_pod_subnet",
-    "node_proxy_mode": "kube_proxy_mode",
-    "cluster_dns_service_domain": "kube_dns_domain",
-    "handover_network_plugin": "kube_network_plugin",
-}
-"""Variables of other roles that must agree with a kube_* variable, because kubeadm and the plan use that one."""
-KERNEL = ("node_kernel_modules", "node_sysctls")
-"""Variables of the node role that are validated."""
-SNAPSHOT_TIMER = frozenset(
-    f"backup_{name}" for name in ("cluster", "directory", "schedule", "snapshot_keep", "external_etcd", "etcd_version")
+_DIRECTORY = Path(__file__).resolve().parents[3] / "roles"
+_ROLES = sorted(path.parent.name for path in _DIRECTORY.glob("*/defaults"))
+_FILLERS = frozenset({"kube", "kubernetes", "name", "names"})
+_TYPES = frozenset({"file", "key", "path"})  # as in bundle_path for kube_bundle
+# Alone, these identify no setting: network_interface is probably not about flannel.
+_VAGUE = frozenset(
+    {
+        "arg",
+        "dns",
+        "domain",
+        "file",
+        "id",
+        "image",
+        "interface",
+        "ip",
+        "mode",
+        "path",
+        "policy",
+        "port",
+        "subnet",
+        "url",
+        "version",
+    }
 )
-"""Backup role variables that affect the snapshot timer. If one is set, the role always runs to check the timer."""
 
 
-def apply(raw: RawInventory) -> None:
-    """Copy role variables to their kube_* variables. Cluster-wide values come from the first control plane."""
-    for name in own_variables.listed(raw) & NAMES.keys():
-        raw.forget(name)
-    for host, name, kube_name in _overrides(raw):
-        variable = VARIABLES[kube_name]
-        value, file = raw.plain[host][name], raw.origins[host].get(name, "")
-        for target in [host] if variable.scope == HOST else raw.values:
-            if name.endswith(SHARED) and str(raw.values[target].get(kube_name, variable.default)) != str(value):
-                raw.partly_applied[name] = file
-            raw.values[target][kube_name] = value
-            raw.broken.get(target, {}).pop(kube_name, None)
-            raw.origins[target][kube_name] = f"{name} in {file}" if file else name
-        if name in raw.hidden:
-            raw.hidden.add(kube_name)
+@cache
+def setting_of(name: str) -> str:
+    """The setting that the variable stands for, or "" if there is none."""
+    role = next((role for role in _ROLES if name.startswith(f"{role}_")), "")
+    if not role or name in VARIABLES or replacement(name):  # another check reports the features of other tools
+        return ""
+    defaults = _variables(f"{role}/defaults")
+    settings = _settings_in(str(defaults[name]) if name in defaults else _source(role))
+    scores = {setting: _likeness(role, name, setting) for setting in settings}
+    if name in defaults:  # it is for callers that pass another value, and may only resemble a setting
+        return next((setting for setting in settings if scores[setting] == 1), "")
+    return max(filter(scores.get, settings), key=scores.__getitem__, default="")
 
 
-def _overrides(raw: RawInventory) -> Iterator[tuple[str, str, str]]:
-    control_planes = raw.groups.get("kube_control_plane", [])
-    for host in dict.fromkeys([*control_planes, *raw.groups.get("kube_node", [])]):
-        role = CONTROL_PLANE if host in control_planes else WORKER
-        for setting in _OVERRIDABLE[role]:
-            name, kube_name = f"{role}_{setting}", f"kube_{setting}"
-            if name in raw.plain.get(host, {}) and (VARIABLES[kube_name].scope == HOST or host == control_planes[0]):
-                yield host, name, kube_name
+def _likeness(role: str, name: str, setting: str) -> float:
+    """From 0 for unrelated names to 1."""
+    whole, suffix, wanted = _words(name), _words(name.removeprefix(role)), _words(setting)
+    if suffix == wanted or set(wanted) in (set(whole), set(whole) - _TYPES):
+        return 1
+    if set(suffix) <= _VAGUE or not (suffix[-1] == wanted[-1] or suffix == wanted[:1]):
+        return 0
+    if not set(suffix) <= {*wanted, *_words(VARIABLES[setting].description)}:  # as in network_storage_mtu
+        return 0
+    return len(set(suffix) & set(wanted)) / len({*suffix, *wanted})
 
 
-def timeouts(inventory: Inventory, host: str) -> dict[str, object]:
-    """kubeadm's timeouts on a host. kube_timeouts is the same for all hosts, but a role variable may override it."""
-    role = CONTROL_PLANE if inventory.is_control_plane(host) else WORKER
-    role_timeouts = inventory.plain.get(host, {}).get(f"{role}_timeouts")
-    return dict(role_timeouts) if isinstance(role_timeouts, dict) else inventory.mapping("kube_timeouts")
+def _words(text: str) -> list[str]:
+    return [re.sub(r"(?<=...)s$", "", word) for word in re.findall("[a-z0-9]+", text.lower()) if word not in _FILLERS]
+
+
+def _settings_in(text: str) -> list[str]:
+    """The settings that these templates read, directly or through a variable that all roles share."""
+    names = set(re.findall(r"\w+", text))
+    shared = [value for name, value in _variables("decisions/vars").items() if name in names]
+    return sorted(VARIABLES.keys() & {*names, *re.findall(r"\w+", str(shared))})
+
+
+def _source(role: str) -> str:
+    files = (file for part in ("tasks", "templates", "vars") for file in _DIRECTORY.glob(f"{role}/{part}/*.*"))
+    text = "\n".join(file.read_text(encoding="utf-8") for file in files)
+    return text + _source("rollout") if "quorum.kubernetes.rollout" in text else text  # which drains for the role
+
+
+@cache
+def _variables(directory: str) -> dict[str, object]:
+    return dict(yaml_load((_DIRECTORY / directory / "main.yml").read_text(encoding="utf-8")) or {})

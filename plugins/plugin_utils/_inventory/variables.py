@@ -41,7 +41,6 @@ class Variable(NamedTuple):
     needed_by: Literal["nodes", "control_planes", "load_balancers"] | None = "nodes"  # None: hosts need not agree
     only_with: Literal["external_etcd", "load_balancers", "local_haproxy"] | None = None  # the setup that it needs
     path_on: Literal["controller", "hosts"] | None = None  # where the path in the value is located
-    in_role: bool = False  # the control_plane role has a variable of the same name, which overrides it
     merged_into: str = ""  # the configuration type that the value is merged into
     field: str = ""  # the ClusterConfiguration field that it sets, which users must not set directly
     flags: tuple[str, ...] = ()  # the flags that it sets, which users must not set directly: "COMPONENT --FLAG"
@@ -62,7 +61,6 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "str",
             "kubernetes",
             "Cluster name, used in contexts and file names.",
-            in_role=True,
             field="clusterName",
             flags=("kube-controller-manager --cluster-name",),
         ),
@@ -71,7 +69,6 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "str",
             "cluster.local",
             "DNS domain of Services.",
-            in_role=True,
             field="networking.dnsDomain",
             flags=("kubelet --cluster-domain",),
         ),
@@ -97,7 +94,6 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "str",
             "10.244.0.0/16",
             "Pod CIDR. For dual stack, set two as `a,b`.",
-            in_role=True,
             field="networking.podSubnet",
             flags=("kube-controller-manager --cluster-cidr",),
         ),
@@ -106,7 +102,6 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "str",
             "10.96.0.0/12",
             "Service CIDR. For dual stack, set two as `a,b`.",
-            in_role=True,
             field="networking.serviceSubnet",
             flags=("kube-apiserver --service-cluster-ip-range", "kube-controller-manager --service-cluster-ip-range"),
         ),
@@ -115,7 +110,6 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "int",
             24,
             "Prefix length of each node's IPv4 pod CIDR.",
-            in_role=True,
             flags=(
                 "kube-controller-manager --node-cidr-mask-size",
                 "kube-controller-manager --node-cidr-mask-size-ipv4",
@@ -126,7 +120,6 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "int",
             64,
             "Prefix length of each node's IPv6 pod CIDR.",
-            in_role=True,
             flags=("kube-controller-manager --node-cidr-mask-size-ipv6",),
         ),
         Variable(
@@ -201,7 +194,6 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "iptables",
             "kube-proxy mode.",
             choices=("iptables", "nftables", "ipvs"),
-            in_role=True,
         ),
     ),
     "Cluster DNS": (
@@ -279,7 +271,6 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "int",
             6443,
             "API server port on every control plane.",
-            in_role=True,
             flags=("kube-apiserver --secure-port",),
         ),
         Variable(
@@ -372,7 +363,12 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
         ),
     ),
     "Packages and images": (
-        Variable("kube_image_repository", "str", "registry.k8s.io", "Registry of the Kubernetes images.", in_role=True),
+        Variable(
+            "kube_image_repository",
+            "str",
+            "registry.k8s.io",
+            "Registry of the Kubernetes images.",
+        ),
         Variable("kube_sandbox_image", "str", "", "Pause image. Defaults to the one that this kubeadm version uses."),
         Variable(
             "kube_registry_mirrors",
@@ -608,7 +604,6 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             [],
             "Additional kube-apiserver flags.",
             needed_by="control_planes",
-            in_role=True,
         ),
         Variable(
             "kube_controller_manager_extra_args",
@@ -616,7 +611,6 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             [],
             "Additional kube-controller-manager flags.",
             needed_by="control_planes",
-            in_role=True,
         ),
         Variable(
             "kube_scheduler_extra_args",
@@ -624,7 +618,6 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             [],
             "Additional kube-scheduler flags.",
             needed_by="control_planes",
-            in_role=True,
         ),
         Variable("kube_kubelet_extra_args", "args", [], "Additional kubelet flags.", scope=HOST),
         Variable(
@@ -632,7 +625,6 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "dict",
             {},
             "Settings merged into the KubeletConfiguration, such as `{maxPods: 100}`.",
-            in_role=True,
             merged_into="KubeletConfiguration",
             flags=("kubelet --config",),
         ),
@@ -641,7 +633,6 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "dict",
             {},
             "Settings merged into the KubeProxyConfiguration, such as `{configSyncPeriod: 10m}`.",
-            in_role=True,
             merged_into="KubeProxyConfiguration",
         ),
         Variable(
@@ -650,7 +641,6 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             {},
             "Settings merged into kubeadm's ClusterConfiguration, such as `{encryptionAlgorithm: ECDSA-P256}`.",
             needed_by="control_planes",
-            in_role=True,
             merged_into="ClusterConfiguration",
         ),
         Variable(
@@ -660,7 +650,6 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "Leader election of the controller manager and the scheduler, such as `{leaseDuration: 60s, renewDeadline: "
             "40s, retryPeriod: 8s}`. Kubernetes' defaults are 15s, 10s and 2s.",
             needed_by="control_planes",
-            in_role=True,
             flags=tuple(f"{one} --{flag}" for one in _LEADER_ELECTED for flag in LEADER_ELECTION_FLAGS.values()),
         ),
         Variable(
@@ -728,7 +717,7 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "kube_control_plane_files",
             "records",
             [],
-            "[Files for the control plane](control-plane-files.md), each with `path`, and `content` or `src`.",
+            "[Managed files](control-plane-files.md) of the control plane, each with `path`, and `content` or `src`.",
             needed_by="control_planes",
         ),
     ),
@@ -789,12 +778,18 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "kube_metrics",
             "bool",
             False,
-            "Let [Prometheus](monitoring.md) reach the controller manager, scheduler, etcd and kube-proxy.",
+            "Expose the controller manager, scheduler, etcd and kube-proxy to [Prometheus](monitoring.md).",
         ),
         Variable("kube_check_metrics", "str", "", "File on the controller for the Prometheus metrics of check.yml."),
     ),
     "Drains, upgrades and removals": (
-        Variable("kube_drain_timeout", "int", 300, "Seconds without progress after which a drain fails.", minimum=1),
+        Variable(
+            "kube_drain_timeout",
+            "int",
+            300,
+            "Seconds without progress after which a drain or a wait for pods fails.",
+            minimum=1,
+        ),
         Variable("kube_drain_empty_dir", "bool", True, "Also evict pods with emptyDir volumes, whose data is lost."),
         Variable("kube_drain_unmanaged", "bool", False, "Also evict pods that no controller would recreate."),
         Variable(
@@ -1152,17 +1147,10 @@ CIDR_VARIABLES: tuple[str, ...] = ("kube_pod_subnet", "kube_service_subnet")
 CONFIRMATIONS: tuple[str, ...] = (
     *("kube_confirm_endpoint", "kube_confirm_rejoin", "kube_confirm_reset", "kube_confirm_restore"),
     *("kube_rebuild_hosts", "kube_confirm_powered_off"),
-    *("kube_rotate", "kube_confirm_rotate", "kube_rotate_abandon", "rotate_confirm"),
-    *(
-        "kube_confirm_lost",
-        "kube_confirm_stranded_data",
-        "kube_confirm_upgrade",
-        "reset_confirm",
-        "restore_confirm",
-        OVERWRITE,
-    ),
+    *("kube_rotate", "kube_confirm_rotate", "kube_rotate_abandon"),
+    *("kube_confirm_lost", "kube_confirm_stranded_data", "kube_confirm_upgrade", "reset_confirm", OVERWRITE),
 )
-"""Collection and role variables that confirm a destructive operation."""
+"""Settings and role variables that confirm a destructive operation."""
 
 GROUPS: tuple[str, ...] = ("kube_control_plane", "kube_node", "load_balancer", "etcd")
 """The inventory groups of this collection."""

@@ -363,7 +363,8 @@ class _Planner:
         inventory, facts, first = self.inventory, self.facts, self.facts.get(self.first_host)
         existing = existing_control_planes(inventory, facts)
         # Only a build or an adoption moves the endpoint. Only a build gives a blank control plane its admin.conf.
-        may_move = self.is_build or inventory.deferred.get("operation") == "adopt"
+        operation = inventory.deferred.get("operation")
+        may_move = self.is_build or operation == "adopt"
         endpoint = endpoint_move.current_endpoint([] if may_move else [facts[one] for one in existing], self.endpoint)
         admin_host = plan_endpoint.admin_host(inventory, facts if self.is_build else existing or facts)
         nodes = handover.nodes(inventory, facts.keys() - self.delegates)
@@ -390,9 +391,6 @@ class _Planner:
             "stop": {},  # only the action plugin knows when the run began
             "upgrade_batch": inventory.text("kube_upgrade_batch"),
             "zones": {host: zone for host in inventory.nodes if (zone := zones.get(inventory.node_name(host)))},
-            "own_variables": sorted(
-                {name for host in inventory.values for name in inventory.strings("kube_own_variables", host)}
-            ),
             "repair": self.repair,
             "repair_only": self.repair_only,
             "endpoint": str(endpoint),
@@ -420,6 +418,7 @@ class _Planner:
             "has_pod_network": bool(first and first.pod_network.daemon_set),
             "cni_daemon_set": first.pod_network.daemon_set if first else "",
             "backup_name": "",
+            "backup_member": inventory.text("kube_backup_from_member") if operation == "backup" else "",
             "backup_deleted_with": inventory.deferred.get("backup_deleted_with", ""),
             "kubespray": kubespray.backup(inventory, first, self.etcd["version"]),
             "dns": self.dns,

@@ -8,7 +8,6 @@ from ...module_utils._core import paths
 from ...module_utils._etcd import data_guard
 from ...module_utils._kubeadm import drift
 from ...module_utils._kubeadm.documents import Document, NodeSettings, Settings, cluster_documents, kubeadm_documents
-from .._inventory import role_variables
 from .._inventory.model import Inventory
 from . import addons, bootstrap, container_runtime, control_plane, etcd_settings, metrics, stacked_etcd
 
@@ -70,6 +69,6 @@ def host_documents(
     per_host = {
         "node": node,
         "kubelet_extra_args": bootstrap.kubelet_args(inventory, host),
-        "timeouts": role_variables.timeouts(inventory, host),
+        "timeouts": inventory.mapping("kube_timeouts"),
     }
     return kubeadm_documents({**shared_settings, **per_host}, command)

@@ -255,7 +255,7 @@ class HostPlan(TypedDict):
     has_load_balancer: bool  # Whether the host runs haproxy.
     state: str  # Progress of kubeadm, `none`, `partial`, `complete` or `unknown`.
     action: str  # `init`, `join_control_plane`, `join_worker`, `change_control_plane`, `change_worker`, `none`.
-    groups: list[str]  # The `quorum_*` groups by which later plays select the host.
+    groups: list[str]  # Marks from which `_plan/steps.py` fills the groups of the plays.
     clean: bool  # Whether to clean up an incomplete init or join first.
     must_rejoin: bool  # Whether the inventory asks for another role or node name than the host has joined with.
     forget_member: bool  # Whether to remove a stale etcd member of this name first.
@@ -313,7 +313,6 @@ class Plan(TypedDict):
     stop: dict[str, object]  # The `epoch` and the local `time` of `kube_stop_after`, empty without it.
     upgrade_batch: str  # `kube_upgrade_batch`, for play keywords.
     zones: dict[str, str]  # The zone of each host whose Node has one.
-    own_variables: list[str]  # The names that `kube_own_variables` lists on any host.
     repair: Repair  # Options for restoring deleted kubeadm objects.
     endpoint: str  # API endpoint, as `host:port`.
     endpoint_kind: str  # `user`, `vip`, `load_balancer`, `local` or `direct`.
@@ -337,6 +336,7 @@ class Plan(TypedDict):
     has_pod_network: bool  # Whether a CNI plugin runs as a DaemonSet.
     cni_daemon_set: str  # Its namespace/name, whoever installed it.
     backup_name: str  # The cluster's own name, if backup.yml runs without `kube_cluster_name`.
+    backup_member: str  # The host whose etcd data backup.yml saves after a loss of quorum, empty for none.
     backup_deleted_with: str  # What the only copy of backup.yml's backup outside the cluster does not outlive.
     kubespray: Kubespray  # Empty unless kubespray manages the first control plane.
     dns: Dns  # CoreDNS settings.

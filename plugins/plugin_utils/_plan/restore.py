@@ -11,14 +11,11 @@ from ...module_utils._facts.model import HostFacts
 from ...module_utils._kubeadm.host_state import COMPLETE, NONE
 from ...module_utils._lifecycle.cleanup import BRIDGE
 from .._inventory.model import Inventory
-from .model import HostPlan, Plan
-
-# Ansible cannot remove a host from a group, so all other groups are left to the plan of the restored cluster.
-_SHARED_GROUPS = ("quorum_planned", "quorum_firewall")
+from .model import Plan
 
 
 class Restore(TypedDict):
-    """`phases` has the hosts of each phase. Its play selects them by the group quorum_restore_PHASE."""
+    """`phases` has the hosts of each phase. `operation_steps.restore` makes groups of them."""
 
     phases: dict[str, list[str]]
     members: list[dict[str, str]]  # name and address of the restored stacked etcd members
@@ -111,16 +108,3 @@ def _remaining_nodes(inventory: Inventory, facts: Mapping[str, HostFacts], plan:
         **{node["name"]: [node["internal_ip"]] for node in current if "control-plane" not in node["roles"]},
         **{inventory.node_name(host): plan["hosts"][host]["node_ips"] for host in inventory.nodes},
     }
-
-
-def with_groups(plan: Plan, restore: Restore) -> Plan:
-    """The plan with the groups of the restore's phases in place of those of cluster.yml."""
-
-    def regroup(host: str, one: HostPlan) -> HostPlan:
-        # quorum_restore_control_planes, quorum_restore_external, quorum_restore_finish,
-        # quorum_restore_finish_after_init, quorum_restore_kept_etcd, quorum_restore_pki, quorum_restore_servers,
-        # quorum_restore_stacked, quorum_restore_start, quorum_restore_stop, quorum_restore_workers
-        phases = [f"quorum_restore_{phase}" for phase, hosts in restore["phases"].items() if host in hosts]
-        return {**one, "groups": [*(name for name in one["groups"] if name in _SHARED_GROUPS), *phases]}
-
-    return {**plan, "hosts": {host: regroup(host, one) for host, one in plan["hosts"].items()}}

@@ -9,7 +9,6 @@ from dataclasses import fields
 from ...module_utils._backup import restic, snapshot_timer
 from ...module_utils._facts.model import HostFacts
 from ...module_utils._pki import authorities
-from .._inventory import role_variables
 from .._inventory.model import Inventory
 from . import timers
 from .model import Etcd
@@ -33,7 +32,7 @@ def timer_differs(inventory: Inventory, facts: Mapping[str, HostFacts], host: st
     """Whether the backup role has to install, change or remove the host's timer."""
     if host not in etcd["snapshot_hosts"]:
         return False
-    if not _needs_timer(inventory, host) or role_variables.SNAPSHOT_TIMER.intersection(inventory.plain.get(host, ())):
+    if not _needs_timer(inventory, host):
         return True
     target = None if host in inventory.etcd_hosts else repository(inventory)
     only_uploads = bool(target and inventory.etcd_hosts)

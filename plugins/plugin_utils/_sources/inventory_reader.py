@@ -16,7 +16,7 @@ from ansible.template import Templar
 from ansible.utils.vars import load_extra_vars
 
 from ...module_utils._pki import authority
-from .._inventory import credentials, other_tools, own_variables, reading, role_variables
+from .._inventory import credentials, other_tools, reading, role_variables
 from .._inventory.model import Deferred, RawInventory
 from .._inventory.values import Misread, as_numbers, show
 from .._inventory.variables import VARIABLES, default_of
@@ -33,6 +33,7 @@ ANSIBLE_VARIABLES = ("ansible_host", "ansible_port", "ansible_connection")
 """The Ansible variables that the checks read."""
 
 _ALIASES = ("ansible_ssh_host", "ansible_ssh_port")
+_KERNEL = ("node_kernel_modules", "node_sysctls")  # variables of the node role that are validated
 DEFAULTS = {name: variable.default for name, variable in VARIABLES.items() if not has_template(variable.default)}
 
 SECRET_VARIABLES = (
@@ -95,8 +96,6 @@ def read(
         }
         raw.origins[host].update((name, origins.file_of(name, variables[name])) for name in raw.misspelt[host])
         raw.stored_confirmations[host] = _defining_files(confirmations_not_passed, variables, origins)
-    role_variables.apply(raw)
-    own_variables.remove_listed(raw)
     # Play variables belong to no host. A playbook that imports this collection's playbooks may set them.
     raw.stored_confirmations[""] = _defining_files(confirmations_not_passed, task_vars, origins)
     # A run can validate several times, and an unreachable host keeps an earlier result.
@@ -172,10 +171,10 @@ def _read_host(
 ) -> None:
     def render(name: str, value: object) -> object:
         if has_template(value):
-            value = _template(name, value, variables, templar)
+            value = _template(value, variables, templar)
         if limit := limits.of_value(value):
             raise ValueError(limit)
-        converted, variable = _to_builtin(value, name, origins), VARIABLES.get(role_variables.NAMES.get(name, name))
+        converted, variable = _to_builtin(value, name, origins), VARIABLES.get(name)
         return as_numbers(variable, converted) if variable else converted
 
     values: dict[str, object] = {}
@@ -184,10 +183,10 @@ def _read_host(
     files: dict[str, str] = {}
     for key, value in variables.items():
         name = str(key)
-        is_other_tools_variable = name in _ALIASES or (not name.startswith("kube_") and other_tools.is_relevant(name))
-        is_other_tools_variable |= name in role_variables.SNAPSHOT_TIMER  # other roles may use these names too
-        is_other_tools_variable |= name in role_variables.COPIES or name in role_variables.KERNEL
-        is_relevant = is_other_tools_variable or name in ANSIBLE_VARIABLES or name in role_variables.NAMES
+        # Other playbooks may use these names too.
+        is_shared = name in _ALIASES or name in _KERNEL or bool(role_variables.setting_of(name))
+        is_shared |= not name.startswith("kube_") and other_tools.is_relevant(name)
+        is_relevant = is_shared or name in ANSIBLE_VARIABLES
         target = values if name.startswith("kube_") else other_values if is_relevant else None
         if target is None:
             continue
@@ -195,19 +194,17 @@ def _read_host(
         try:
             target[name] = expressions.evaluate(value, variables, partial(render, name, value), name)
         except Exception as error:  # templates and vaults may raise anything
-            if is_other_tools_variable and name not in role_variables.NAMES:  # it may need another playbook's vars
-                continue
-            errors[name] = _error_message(error, value)
+            if not is_shared:  # that may need another playbook's vars
+                errors[name] = _error_message(error, value)
     raw.values[host], raw.plain[host], raw.broken[host], raw.origins[host] = values, other_values, errors, files
     raw.exposed[host] = _exposed_secrets(variables, origins, files)
 
 
-def _template(name: str, value: object, variables: Mapping[str, object], templar: Templar) -> object:
+def _template(value: object, variables: Mapping[str, object], templar: Templar) -> object:
     """Render a value. As in the roles, it may refer to a kube_* variable that has its default."""
-    if name not in role_variables.NAMES:
-        # Running clusters were planned with the value's own fallback, as in `kube_api_port | default(443)`.
-        with suppress(AnsibleUndefinedVariable):
-            return templar.copy_with_new_env(available_variables=variables).template(value)
+    # Running clusters were planned with the value's own fallback, as in `kube_api_port | default(443)`.
+    with suppress(AnsibleUndefinedVariable):
+        return templar.copy_with_new_env(available_variables=variables).template(value)
     return templar.copy_with_new_env(available_variables={**DEFAULTS, **variables}).template(value)
 
 

@@ -44,4 +44,4 @@ def cilium_values(inventory: Inventory, roles: Roles) -> dict[str, object]:
         return {}
     overrides = {"network_nodes": list(inventory.nodes), "network_api_endpoint": "localhost:6443"}
     render = roles.renderer("network", inventory.control_planes[0], overrides, "cilium")
-    return dict(merge_hash(render("__network_cilium_values"), render("network_cilium_values")))
+    return dict(merge_hash(render("__network_cilium_values"), render("kube_cilium_values")))

@@ -11,7 +11,6 @@ from ansible import context
 from ansible.errors import AnsibleError
 from ansible.parsing.dataloader import DataLoader
 
-from .._inventory import own_variables, reading
 from .._inventory.model import ALWAYS, IF_CLUSTER_IS_NEW, UNLESS_CLUSTER_EXISTS, SkippedSource
 from .._inventory.variables import GROUPS, VARIABLES
 from .ansible_types import TaskVars
@@ -103,8 +102,7 @@ def _lost_settings(
                 intended = variables_of(host)
             finally:
                 loader.set_basedir(basedir)
-            own = own_variables.ADDED_LATER.intersection(reading.strings(intended, "kube_own_variables"))
-            lost = [name for name in names if name not in own and intended.get(name) != actual.get(name)]
+            lost = [name for name in names if intended.get(name) != actual.get(name)]
             if lost and lost != ["kube_own_variables"]:
                 return lost
     except AnsibleError:  # it may be encrypted for other playbooks, with a password that this run does not have

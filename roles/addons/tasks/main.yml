@@ -6,8 +6,8 @@
 - name: Install the selected add-ons and remove all others
   quorum.kubernetes.cluster_addons:
     addons: "{{ dict(__addons_names | zip(query('ansible.builtin.vars', *__addons_variables))) }}"
-    images: "{{ addons_images }}"
-    mirror: "{{ addons_mirror | default('https:/', true) }}"
+    images: "{{ __addons_images }}"
+    mirror: "{{ kube_addons_mirror | default('https:/', true) }}"
     proxy: "{{ quorum_proxy }}"
     metrics_nodes: "{{ addons_measured_nodes }}"
     wait: "{{ addons_wait }}"

@@ -1,12 +1,14 @@
 ---
+__addons_images: "{{ quorum_plan.versions.addon_images | default(kube_addon_images) }}"
+__addons_kustomize_version: "{{ quorum_plan.versions.kustomize | default(kube_kustomize_version) }}"
 # A list that is set in an INI file or with -e arrives as a comma-separated string.
 __addons_names: >-
-  {{ addons_names | split(',') | map('trim') | select | list if addons_names is string else addons_names }}
+  {{ kube_addons | split(',') | map('trim') | select | list if kube_addons is string else kube_addons }}
 __addons_tools: >-
-  {{ addons_tools | split(',') | map('trim') | select | list if addons_tools is string else addons_tools }}
+  {{ kube_tools | split(',') | map('trim') | select | list if kube_tools is string else kube_tools }}
 __addons_addresses: >-
-  {{ addons_load_balancer_addresses | split(',') | map('trim') | select | list
-  if addons_load_balancer_addresses is string else addons_load_balancer_addresses }}
+  {{ kube_load_balancer_addresses | split(',') | map('trim') | select | list
+  if kube_load_balancer_addresses is string else kube_load_balancer_addresses }}
 # The names of the variables that define the selected add-ons. Each file in vars/known sets one.
 __addons_variables: "{{ __addons_names | map('replace', '-', '_') | map('regex_replace', '^', '__addons_') | list }}"
 

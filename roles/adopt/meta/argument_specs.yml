@@ -23,13 +23,3 @@ argument_specs:
         type: int
         default: 300
         description: Timeout for each health check, in seconds.
-      adopt_containerd_version:
-        type: str
-        description: Version of the containerd package, if the inventory names one.
-      adopt_image_repository:
-        type: str
-        description: Registry of the etcd image.
-      adopt_kubelet_extra_args:
-        type: list
-        elements: dict
-        description: Additional kubelet flags.

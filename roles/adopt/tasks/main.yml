@@ -37,10 +37,11 @@
   ansible.builtin.add_host:
     name: "{{ __adopt_assignment.1 }}"
     # quorum_adopt_backup, quorum_adopt_control_planes, quorum_adopt_etcd, quorum_adopt_hosts,
-    # quorum_adopt_in_batches, quorum_adopt_one_by_one, quorum_adopt_proxy, quorum_adopt_second_backup,
-    # quorum_adopt_unfinished
+    # quorum_adopt_proxy, quorum_adopt_second_backup, quorum_adopt_unfinished
     groups: "quorum_adopt_{{ __adopt_assignment.0.key }}"
-  loop: "{{ [] if ansible_check_mode else __adopt_plan.plan.steps | default({}) | dict2items | subelements('value') }}"
+  loop: >-
+    {{ [] if ansible_check_mode else __adopt_plan.plan.steps | default({}) | dict2items
+       | rejectattr('key', 'in', ['one_by_one', 'in_batches']) | subelements('value') }}
   loop_control:
     loop_var: __adopt_assignment
     label: "{{ __adopt_assignment.1 }}"

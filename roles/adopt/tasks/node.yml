@@ -18,7 +18,7 @@
   quorum.kubernetes.adoption_step:
     step: node
     documents: "{{ __adopt_plan.plan.documents }}"
-    kubelet_extra_args: "{{ adopt_kubelet_extra_args + quorum_host.added_kubelet_args }}"
+    kubelet_extra_args: "{{ kube_kubelet_extra_args + quorum_host.added_kubelet_args }}"
     kubelet_patch: "{{ quorum_host.kubelet_patch }}"
     keep_runtime: "{{ quorum_host.unmanaged_runtime }}"
     services: "{{ quorum_host.rollout.probes.services | default([]) }}"

@@ -3,8 +3,8 @@
   quorum.kubernetes.member_backup:
     step: inspect
     name: "{{ __backup_server }}"
-    cluster: "{{ backup_cluster }}"
-    directory: "{{ backup_directory }}"
+    cluster: "{{ __backup_cluster }}"
+    directory: "{{ kube_backup_directory }}"
   delegate_to: "{{ __backup_server }}"
   loop: "{{ __backup_servers | default([inventory_hostname]) }}"
   loop_control: {loop_var: __backup_server}
@@ -14,8 +14,8 @@
   quorum.kubernetes.member_backup:
     step: keys
     name: "{{ inventory_hostname }}"
-    cluster: "{{ backup_cluster }}"
-    passphrase: "{{ backup_passphrase }}"
+    cluster: "{{ __backup_cluster }}"
+    passphrase: "{{ __quorum_backup_passphrase }}"
     host_archives: "{{ backup_more_secrets }}"
   delegate_to: "{{ quorum_plan.first_control_plane if backup_external_etcd | bool else inventory_hostname }}"
   register: __backup_keys
@@ -24,9 +24,9 @@
   block:
     - name: From member | Download etcd, which a stacked member has only as an image
       quorum.kubernetes.etcd_release:
-        version: "{{ backup_etcd_version }}"
-        url: "{{ backup_etcd_archive_url }}"
-        checksum: "{{ backup_etcd_archive_checksum }}"
+        version: "{{ __quorum_etcd_version }}"
+        url: "{{ kube_etcd_archive_url }}"
+        checksum: "{{ kube_etcd_archive_checksum or '' }}"
         programs: [etcd, etcdutl]
         directory: "{{ __backup_binaries }}"
         proxy: "{{ quorum_proxy }}"
@@ -36,9 +36,9 @@
       quorum.kubernetes.member_backup:
         step: write
         name: "{{ inventory_hostname }}"
-        cluster: "{{ backup_cluster }}"
-        directory: "{{ backup_directory }}"
-        passphrase: "{{ backup_passphrase }}"
+        cluster: "{{ __backup_cluster }}"
+        directory: "{{ kube_backup_directory }}"
+        passphrase: "{{ __quorum_backup_passphrase }}"
         control_plane: "{{ __backup_keys.control_plane }}"
         revisions: "{{ __backup_inspected.results | map(attribute='revisions') | combine }}"
         binaries: "{{ '/usr/local/bin' if backup_external_etcd | bool else __backup_binaries }}"

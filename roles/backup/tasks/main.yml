@@ -2,18 +2,18 @@
 - name: Check the passphrase before anything is installed
   ansible.builtin.assert:
     that:
-      - backup_passphrase | string | length >= 12
-      - (backup_passphrase | string).split('\n') | length == 1
+      - __quorum_backup_passphrase | string | length >= 12
+      - (__quorum_backup_passphrase | string).split('\n') | length == 1
     fail_msg: >-
       E2350 kube_backup_passphrase, or KUBE_BACKUP_PASSPHRASE in the environment,
-      {{ 'is too short or has a line break' if backup_passphrase else 'is not set' }}.
+      {{ 'is too short or has a line break' if __quorum_backup_passphrase else 'is not set' }}.
       Fix: set one of them to a line of at least 12 characters. In the inventory, encrypt it with ansible-vault
     quiet: true
 
 - name: Check the version of kubespray's etcdutl
   quorum.kubernetes.etcd_release:
     version: "{{ __backup_etcdutl_version }}"
-    checksum: "{{ backup_etcd_archive_checksum }}"
+    checksum: "{{ kube_etcd_archive_checksum or '' }}"
     programs: [etcdutl]
   check_mode: true
   changed_when: false  # only reads the version
@@ -23,8 +23,8 @@
 - name: Install etcdutl, which verifies the snapshot
   quorum.kubernetes.etcd_release:
     version: "{{ __backup_etcdutl_version }}"
-    url: "{{ backup_etcd_archive_url }}"
-    checksum: "{{ backup_etcd_archive_checksum }}"
+    url: "{{ kube_etcd_archive_url }}"
+    checksum: "{{ kube_etcd_archive_checksum or '' }}"
     programs: [etcdutl]
     directory: "{{ __backup_etcdutl_directory }}"
     proxy: "{{ quorum_proxy }}"
@@ -38,10 +38,10 @@
 
 - name: Back up the cluster
   quorum.kubernetes.cluster_backup:
-    cluster: "{{ backup_cluster }}"
-    directory: "{{ backup_directory }}"
-    keep: "{{ backup_keep }}"
-    passphrase: "{{ backup_passphrase }}"
+    cluster: "{{ __backup_cluster }}"
+    directory: "{{ kube_backup_directory }}"
+    keep: "{{ kube_backup_keep }}"
+    passphrase: "{{ __quorum_backup_passphrase }}"
     host_archives: "{{ backup_more_secrets }}"
     require_etcd_ca: "{{ __backup_requires_etcd_ca | default(false) }}"
     exports: "{{ __backup_exports }}"
@@ -67,6 +67,6 @@
     - name: Upload the backup
       quorum.kubernetes.backup_repository:
         repository: "{{ quorum_backup_repository }}"
-        cluster: "{{ backup_cluster }}"
+        cluster: "{{ __backup_cluster }}"
         upload: "{{ __backup_result.path }}"
-        passphrase: "{{ backup_passphrase }}"
+        passphrase: "{{ __quorum_backup_passphrase }}"

@@ -29,11 +29,11 @@
 - name: Schedule | Install or remove the etcd snapshot timer
   quorum.kubernetes.etcd_snapshot_timer:
     state: "{{ 'present' if __backup_has_timer else 'absent' }}"
-    schedule: "{{ backup_schedule }}"
-    cluster: "{{ backup_cluster }}"
-    directory: "{{ backup_directory }}"
-    keep: "{{ backup_snapshot_keep | int if __backup_is_member else 1 }}"
-    etcd_version: "{{ backup_etcd_version }}"
+    schedule: "{{ kube_etcd_snapshot_schedule }}"
+    cluster: "{{ __backup_cluster }}"
+    directory: "{{ kube_backup_directory }}"
+    keep: "{{ kube_etcd_snapshot_keep | int if __backup_is_member else 1 }}"
+    etcd_version: "{{ __quorum_etcd_version }}"
     external_etcd: "{{ backup_external_etcd }}"
     repository: "{{ quorum_backup_repository if __backup_uploads else '' }}"
     etcd_ca: "{{ __backup_etcd_archives | first | default('') }}"

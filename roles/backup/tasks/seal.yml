@@ -2,7 +2,7 @@
 - name: Encrypt | Encrypt the external etcd CA for the backup
   quorum.kubernetes.sealed_files:
     paths: ["{{ __backup_etcd_ca }}.crt", "{{ __backup_etcd_ca }}.key"]
-    passphrase: "{{ backup_passphrase }}"
+    passphrase: "{{ __quorum_backup_passphrase }}"
   register: __backup_ca_archive
 
 - name: Encrypt | Check that a host has the CA key

@@ -1,4 +1,5 @@
 ---
+__backup_cluster: "{{ quorum_plan.kubespray.cluster_name | default(quorum_plan.backup_name) | default(kube_cluster_name, true) }}"
 __backup_etcd_ca: /etc/etcd/pki/ca
 __backup_archived_paths: "{{ ansible_play_hosts | map('extract', hostvars, ['__backup_ca_archive', 'paths']) | flatten }}"
 
@@ -6,8 +7,8 @@ __backup_archived_paths: "{{ ansible_play_hosts | map('extract', hostvars, ['__b
 __backup_etcd_hosts: "{{ quorum_plan.etcd.members | default([]) | map(attribute='host') }}"
 __backup_is_member: "{{ __backup_etcd_hosts | length == 0 or inventory_hostname in __backup_etcd_hosts }}"
 __backup_uploads: >-
-  {{ backup_schedule | length > 0 and inventory_hostname not in __backup_etcd_hosts and quorum_backup_repository | length > 0 }}
-__backup_has_timer: "{{ __backup_uploads or (backup_schedule | length > 0 and __backup_is_member) }}"
+  {{ kube_etcd_snapshot_schedule | length > 0 and inventory_hostname not in __backup_etcd_hosts and quorum_backup_repository | length > 0 }}
+__backup_has_timer: "{{ __backup_uploads or (kube_etcd_snapshot_schedule | length > 0 and __backup_is_member) }}"
 __backup_etcd_archives: >-
   {{ __backup_etcd_files.results | default([]) | selectattr('paths', 'defined')
      | selectattr('paths', 'contains', __backup_etcd_ca ~ '.key') | map(attribute='sealed') }}
@@ -26,5 +27,5 @@ __backup_binaries: /usr/local/lib/quorum-etcd-recovery
 __backup_kubespray_etcdutl: "{{ __backup_kubespray_tools.installed.etcdutl | default('') }}"
 __backup_etcdutl_is_old: "{{ __backup_kubespray_etcdutl != '' and __backup_kubespray_etcdutl is version('3.6', '<') }}"
 __backup_etcdutl_directory: "{{ '/usr/local/lib/quorum-etcdutl' if __backup_etcdutl_is_old else '/usr/local/bin' }}"
-__backup_etcdutl_version: "{{ backup_etcd_version or quorum_plan.kubespray.etcdutl_version | default('') }}"
-__backup_location: "{{ backup_fetch_directory or inventory_hostname ~ ':' ~ backup_directory }}/{{ __backup_result.path | basename }}"
+__backup_etcdutl_version: "{{ __quorum_etcd_version or quorum_plan.kubespray.etcdutl_version | default('') }}"
+__backup_location: "{{ backup_fetch_directory or inventory_hostname ~ ':' ~ kube_backup_directory }}/{{ __backup_result.path | basename }}"

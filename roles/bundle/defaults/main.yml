@@ -1,3 +1,2 @@
 ---
-bundle_path: "{{ quorum_settings.kube_bundle }}"
 bundle_repositories: []

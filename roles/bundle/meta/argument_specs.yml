@@ -3,9 +3,6 @@ argument_specs:
   main:
     short_description: Build an air-gap bundle without connecting to any host (internal)
     options:
-      bundle_path:
-        type: str
-        description: The file to write on the controller.
       bundle_repositories:
         type: list
         elements: dict

@@ -1,6 +1,6 @@
 ---
 - name: Download, verify and pack everything that the cluster needs
   quorum.kubernetes.cluster_bundle:
-    path: "{{ bundle_path }}"
+    path: "{{ kube_bundle or '' }}"
     repositories: "{{ bundle_repositories }}"
   run_once: true

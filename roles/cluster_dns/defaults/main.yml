@@ -3,8 +3,5 @@
 cluster_dns_corefile: "{{ quorum_plan.dns.corefile | default('') }}"
 cluster_dns_replicas: "{{ quorum_plan.dns.replicas | default(0) }}"
 cluster_dns_resources: "{{ quorum_plan.dns.resources | default({}) }}"
-cluster_dns_budget: "{{ quorum_plan.dns.budget | default(quorum_settings.kube_dns_disruption_budget) }}"
-cluster_dns_service_domain: "{{ kube_dns_domain }}"
-cluster_dns_overwrite: "{{ quorum_settings.kube_overwrite_manual_changes }}"
 cluster_dns_canary: "{{ kube_network_plugin != 'none' or __quorum_cni != '' }}"
 cluster_dns_timeout: 300

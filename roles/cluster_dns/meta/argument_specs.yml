@@ -12,15 +12,6 @@ argument_specs:
       cluster_dns_resources:
         type: dict
         description: All requests and limits. If empty, they are not managed.
-      cluster_dns_budget:
-        type: bool
-        description: Whether CoreDNS gets a PodDisruptionBudget.
-      cluster_dns_service_domain:
-        type: str
-        description: DNS domain of Services.
-      cluster_dns_overwrite:
-        type: bool
-        description: Whether the settings replace manual changes.
       cluster_dns_canary:
         type: bool
         description: Whether to test new settings in a canary pod first.

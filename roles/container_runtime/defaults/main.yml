@@ -5,8 +5,5 @@ container_runtime_images: "{{ quorum_host.missing_images | default([]) }}"
 container_runtime_pull_parallel: 3
 container_runtime_socket: "{{ quorum_runtime.socket | default('unix:///run/containerd/containerd.sock') }}"
 container_runtime_is_node: "{{ quorum_host.state | default('') == 'complete' }}"
-container_runtime_mirrors: "{{ kube_registry_mirrors }}"
-container_runtime_registries: "{{ quorum_settings.kube_registries }}"
-container_runtime_config: "{{ kube_containerd_config }}"
 container_runtime_files: []
 container_runtime_runtimes: "{{ quorum_host.runtimes | default({}) }}"

@@ -24,15 +24,6 @@ argument_specs:
         type: bool
         default: false
         description: Whether the host is already a node. If so, the role starts a stopped kubelet.
-      container_runtime_mirrors:
-        type: dict
-        description: Mirror URLs for each registry name. containerd tries the mirrors in order, then the registry itself.
-      container_runtime_registries:
-        type: dict
-        description: Credentials and certificates for each registry host, in the format of kube_registries.
-      container_runtime_config:
-        type: dict
-        description: Additional containerd settings, which override the defaults.
       container_runtime_files:
         type: list
         elements: dict

@@ -17,24 +17,24 @@ __container_runtime_runc:
     runtime_type: io.containerd.runc.v2
     options:
       SystemdCgroup: true
-__container_runtime_imports: "{{ (['/etc/containerd/conf.d/*.toml'] + container_runtime_config.imports | default([], true)) | unique }}"
+__container_runtime_imports: "{{ (['/etc/containerd/conf.d/*.toml'] + kube_containerd_config.imports | default([], true)) | unique }}"
 # containerd would lose its images and containers in another directory.
 __container_runtime_directories: >-
-  {{ quorum_host.containerd_directories | default({}) | dict2items | rejectattr('key', 'in', container_runtime_config) | items2dict }}
+  {{ quorum_host.containerd_directories | default({}) | dict2items | rejectattr('key', 'in', kube_containerd_config) | items2dict }}
 __container_runtime_snapshotter: >-
   {{ {'plugins': {'io.containerd.cri.v1.images': {'snapshotter': quorum_host.containerd_snapshotter} } }
      if quorum_host.containerd_snapshotter | default('') else {} }}
 __container_runtime_config: >-
   {{ __container_runtime_base_config
-     | combine(__container_runtime_directories, __container_runtime_snapshotter, container_runtime_config,
+     | combine(__container_runtime_directories, __container_runtime_snapshotter, kube_containerd_config,
                {'imports': __container_runtime_imports}, recursive=true) }}
 __container_runtime_toml: "{{ __container_runtime_config | quorum.kubernetes.to_toml }}"
 # Registry passwords and tokens.
 __container_runtime_secrets: >-
-  {{ container_runtime_config.plugins | default({}) | dict2items | map(attribute='value.registry.configs', default={})
+  {{ kube_containerd_config.plugins | default({}) | dict2items | map(attribute='value.registry.configs', default={})
      | map('dict2items') | flatten | map(attribute='value.auth', default={}) | map('dict2items') | flatten
      | rejectattr('key', 'equalto', 'username') | map(attribute='value') | select }}
-__container_runtime_logins: "{{ container_runtime_registries | quorum.kubernetes.registry_logins }}"
+__container_runtime_logins: "{{ kube_registries | quorum.kubernetes.registry_logins }}"
 __container_runtime_crictl: >-
   {{ {'runtime-endpoint': container_runtime_socket, 'image-endpoint': container_runtime_socket, 'timeout': 10} }}
 # The file contents are inline because a template lookup is slow: it copies all variables, including every host's plan.
@@ -72,7 +72,7 @@ __container_runtime_settings:
   # The mount guards matter only when a service starts, so they are not in restart_on.
   files: >-
     {{ container_runtime_files + __container_runtime_files + quorum_host.mount_guards | default([])
-       + (container_runtime_mirrors | quorum.kubernetes.containerd_hosts_files('/etc/containerd/certs.d', __container_runtime_logins))
+       + (kube_registry_mirrors | quorum.kubernetes.containerd_hosts_files('/etc/containerd/certs.d', __container_runtime_logins))
        + (__container_runtime_proxy_files if quorum_proxy else []) }}
   absent: &bypass [/etc/cni/net.d/00-0-quorum-reset.conflist]  # left by a killed reset, it would hide the pod network
   # Removes mirrors, a proxy and private registries that are no longer in the inventory.
@@ -104,7 +104,7 @@ __container_runtime_client_settings:
   absent: *bypass
   services: [*kubelet]
 __container_runtime_backend: >-
-  {{ quorum_runtime.backend | combine({'mirrors': container_runtime_mirrors, 'sandbox_image': container_runtime_sandbox_image}) }}
+  {{ quorum_runtime.backend | combine({'mirrors': kube_registry_mirrors, 'sandbox_image': container_runtime_sandbox_image}) }}
 __container_runtime_pulls:
   images: "{{ container_runtime_images }}"
   parallel: "{{ container_runtime_pull_parallel }}"

@@ -29,9 +29,6 @@ argument_specs:
         description: >-
           Whether C(tasks_from=change) may restart components. If so, the other control planes must be healthy, and this one is
           drained from the load balancers. The default comes from the plan.
-      control_plane_overwrite_manual_changes:
-        type: bool
-        description: Whether C(tasks_from=change) removes flags and mounts that were added to a manifest manually.
       control_plane_clean:
         type: bool
         default: false
@@ -67,10 +64,6 @@ argument_specs:
         description: >-
           The cluster's kubeadm configuration. C(tasks_from=change) applies it to a running control plane. An init or join uses
           it if it contains an InitConfiguration or JoinConfiguration, and otherwise builds one from the role's variables.
-      control_plane_certificate_authorities:
-        type: dict
-        no_log: true
-        description: CAs that a new cluster uses instead of generated ones.
       control_plane_load_balancers: &load_balancers
         type: list
         elements: str
@@ -81,78 +74,6 @@ argument_specs:
         elements: str
         default: []
         description: Client URLs of external etcd. If empty, the cluster uses stacked etcd.
-      control_plane_version:
-        type: str
-        description: Kubernetes version as C(MAJOR.MINOR.PATCH).
-      control_plane_cluster_name:
-        type: str
-        description: Name of the cluster.
-      control_plane_api_port:
-        type: int
-        description: Port of the API server.
-      control_plane_image_repository:
-        type: str
-        description: Registry of the Kubernetes images.
-      control_plane_pod_subnet:
-        type: str
-        description: Pod CIDR, or two separated by a comma for dual-stack.
-      control_plane_service_subnet:
-        type: str
-        description: Service CIDR, or two separated by a comma for dual-stack.
-      control_plane_node_cidr_mask:
-        type: int
-        description: Prefix length of each node's IPv4 pod CIDR.
-      control_plane_node_cidr_mask_ipv6:
-        type: int
-        description: Prefix length of each node's IPv6 pod CIDR.
-      control_plane_dns_domain:
-        type: str
-        description: Cluster DNS domain.
-      control_plane_proxy_mode:
-        type: str
-        choices: [iptables, nftables, ipvs]
-        description: Mode of kube-proxy.
-      control_plane_apiserver_extra_args:
-        type: list
-        elements: dict
-        description: Extra flags for the API server, each with C(name) and C(value).
-      control_plane_controller_manager_extra_args:
-        type: list
-        elements: dict
-        description: Extra flags for the controller manager, each with C(name) and C(value).
-      control_plane_scheduler_extra_args:
-        type: list
-        elements: dict
-        description: Extra flags for the scheduler, each with C(name) and C(value).
-      control_plane_leader_election:
-        type: dict
-        description: Leader election of the controller manager and scheduler, as C(leaseDuration), C(renewDeadline) and C(retryPeriod).
-      control_plane_kubelet_extra_args:
-        type: list
-        elements: dict
-        description: Extra flags for the kubelet, each with C(name) and C(value).
-      control_plane_kubelet_config:
-        type: dict
-        description: Settings for the KubeletConfiguration. They are merged over the defaults.
-      control_plane_proxy_config:
-        type: dict
-        description: Settings for the KubeProxyConfiguration. They are merged over the defaults.
-      control_plane_cluster_configuration:
-        type: dict
-        description: Settings for kubeadm's ClusterConfiguration. They are merged over the defaults.
-      control_plane_ignore_preflight_errors:
-        type: list
-        elements: str
-        description: Names of kubeadm preflight checks whose errors are ignored.
-      control_plane_managed_files:
-        type: list
-        elements: dict
-        no_log: true
-        description: >-
-          Files that C(tasks_from=files) and C(tasks_from=change) write, in the form of C(kube_control_plane_files).
-      control_plane_timeouts:
-        type: dict
-        description: The C(timeouts) of the kubeadm configuration.
       control_plane_timeout:
         type: int
         default: 900

@@ -19,10 +19,10 @@
     - name: Change | Apply the changed settings
       quorum.kubernetes.kubeadm_config:
         documents: "{{ control_plane_documents }}"
-        kubelet_extra_args: "{{ control_plane_kubelet_extra_args + quorum_host.added_kubelet_args | default([]) }}"
+        kubelet_extra_args: "{{ kube_kubelet_extra_args + quorum_host.added_kubelet_args | default([]) }}"
         kubelet_patch: "{{ quorum_host.kubelet_patch | default(omit) }}"
         files: "{{ __control_plane_files }}"
-        overwrite: "{{ control_plane_overwrite_manual_changes }}"
+        overwrite: "{{ kube_overwrite_manual_changes }}"
         timeout: "{{ control_plane_gate_timeout }}"
 
     - name: Change | Wait until this control plane is healthy

@@ -2,7 +2,7 @@
 # The components to reconfigure on this host, or all of them if there is no plan. A new apiserver.crt needs no restart.
 __control_plane_changes: "{{ quorum_plan.changes[inventory_hostname] | default(['all']) }}"
 __control_plane_files: >-
-  {{ quorum_plan.files | default([]) + query('quorum.kubernetes.control_plane_files', *control_plane_managed_files) }}
+  {{ quorum_plan.files | default([]) + query('quorum.kubernetes.control_plane_files', *kube_control_plane_files) }}
 # The other control planes. The node IP of an unreachable one may be unknown.
 __control_plane_others: >-
   {{ quorum_plan.hosts | default({}) | dict2items | rejectattr('key', 'equalto', inventory_hostname)
@@ -31,11 +31,11 @@ __control_plane_join_options_by_type:
   worker:
     certificate_key: ""
     after: []
-    ignore_preflight_errors: "{{ worker_ignore_preflight_errors | default(control_plane_ignore_preflight_errors) }}"
+    ignore_preflight_errors: "{{ kube_ignore_preflight_errors | default(kube_ignore_preflight_errors) }}"
     timeout: "{{ worker_timeout | default(control_plane_timeout) }}"
   control_plane:
     certificate_key: "{{ control_plane_join_key.certificate_key | default('') }}"
-    ignore_preflight_errors: "{{ control_plane_ignore_preflight_errors }}"
+    ignore_preflight_errors: "{{ kube_ignore_preflight_errors }}"
     timeout: "{{ control_plane_timeout }}"
     after: >-
       {{ [quorum_plan.hosts[quorum_plan.first_control_plane].node_ip] + __control_plane_join_earlier
@@ -57,28 +57,28 @@ __control_plane_join_documents: >-
      else __control_plane_settings | quorum.kubernetes.kubeadm_documents(kind='join') }}
 # The input of the kubeadm_documents filter. Needed for a manual join, and when the role runs without a plan.
 __control_plane_settings:
-  version: "{{ control_plane_version }}"
-  cluster_name: "{{ control_plane_cluster_name }}"
+  version: "{{ __quorum_version }}"
+  cluster_name: "{{ kube_cluster_name }}"
   endpoint: "{{ control_plane_endpoint }}"
-  pod_subnet: "{{ control_plane_pod_subnet }}"
-  service_subnet: "{{ control_plane_service_subnet }}"
-  node_cidr_mask: "{{ control_plane_node_cidr_mask }}"
-  node_cidr_mask_ipv6: "{{ control_plane_node_cidr_mask_ipv6 }}"
-  dns_domain: "{{ control_plane_dns_domain }}"
-  image_repository: "{{ control_plane_image_repository }}"
-  api_port: "{{ control_plane_api_port }}"
+  pod_subnet: "{{ kube_pod_subnet }}"
+  service_subnet: "{{ kube_service_subnet }}"
+  node_cidr_mask: "{{ kube_node_cidr_mask }}"
+  node_cidr_mask_ipv6: "{{ kube_node_cidr_mask_ipv6 }}"
+  dns_domain: "{{ kube_dns_domain }}"
+  image_repository: "{{ kube_image_repository }}"
+  api_port: "{{ kube_api_port }}"
   api_server_sans: "{{ control_plane_sans }}"
-  apiserver_extra_args: "{{ control_plane_apiserver_extra_args }}"
-  controller_manager_extra_args: "{{ control_plane_controller_manager_extra_args }}"
-  scheduler_extra_args: "{{ control_plane_scheduler_extra_args }}"
-  leader_election: "{{ control_plane_leader_election }}"
-  kubelet_extra_args: "{{ control_plane_kubelet_extra_args }}"
-  kubelet_config: "{{ control_plane_kubelet_config }}"
-  proxy_mode: "{{ control_plane_proxy_mode }}"
-  proxy_config: "{{ control_plane_proxy_config }}"
-  cluster_configuration: "{{ control_plane_cluster_configuration }}"
+  apiserver_extra_args: "{{ kube_apiserver_extra_args }}"
+  controller_manager_extra_args: "{{ kube_controller_manager_extra_args }}"
+  scheduler_extra_args: "{{ kube_scheduler_extra_args }}"
+  leader_election: "{{ kube_leader_election }}"
+  kubelet_extra_args: "{{ kube_kubelet_extra_args }}"
+  kubelet_config: "{{ kube_kubelet_config }}"
+  proxy_mode: "{{ kube_proxy_mode }}"
+  proxy_config: "{{ kube_proxy_config }}"
+  cluster_configuration: "{{ kube_cluster_configuration }}"
   external_etcd: "{{ {'endpoints': control_plane_etcd_endpoints} if control_plane_etcd_endpoints else none }}"
-  timeouts: "{{ control_plane_timeouts }}"
+  timeouts: "{{ kube_timeouts }}"
   node:
     name: "{{ control_plane_node_name }}"
     ip: "{{ control_plane_node_ip }}"
@@ -95,7 +95,7 @@ __control_plane_manual_join: >-
      | combine(__control_plane_manual_join_fields, __control_plane_manual_join_key, recursive=true) }}
 __control_plane_manual_join_fields:
   nodeRegistration:
-    ignorePreflightErrors: "{{ control_plane_ignore_preflight_errors }}"
+    ignorePreflightErrors: "{{ kube_ignore_preflight_errors }}"
   discovery:
     bootstrapToken:
       token: "{{ control_plane_join_token.token | default('') }}"

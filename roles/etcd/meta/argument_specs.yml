@@ -38,27 +38,6 @@ argument_specs:
       etcd_version:
         type: str
         description: The etcd version, as C(MAJOR.MINOR.PATCH).
-      etcd_archive_url:
-        type: str
-        description: URL of etcd's release archive. C({version}) and C({arch}) are substituted.
-      etcd_archive_checksum:
-        type: str
-        description: Checksum of that archive as C(sha256:HEX). Optional for the default etcd versions.
-      etcd_data_directory:
-        type: str
-        description: Data directory of the member.
-      etcd_quota_mib:
-        type: int
-        description: The storage quota in MiB. Above it, etcd raises a NOSPACE alarm and rejects writes.
-      etcd_compaction_retention:
-        type: str
-        description: Minimum time for which etcd keeps old revisions (C(auto-compaction-retention)).
-      etcd_config:
-        type: dict
-        description: Additional etcd flags, named without the leading dashes.
-      etcd_expose_metrics:
-        type: bool
-        description: Whether port 2381 serves metrics on all addresses, without authentication, instead of only on loopback.
       etcd_certificate_authority:
         type: dict
         no_log: true

@@ -3,9 +3,9 @@
 - name: Install | Install etcd
   quorum.kubernetes.etcd_release:
     version: "{{ etcd_version }}"
-    url: "{{ etcd_archive_url }}"
-    checksum: "{{ etcd_archive_checksum }}"
-    data_directory: "{{ etcd_data_directory }}"
+    url: "{{ kube_etcd_archive_url }}"
+    checksum: "{{ kube_etcd_archive_checksum or '' }}"
+    data_directory: "{{ __etcd_data_directory }}"
     proxy: "{{ quorum_proxy }}"
   when: etcd_is_member | bool
   register: __etcd_release

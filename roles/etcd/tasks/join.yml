@@ -5,7 +5,7 @@
     name: "{{ etcd_name }}"
     members: "{{ etcd_members }}"
     token: "{{ etcd_token }}"
-    data_directory: "{{ etcd_data_directory }}"
+    data_directory: "{{ __etcd_data_directory }}"
     unusable: "{{ quorum_host.unusable_member | default(false) }}"
     ca_cert: "{{ __etcd_pki }}/ca.crt"
     client_cert: "{{ __etcd_pki }}/client.crt"

@@ -4,7 +4,7 @@
     state: restarted
     name: "{{ etcd_name }}"
     members: "{{ etcd_members }}"
-    data_directory: "{{ etcd_data_directory }}"
+    data_directory: "{{ __etcd_data_directory }}"
     # The role's main entry point may have been called with other variables.
     files: "{{ [] if __etcd_is_full | default(false) else __etcd_start.pending_files | default(__etcd_setting_files) }}"
     restart_on: "{{ __etcd_restart_on }}"

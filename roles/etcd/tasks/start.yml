@@ -7,7 +7,7 @@
     name: "{{ etcd_name }}"
     members: "{{ etcd_members }}"
     token: "{{ etcd_token }}"
-    data_directory: "{{ etcd_data_directory }}"
+    data_directory: "{{ __etcd_data_directory }}"
     files: "{{ __etcd_setting_files }}"
     restart_on: "{{ __etcd_restart_on }}"
     unusable: "{{ quorum_host.unusable_member | default(false) }}"
@@ -20,5 +20,6 @@
 - name: Start | Group the members that must join or restart
   ansible.builtin.group_by:
     # quorum_etcd_join, quorum_etcd_restart
-    key: quorum_etcd_{{ __etcd_start.needs | default('', true) | ternary(__etcd_start.needs, 'settled') }}
+    key: quorum_etcd_{{ __etcd_start.needs }}
   changed_when: false
+  when: __etcd_start.needs | default('') in ['join', 'restart']

@@ -1,4 +1,6 @@
 ---
+__etcd_data_directory: "{{ quorum_host.etcd_directory | default(kube_etcd_data_directory, true) }}"
+__etcd_expose_metrics: "{{ quorum_plan.etcd.expose_metrics | default(kube_metrics) }}"
 # Backups also need openssl.
 __etcd_packages:
   - name: openssl
@@ -40,12 +42,12 @@ __etcd_ca: "{{ __etcd_report.ca or __etcd_signed.ca | default(__etcd_signing.ca)
 
 __etcd_settings:
   name: "{{ etcd_name }}"
-  data-dir: "{{ etcd_data_directory }}"
+  data-dir: "{{ __etcd_data_directory }}"
   listen-client-urls: "{{ __etcd_this_member.client_url | default('') }},https://127.0.0.1:2379"
   advertise-client-urls: "{{ __etcd_this_member.client_url | default('') }}"
   listen-peer-urls: "{{ __etcd_this_member.peer_url | default('') }}"
   initial-advertise-peer-urls: "{{ __etcd_this_member.peer_url | default('') }}"
-  listen-metrics-urls: "http://{{ '0.0.0.0' if etcd_expose_metrics | bool else '127.0.0.1' }}:2381"
+  listen-metrics-urls: "http://{{ '0.0.0.0' if __etcd_expose_metrics | bool else '127.0.0.1' }}:2381"
   cert-file: "{{ __etcd_pki }}/server.crt"
   key-file: "{{ __etcd_pki }}/server.key"
   trusted-ca-file: "{{ __etcd_pki }}/ca.crt"
@@ -54,9 +56,9 @@ __etcd_settings:
   peer-key-file: "{{ __etcd_pki }}/peer.key"
   peer-trusted-ca-file: "{{ __etcd_pki }}/ca.crt"
   peer-client-cert-auth: "true"
-  quota-backend-bytes: "{{ etcd_quota_mib | int * 1024 * 1024 }}"
+  quota-backend-bytes: "{{ kube_etcd_quota_mib | int * 1024 * 1024 }}"
   auto-compaction-mode: periodic
-  auto-compaction-retention: "{{ etcd_compaction_retention }}"
+  auto-compaction-retention: "{{ kube_etcd_compaction_retention }}"
   logger: zap
 
 __etcd_restart_on:

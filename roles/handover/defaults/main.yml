@@ -9,7 +9,3 @@ handover_admin_host: "{{ quorum_plan.admin_host | default(inventory_hostname) }}
 handover_timeout: 600
 handover_cloud_timeout: 300
 handover_verify_traffic: true
-handover_version: "{{ quorum_plan.versions.kubernetes | default(kube_version) }}"
-handover_network_plugin: "{{ kube_network_plugin }}"
-handover_cluster_name: "{{ kube_cluster_name }}"
-handover_kubeconfig_path: "{{ kube_kubeconfig_path | default(inventory_dir ~ '/' ~ handover_cluster_name ~ '.kubeconfig') }}"

@@ -39,16 +39,3 @@ argument_specs:
         type: bool
         default: true
         description: Whether TCP and UDP must pass between the pod CIDRs of the nodes at the end of C(cluster.yml).
-      handover_version:
-        type: str
-        description: Kubernetes version as C(MAJOR.MINOR.PATCH).
-      handover_network_plugin:
-        type: str
-        choices: [flannel, calico, cilium, manifests, none]
-        description: Pod network. With C(none), the role waits for nodes and pods only if the cluster has a CNI plugin.
-      handover_cluster_name:
-        type: str
-        description: Name of the cluster.
-      handover_kubeconfig_path:
-        type: path
-        description: File on the controller for the admin kubeconfig.

@@ -5,7 +5,7 @@
 # The kubeconfig is saved before the health check, so that the administrator can use it to investigate a failure.
 - name: Save the admin kubeconfig on the controller
   quorum.kubernetes.admin_kubeconfig:
-    path: "{{ handover_kubeconfig_path }}"
+    path: "{{ __quorum_kubeconfig_path }}"
     server: "{{ handover_admin_endpoint }}"
     identity: "{{ __handover_remaining.admin | default('') }}"
     related_ca_hashes: "{{ quorum_plan.related_ca_hashes | default([]) }}"
@@ -19,9 +19,9 @@
     nodes_ready: "{{ __handover_names if __handover_has_network else [] }}"
     nodes_changed: "{{ __handover_changed if __handover_has_network else [] }}"
     coredns: "{{ __handover_has_coredns }}"
-    spread_coredns: "{{ __handover_has_coredns and handover_network_plugin != 'none' }}"
+    spread_coredns: "{{ __handover_has_coredns and kube_network_plugin != 'none' }}"
     kube_proxy: "{{ __handover_has_network }}"
-    daemon_set: "{{ __handover_cni_daemon_sets[handover_network_plugin] | default('') }}"
+    daemon_set: "{{ __handover_cni_daemon_sets[kube_network_plugin] | default('') }}"
     pod_traffic: "{{ handover_verify_traffic | bool and __handover_remaining | length > 0 }}"  # not in an upgrade
     cloud_timeout: "{{ handover_cloud_timeout | int if quorum_plan.cloud_provider | default(false) else 0 }}"
     record_version: true

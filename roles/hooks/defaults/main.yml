@@ -1,6 +1,5 @@
 ---
 # quorum_plan and quorum_host come from the preflight role, which plans the run (see the cluster_plan module).
-hooks_files: "{{ quorum_settings.kube_hooks }}"
 hooks_point: after_join
 hooks_operation: cluster
 hooks_node_name: "{{ quorum_host.node_name | default(inventory_hostname) }}"

@@ -3,9 +3,6 @@ argument_specs:
   main:
     short_description: Run the user's task files for one hook point (internal)
     options: &options
-      hooks_files:
-        type: dict
-        description: A task file on the controller, or a list of them, by hook point.
       hooks_point:
         type: str
         choices: [before_drain, after_drain, before_uncordon, after_join]

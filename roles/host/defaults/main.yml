@@ -4,4 +4,3 @@ host_is_node: "{{ quorum_host.sets_up_node | default(true) }}"
 host_has_load_balancer: "{{ quorum_host.has_load_balancer | default(false) }}"
 host_rollout: none
 host_rollout_timeout: 15
-host_trusted_cas: "{{ quorum_settings.kube_trusted_cas }}"

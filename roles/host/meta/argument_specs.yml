@@ -22,6 +22,3 @@ argument_specs:
         type: int
         default: 15
         description: Seconds to wait for each health probe after a change. If a probe still fails, the change is rolled back.
-      host_trusted_cas:
-        type: str
-        description: CA certificates for the host's trust store, as PEM text.

@@ -7,6 +7,6 @@
 
 - name: Bundle | Transfer packages, images and files
   quorum.kubernetes.host_bundle:
-    needs: "{{ __host_bundle_needs }}"
+    needs: "{{ __preflight_plan.bundle[inventory_hostname] }}"
     packages: "{{ __kube_packages_settings.packages }}"
   throttle: 8  # each transfer has a temporary file of 32 MiB on the controller

@@ -7,7 +7,7 @@
 
 - name: Bundle check | Compare the bundle with what the host needs
   quorum.kubernetes.host_bundle:
-    needs: "{{ __host_bundle_needs }}"
+    needs: "{{ __preflight_plan.bundle[inventory_hostname] }}"
     packages: "{{ __kube_packages_settings.packages }}"
   check_mode: true
   diff: false

@@ -4,8 +4,8 @@
     packages:
       - name: ca-certificates
     proxy: "{{ quorum_proxy }}"
-  when: host_trusted_cas | trim | length > 0
+  when: (kube_trusted_cas or '') | trim | length > 0
 
 - name: Trust | Update the trusted CA certificates
   quorum.kubernetes.host_trust:
-    certificates: "{{ host_trusted_cas }}"
+    certificates: "{{ kube_trusted_cas or '' }}"

@@ -9,7 +9,3 @@ __host_step:
   step: "{{ host_rollout }}"
   timeout: "{{ host_rollout_timeout }}"
 __host_rollout: "{{ __host_probes | combine(__container_runtime_probes if 'node_name' in __host_probes else {}, __host_step) }}"
-__host_staged: "{{ quorum_plan.rollout_order | select('in', ansible_play_hosts) }}"
-# (host, state) for each host that has pending changes.
-__host_pending: >-
-  {{ __host_staged | zip(__host_staged | map('extract', hostvars, '__host_setup') | map(attribute='rollout', default='')) | selectattr(1) }}

@@ -12,11 +12,5 @@ kube_packages_only: []
 kube_packages_fetch: false
 kube_packages_os: "{{ quorum_host.os | default({}) }}"
 kube_packages_lock_timeout: "{{ 900 if quorum_host.state | default('') == 'none' else 300 }}"
-kube_packages_version: "{{ quorum_plan.versions.kubernetes | default(kube_version) }}"
-kube_packages_repository: "{{ kube_package_repository }}"
-kube_packages_key_url: "{{ kube_package_key_url }}"
-kube_packages_key_fingerprint: "{{ kube_package_key_fingerprint }}"
+kube_packages_version: "{{ __quorum_version }}"
 kube_packages_containerd_version: "{{ quorum_host.containerd_version | default('') or kube_containerd_version }}"
-kube_packages_containerd_repository: "{{ kube_containerd_repository }}"
-kube_packages_containerd_key_url: "{{ kube_containerd_key_url }}"
-kube_packages_containerd_key_fingerprint: "{{ kube_containerd_key_fingerprint }}"

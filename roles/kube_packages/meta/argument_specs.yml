@@ -45,29 +45,11 @@ argument_specs:
       kube_packages_version:
         type: str
         description: Version of kubeadm, kubelet and kubectl, such as C(1.37.1).
-      kube_packages_repository:
-        type: str
-        description: Package repository of Kubernetes. C({minor}) is substituted.
-      kube_packages_key_url:
-        type: str
-        description: URL of the signing key of that repository. C({minor}) is substituted.
-      kube_packages_key_fingerprint:
-        type: str
-        description: OpenPGP fingerprint that this key must have, or a list of accepted ones.
       kube_packages_containerd_version:
         type: str
         description: >-
           Version of containerd.io. C(*) matches any suffix. If C(kube_containerd_version) is not set, the playbooks keep
           the installed version as long as it is supported.
-      kube_packages_containerd_repository:
-        type: dict
-        description: Repository of containerd.io as C(url), C(suite) and C(components). C({os}) and C({codename}) are substituted.
-      kube_packages_containerd_key_url:
-        type: str
-        description: URL of the signing key of that repository. C({os}) is substituted.
-      kube_packages_containerd_key_fingerprint:
-        type: str
-        description: OpenPGP fingerprint that this key must have, or a list of accepted ones.
   removable:
     short_description: Fail if other packages depend on the packages to remove (internal)
     options: &unwanted

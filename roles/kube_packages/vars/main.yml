@@ -14,15 +14,15 @@ __kube_packages_os_id: "{{ __kube_packages_family.os or kube_packages_os.id | de
 
 __kube_packages_node_repositories: >-
   {{ [{'name': 'kubernetes',
-       'uris': [kube_packages_repository | replace('{minor}', __kube_packages_minor)],
-       'key_url': kube_packages_key_url | replace('{minor}', __kube_packages_minor),
-       'key_fingerprint': [kube_packages_key_fingerprint] | flatten | join(',')},
+       'uris': [kube_package_repository | replace('{minor}', __kube_packages_minor)],
+       'key_url': kube_package_key_url | replace('{minor}', __kube_packages_minor),
+       'key_fingerprint': [kube_package_key_fingerprint] | flatten | join(',')},
       {'name': 'containerd',
-       'uris': [kube_packages_containerd_repository.url | replace('{os}', __kube_packages_os_id)],
-       'suites': [kube_packages_containerd_repository.suite | replace('{codename}', kube_packages_os.codename | default(''))],
-       'components': ([kube_packages_containerd_repository.components | default([])] | flatten | join(' ')).split(),
-       'key_url': kube_packages_containerd_key_url | replace('{os}', __kube_packages_os_id),
-       'key_fingerprint': [kube_packages_containerd_key_fingerprint] | flatten | join(',')}] }}
+       'uris': [kube_containerd_repository.url | replace('{os}', __kube_packages_os_id)],
+       'suites': [kube_containerd_repository.suite | replace('{codename}', kube_packages_os.codename | default(''))],
+       'components': ([kube_containerd_repository.components | default([])] | flatten | join(' ')).split(),
+       'key_url': kube_containerd_key_url | replace('{os}', __kube_packages_os_id),
+       'key_fingerprint': [kube_containerd_key_fingerprint] | flatten | join(',')}] }}
 
 __kube_packages_held: [containerd.io, kubeadm, kubelet, kubectl, kubernetes-cni, cri-tools]
 __kube_packages_node_packages: >-

@@ -9,7 +9,6 @@ load_balancer_stats_port: "{{ 0 if quorum_host.is_node | default(false) and not 
 load_balancer_vip: "{{ quorum_plan.load_balancer.vip if __load_balancer_vrrp_settings else '' }}"
 load_balancer_vip_prefix: "{{ __load_balancer_vrrp_settings.vip_prefix | default(32) }}"
 load_balancer_vip_interface: "{{ __load_balancer_vrrp_settings.vip_interface | default('') }}"
-load_balancer_vip_router_id: "{{ kube_api_vip_router_id }}"
 load_balancer_priority: "{{ __load_balancer_vrrp_settings.priority | default(100) }}"
 load_balancer_address: "{{ __load_balancer_vrrp_settings.address | default(quorum_host.node_ip) | default('') }}"
 # The old API endpoint's bind addresses and virtual IPs, which stay until all nodes use the new endpoint.

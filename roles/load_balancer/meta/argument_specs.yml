@@ -42,9 +42,6 @@ argument_specs:
         type: str
         default: ""
         description: Interface of the virtual IP.
-      load_balancer_vip_router_id:
-        type: int
-        description: VRRP router ID, from 1 to 255. It must be unique in the network.
       load_balancer_priority:
         type: int
         default: 100

@@ -26,8 +26,10 @@
     quiet: true
   run_once: true
 
-# The keyword `hosts` of later plays cannot read a setting from the inventory.
-- name: Check | Store the host names
-  ansible.builtin.set_fact:
-    __maintenance_selected: "{{ __maintenance_hosts }}"
-  run_once: true
+- name: Check | Group the hosts
+  ansible.builtin.add_host:
+    name: "{{ __maintenance_host }}"
+    groups: quorum_selected
+  loop: "{{ __maintenance_hosts }}"
+  loop_control: {loop_var: __maintenance_host}
+  changed_when: false  # only changes the in-memory inventory

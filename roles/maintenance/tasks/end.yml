@@ -4,7 +4,7 @@
   quorum.kubernetes.kube_health:
     nodes_ready: ["{{ maintenance_node_name }}"]
     all_nodes: false
-    timeout: "{{ maintenance_timeout }}"
+    timeout: "{{ kube_drain_timeout }}"
   delegate_to: "{{ maintenance_speaker }}"
 
 - name: End maintenance | Enable the API server in the load balancers
@@ -27,12 +27,9 @@
     state: schedulable
   delegate_to: "{{ maintenance_speaker }}"
 
-- name: End maintenance | Wait until the nodes provide what they did before
-  quorum.kubernetes.kube_drain:
-    node: "{{ maintenance_node_name }}"
-    state: recovered
-    allow_downtime: "{{ maintenance_allow_downtime }}"
-    timeout: "{{ maintenance_timeout }}"
-    recovery_timeout: "{{ __quorum_recovery_timeout | default(omit) }}"
-  delegate_to: "{{ maintenance_speaker }}"
-  run_once: true
+- name: End maintenance | Wait for the workloads
+  ansible.builtin.import_role:
+    name: quorum.kubernetes.rollout
+    tasks_from: recover
+  vars:
+    __rollout_delegate: "{{ maintenance_speaker }}"

@@ -21,13 +21,9 @@
   changed_when: false  # it moves after the drain
   when: __maintenance_has_peers
 
-- name: Store the node name for the preview
-  ansible.builtin.set_fact:
-    __maintenance_node: "{{ maintenance_node_name }}"
-
 - name: Preview the drains
   quorum.kubernetes.kube_drain_plan:
-    nodes: &nodes "{{ ansible_play_batch | map('extract', hostvars, '__maintenance_node') }}"
+    nodes: "{{ __quorum_batch_nodes }}"
     ignore_budgets: "{{ __quorum_ignored_budgets }}"
   delegate_to: "{{ maintenance_speaker }}"
   run_once: true
@@ -39,27 +35,16 @@
   run_once: true
   when: __maintenance_plan.lines | default([]) | length > 0
 
-- name: Run the before_drain hooks
+- name: Wait until the nodes may be disturbed
   ansible.builtin.import_role:
-    name: quorum.kubernetes.hooks
-    rolespec_validate: false
+    name: quorum.kubernetes.rollout
+    tasks_from: admit
   vars:
-    hooks_point: before_drain
     hooks_operation: maintenance
     hooks_control_plane: "{{ maintenance_speaker }}"
-
-- name: Wait until earlier nodes provide what they did before
-  quorum.kubernetes.kube_drain:
-    node: "{{ maintenance_node_name }}"
-    batch: *nodes
-    state: admitted
-    purpose: maintenance
-    ignore_budgets: "{{ __quorum_ignored_budgets }}"
-    allow_downtime: "{{ maintenance_allow_downtime }}"
-    timeout: "{{ maintenance_timeout }}"
-    recovery_timeout: "{{ __quorum_recovery_timeout | default(omit) }}"
-  delegate_to: "{{ maintenance_speaker }}"
-  run_once: true
+    __rollout_delegate: "{{ maintenance_speaker }}"
+    __rollout_drains: true
+    __rollout_purpose: maintenance
 
 # Cordon all hosts before draining any, so that no pod moves from one of them to another.
 - name: Cordon the node
@@ -81,12 +66,12 @@
     node: "{{ maintenance_node_name }}"
     state: drained
     purpose: maintenance
-    empty_dir: "{{ maintenance_empty_dir }}"
-    unmanaged: "{{ maintenance_unmanaged }}"
+    empty_dir: "{{ kube_drain_empty_dir }}"
+    unmanaged: "{{ kube_drain_unmanaged }}"
     ignore_budgets: "{{ __quorum_ignored_budgets }}"
-    allow_downtime: "{{ maintenance_allow_downtime }}"
+    allow_downtime: "{{ kube_allow_workload_downtime }}"
     wait_for_workloads: true
-    timeout: "{{ maintenance_timeout }}"
+    timeout: "{{ kube_drain_timeout }}"
   delegate_to: "{{ maintenance_speaker }}"
   throttle: 1  # the workloads of one node recover before the next is drained
 

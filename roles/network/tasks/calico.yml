@@ -7,7 +7,7 @@
     name: network
     skip_owned: true
     verify_traffic: "{{ network_verify_traffic }}"
-    url: "{{ network_calico_manifest_url | replace('{version}', network_calico_version) }}"
-    checksum: "{{ network_calico_manifest_checksum }}"
+    url: "{{ kube_calico_manifest_url | replace('{version}', __network_calico_version) }}"
+    checksum: "{{ kube_calico_manifest_checksum or '' }}"
     patches: "{{ __network_calico_patches }}"
     proxy: "{{ quorum_proxy }}"

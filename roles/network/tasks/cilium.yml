@@ -8,11 +8,11 @@
     namespace: kube-system
     skip_owned: true
     verify_traffic: "{{ network_verify_traffic }}"
-    url: "{{ network_cilium_chart_url | replace('{version}', network_cilium_version) }}"
-    checksum: "{{ network_cilium_chart_checksum }}"
-    values: "{{ __network_cilium_values | combine(network_cilium_values, recursive=true) }}"
-    kubernetes_version: "{{ network_kubernetes_version }}"
-    helm_url: "{{ network_helm_archive_url | replace('{version}', network_helm_version) }}"
-    helm_checksum: "{{ network_helm_archive_checksum }}"
-    overwrite: "{{ network_overwrite_manual_changes }}"
+    url: "{{ kube_cilium_chart_url | replace('{version}', __network_cilium_version) }}"
+    checksum: "{{ kube_cilium_chart_checksum or '' }}"
+    values: "{{ __network_cilium_values | combine(kube_cilium_values, recursive=true) }}"
+    kubernetes_version: "{{ __quorum_version }}"
+    helm_url: "{{ kube_helm_archive_url | replace('{version}', __quorum_helm_version) }}"
+    helm_checksum: "{{ kube_helm_archive_checksum or '' }}"
+    overwrite: "{{ kube_overwrite_manual_changes }}"
     proxy: "{{ quorum_proxy }}"

@@ -9,7 +9,7 @@
 - name: Flannel | Read the settings of an existing installation
   quorum.kubernetes.kubeadm_info:
   register: __network_info
-  when: not __network_policy_rollouts or (network_mtu | int > 0 and quorum_plan.flannel_legacy_mtu | default(none) is none)
+  when: not __network_policy_rollouts or (kube_network_mtu | int > 0 and quorum_plan.flannel_legacy_mtu | default(none) is none)
 
 - name: Flannel | Apply the manifests
   quorum.kubernetes.kube_apply:

@@ -1,3 +1,3 @@
 ---
 - name: Install the pod network
-  ansible.builtin.include_tasks: "{{ network_plugin }}.yml"
+  ansible.builtin.include_tasks: "{{ kube_network_plugin }}.yml"

@@ -7,4 +7,4 @@
     manifests: "{{ query('ansible.builtin.file', *__network_manifests) }}"
   vars:
     # A list that is set in an INI file or with -e arrives as a comma-separated string.
-    __network_manifests: "{{ network_manifests | split(',') if network_manifests is string else network_manifests }}"
+    __network_manifests: "{{ kube_network_manifests | split(',') if kube_network_manifests is string else kube_network_manifests }}"

@@ -6,12 +6,12 @@ __network_cilium_values:
   ipam:
     mode: kubernetes
   ipv4:
-    enabled: "{{ network_pod_subnet is search('[.]') }}"
+    enabled: "{{ kube_pod_subnet is search('[.]') }}"
   ipv6:
-    enabled: "{{ network_pod_subnet is search(':') }}"
+    enabled: "{{ kube_pod_subnet is search(':') }}"
   # Cilium expects the MTU of the node's interface, so add the VXLAN overhead. With 0 Cilium detects it.
-  MTU: "{{ network_mtu | int + (50 if network_pod_subnet is search('[.]') else 70) if network_mtu | int > 0 else 0 }}"
-  tunnelPort: "{{ network_tunnel_port | int }}"
+  MTU: "{{ kube_network_mtu | int + (50 if kube_pod_subnet is search('[.]') else 70) if kube_network_mtu | int > 0 else 0 }}"
+  tunnelPort: "{{ kube_network_port | int }}"
   kubeProxyReplacement: "{{ __network_without_proxy | string | lower }}"
   # Without kube-proxy, the kubernetes Service is unreachable until Cilium runs.
   k8sServiceHost: "{{ network_api_endpoint | regex_replace(':[0-9]+$|[][]', '') if __network_without_proxy else '' }}"
@@ -32,11 +32,11 @@ __network_cilium_values:
     rollOutPods: true
     replicas: "{{ [2, network_nodes | length] | min }}"
   hubble:
-    enabled: "{{ network_cilium_hubble | bool }}"
+    enabled: "{{ kube_cilium_hubble | bool }}"
     relay:
-      enabled: "{{ network_cilium_hubble | bool }}"
+      enabled: "{{ kube_cilium_hubble | bool }}"
     peerService:
-      clusterDomain: "{{ network_dns_domain }}"
+      clusterDomain: "{{ kube_dns_domain }}"
     tls:
       auto:
         # Jobs create and renew the certificates. Otherwise the chart would regenerate them in every run.

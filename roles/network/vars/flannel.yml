@@ -1,17 +1,17 @@
 ---
 # The flannel manifests (https://github.com/flannel-io/flannel, Documentation/kube-flannel.yml).
-__network_flannel_image: "{{ network_flannel_image | replace('{version}', network_flannel_version) }}"
-__network_cidrs: "{{ network_pod_subnet | split(',') | map('trim') }}"
+__network_flannel_image: "{{ kube_flannel_image | replace('{version}', __network_flannel_version) }}"
+__network_cidrs: "{{ kube_pod_subnet | split(',') | map('trim') }}"
 __network_ipv4: "{{ __network_cidrs | reject('search', ':') | first | default('') }}"
 __network_ipv6: "{{ __network_cidrs | select('search', ':') | first | default('') }}"
 # flannel expects the MTU of the node's interface, and subtracts 50 bytes with both IP families.
 # A flannel without the annotation pod-mtu lacks them. Its MTU is kept, because a larger one may not fit the network.
 __network_flannel_legacy_mtu: "{{ __network_info.host.cluster.flannel.legacy_mtu | default(quorum_plan.flannel_legacy_mtu) | default(0) }}"
-__network_flannel_adds_headers: "{{ network_mtu | int not in [0, __network_flannel_legacy_mtu] }}"
+__network_flannel_adds_headers: "{{ kube_network_mtu | int not in [0, __network_flannel_legacy_mtu] }}"
 # The default port is written too. Without a port, flannel would keep an interface that has another one.
 __network_flannel_backend: >-
-  {{ {'Type': 'vxlan', 'Port': network_tunnel_port | int or 8472}
-     | combine({'MTU': network_mtu | int + (50 if __network_flannel_adds_headers else 0)} if network_mtu | int > 0 else {}) }}
+  {{ {'Type': 'vxlan', 'Port': kube_network_port | int or 8472}
+     | combine({'MTU': kube_network_mtu | int + (50 if __network_flannel_adds_headers else 0)} if kube_network_mtu | int > 0 else {}) }}
 __network_flannel_config: >-
   {{ {'Backend': __network_flannel_backend}
      | combine({'Network': __network_ipv4} if __network_ipv4 else {'EnableIPv4': false},
@@ -30,13 +30,13 @@ __network_flannel_cni:
 # flannel exits if its health port is in use, and upstream's 8081 often is. Use the VXLAN port number, over TCP, instead.
 __network_flannel_health_port: 8472
 # Since 0.28.9, /readyz reports whether the routes are set up. An image that is pinned to another version than
-# network_flannel_version is probed at /healthz, which all versions serve.
+# __network_flannel_version is probed at /healthz, which all versions serve.
 __network_flannel_has_readyz: >-
-  {{ network_flannel_version is version('0.28.9', '>=')
-     and __network_flannel_image is search(':v?' ~ (network_flannel_version | regex_escape)) }}
+  {{ __network_flannel_version is version('0.28.9', '>=')
+     and __network_flannel_image is search(':v?' ~ (__network_flannel_version | regex_escape)) }}
 __network_flannel_arguments: >-
   {{ ['--ip-masq', '--kube-subnet-mgr', '--healthz-ip=127.0.0.1', '--healthz-port=' ~ __network_flannel_health_port]
-     + (['--iface=' ~ network_flannel_interface] if network_flannel_interface else []) }}
+     + (['--iface=' ~ __network_flannel_interface] if __network_flannel_interface else []) }}
 __network_flannel_environment:
   - name: POD_NAME
     valueFrom:
@@ -104,7 +104,7 @@ __network_flannel_objects:
     kind: ConfigMap
     metadata: >-
       {{ {'name': 'kube-flannel-cfg', 'namespace': 'kube-flannel', 'labels': __network_flannel_labels}
-         | combine({'annotations': {'quorum.kubernetes/pod-mtu': network_mtu | int | string}} if __network_flannel_adds_headers else {}) }}
+         | combine({'annotations': {'quorum.kubernetes/pod-mtu': kube_network_mtu | int | string}} if __network_flannel_adds_headers else {}) }}
     data:
       cni-conf.json: "{{ __network_flannel_cni | to_json(sort_keys=true) }}"
       net-conf.json: "{{ __network_flannel_config | to_json(sort_keys=true) }}"
@@ -145,7 +145,7 @@ __network_flannel_objects:
             - operator: Exists  # tolerate every taint, like kube-proxy, because all nodes need the pod network
           initContainers:
             - name: install-cni-plugin
-              image: "{{ network_flannel_cni_plugin_image }}"
+              image: "{{ __network_flannel_cni_plugin_image }}"
               command: [cp]
               args: [-f, /flannel, /opt/cni/bin/flannel]
               volumeMounts:
@@ -184,7 +184,7 @@ __network_flannel_objects:
                 privileged: false
                 capabilities:
                   add: [NET_ADMIN, NET_RAW]
-              env: "{{ __network_flannel_environment + (__network_flannel_address if 'NODE_IP' in network_flannel_interface else []) }}"
+              env: "{{ __network_flannel_environment + (__network_flannel_address if 'NODE_IP' in __network_flannel_interface else []) }}"
               volumeMounts:
                 - name: run
                   mountPath: /run/flannel

@@ -1,7 +1,7 @@
 ---
 # What flannel's pods need to enforce NetworkPolicies, with the firewall of kube-router (https://www.kube-router.io).
 # kube-router is a sidecar, so that after a reboot flanneld gives no pod a network before the rules exist.
-__network_policy_rollouts: "{{ quorum_plan.network_policies | default([network_policies | bool]) }}"
+__network_policy_rollouts: "{{ quorum_plan.network_policies | default([kube_network_policies | bool]) }}"
 __network_was_enforcing: "{{ __network_info.host.cluster.flannel.policies | default(false) is true }}"
 __network_policy_rules: "sh /etc/kube-flannel/policy-rules.sh ACTION {{ __network_cidrs | join(' ') }}"
 __network_policy_container: &container
@@ -17,7 +17,7 @@ __network_policy_container: &container
 __network_policy_enforcer:
   <<: *container
   name: kube-router
-  image: "{{ network_policies_image }}"
+  image: "{{ kube_network_policies_image }}"
   restartPolicy: Always
   command: [sh, -c, "{{ __network_policy_rules | replace('ACTION', 'prepare') }} && exec \"$0\" \"$@\"", /usr/local/bin/kube-router]
   args:
@@ -28,7 +28,7 @@ __network_policy_enforcer:
     - --netpol-default-deny
     - --enable-ipv4={{ 'true' if __network_ipv4 else 'false' }}
     - --enable-ipv6={{ 'true' if __network_ipv6 else 'false' }}
-    - --service-cluster-ip-range={{ network_service_subnet | replace(' ', '') }}
+    - --service-cluster-ip-range={{ kube_service_subnet | replace(' ', '') }}
     - --health-addr=127.0.0.1
   env:
     - name: NODE_NAME

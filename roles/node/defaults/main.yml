@@ -3,9 +3,6 @@
 node_kernel_modules: []
 node_os_family: "{{ quorum_host.os.family | default('debian') }}"
 node_sysctls: {}
-node_pod_subnet: "{{ kube_pod_subnet }}"
 node_router_interfaces: "{{ quorum_host.router_interfaces | default([]) }}"
 node_kernel_defaults: "{{ kube_kubelet_config.protectKernelDefaults | default(false) }}"
-node_proxy_mode: "{{ kube_proxy_mode }}"
-node_swap_off: "{{ kube_swap_off }}"
 node_file_permissions: "{{ quorum_host.file_permissions | default(false) }}"

@@ -17,9 +17,6 @@ argument_specs:
         type: dict
         default: {}
         description: Additional sysctls by name. They override the role's values.
-      node_pod_subnet:
-        type: str
-        description: Pod CIDR, or two separated by a comma. An IPv6 CIDR enables IPv6 forwarding.
       node_router_interfaces:
         type: list
         elements: str
@@ -28,13 +25,6 @@ argument_specs:
       node_kernel_defaults:
         type: bool
         description: Whether to set the sysctls that the kubelet requires with C(protectKernelDefaults).
-      node_proxy_mode:
-        type: str
-        choices: [iptables, nftables, ipvs]
-        description: Mode of kube-proxy.
-      node_swap_off:
-        type: bool
-        description: Whether swap is turned off, now and at boot.
       node_file_permissions:
         type: bool
         description: Whether the kubelet's files and etcd's data directory get the modes and owners of the CIS benchmark.

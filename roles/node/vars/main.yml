@@ -30,7 +30,7 @@ __node_ipvs_modules: [ip_vs, ip_vs_rr, ip_vs_wrr, ip_vs_sh, nf_conntrack]
 __node_modules: >-
   {{ (['overlay', 'br_netfilter'] + node_kernel_modules
       + (['nf_conntrack'] if (node_sysctls or {}) | select('search', 'nf_conntrack') | list else [])) | unique
-     + __node_family.modules + (__node_ipvs_modules if node_proxy_mode == 'ipvs' else []) }}
+     + __node_family.modules + (__node_ipvs_modules if kube_proxy_mode == 'ipvs' else []) }}
 # The kernel takes 1 and 0 for true and false.
 __node_booleans: "{{ (node_sysctls or {}) | dict2items | selectattr('value', 'boolean') }}"
 __node_ipv4_sysctls:
@@ -42,7 +42,7 @@ __node_ipv6_sysctls:
 # With forwarding on, the kernel ignores router advertisements and drops their routes, unless accept_ra is 2.
 __node_router_sysctls: >-
   {{ dict(node_router_interfaces | map('regex_replace', '^(.+)$', 'net/ipv6/conf/\1/accept_ra') | product([2]))
-     if ':' in node_pod_subnet else {} }}
+     if ':' in kube_pod_subnet else {} }}
 # Normally the kubelet sets these. With protectKernelDefaults it does not start unless they are set.
 __node_kubelet_sysctls:
   kernel.keys.root_maxbytes: 25000000
@@ -52,7 +52,7 @@ __node_kubelet_sysctls:
   vm.overcommit_memory: 1
   vm.panic_on_oom: 0
 __node_all_sysctls: >-
-  {{ __node_ipv4_sysctls | combine(__node_ipv6_sysctls if ':' in node_pod_subnet else {},
+  {{ __node_ipv4_sysctls | combine(__node_ipv6_sysctls if ':' in kube_pod_subnet else {},
                                    __node_kubelet_sysctls if node_kernel_defaults | bool else {},
                                    quorum_host.sysctls | default({}), node_sysctls or {},
                                    dict(__node_booleans | map(attribute='key')
@@ -98,7 +98,7 @@ __node_route_service: {name: quorum-service-route, state: started, enabled: true
 __node_settings:
   kernel_modules: "{{ __node_modules + quorum_host.cni_modules | default([]) }}"
   sysctls: "{{ __node_router_sysctls | combine(__node_all_sysctls) }}"  # accept_ra must be set before forwarding
-  swap_off: "{{ node_swap_off }}"
+  swap_off: "{{ kube_swap_off }}"
   files: >-
     {{ __node_files + __node_network_files + (__node_router_files if __node_router_sysctls else [])
        + (__node_permissions_files if node_file_permissions | bool else [])

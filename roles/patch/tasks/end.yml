@@ -1,7 +1,9 @@
 ---
 # The previous run may have stopped because the workloads of its last node did not recover.
 - name: End | Wait for the workloads of earlier drains
-  ansible.builtin.import_tasks: workloads.yml
+  ansible.builtin.import_role:
+    name: quorum.kubernetes.rollout
+    tasks_from: recover
   when: __patch_plan.steps | default(none) == []
 
 - name: End | Forget which hosts this run has rebooted

@@ -1,51 +1,20 @@
 # If a step after the drain fails, the node stays cordoned, and the next run starts with it.
 ---
-- name: Host | Run the before_drain hooks
+- name: Host | Wait until the node may be disturbed
   ansible.builtin.import_role:
-    name: quorum.kubernetes.hooks
-    rolespec_validate: false
-  vars:
-    hooks_point: before_drain
+    name: quorum.kubernetes.rollout
+    tasks_from: admit
+  vars: &drain
     hooks_operation: patch
+    __rollout_drains: "{{ __patch_step.drain }}"
+    __rollout_needs_gate: "{{ not __patch_step.resumed }}"
   when: quorum_host.is_node
 
-- name: Host | Wait until earlier nodes provide what they did before
-  quorum.kubernetes.kube_drain:
-    node: "{{ quorum_host.node_name }}"
-    batch: "{{ __quorum_batch_nodes }}"
-    state: "{{ 'admitted' if __patch_step.drain else 'recorded' }}"
-    pending: "{{ __quorum_pending_nodes | default(omit) }}"
-    wait_for_workloads: true
-    empty_dir: "{{ patch_empty_dir }}"
-    unmanaged: "{{ patch_unmanaged }}"
-    ignore_budgets: "{{ __quorum_ignored_budgets }}"
-    allow_downtime: "{{ patch_allow_downtime }}"
-    timeout: "{{ patch_drain_timeout }}"
-    recovery_timeout: "{{ __quorum_recovery_timeout | default(omit) }}"
-  delegate_to: "{{ quorum_plan.first_control_plane }}"
-  run_once: true
-  when: quorum_host.is_node and not __patch_step.resumed
-
 - name: Host | Drain the node
-  quorum.kubernetes.kube_drain:
-    node: "{{ quorum_host.node_name }}"
-    state: drained
-    empty_dir: "{{ patch_empty_dir }}"
-    unmanaged: "{{ patch_unmanaged }}"
-    ignore_budgets: "{{ __quorum_ignored_budgets }}"
-    allow_downtime: "{{ patch_allow_downtime }}"
-    timeout: "{{ patch_drain_timeout }}"
-  delegate_to: "{{ quorum_plan.first_control_plane }}"
-  throttle: 8  # limits the memory used on the control plane; below sshd's MaxSessions
-  when: __patch_step.drain
-
-- name: Host | Run the after_drain hooks
   ansible.builtin.import_role:
-    name: quorum.kubernetes.hooks
-    rolespec_validate: false
-  vars:
-    hooks_point: after_drain
-    hooks_operation: patch
+    name: quorum.kubernetes.rollout
+    tasks_from: drain
+  vars: *drain
   when: quorum_host.is_node
 
 - name: Host | Take the control plane out of service
@@ -73,7 +42,7 @@
         pins: "{{ patch_pins }}"
         containerd_version: "{{ __patch_containerd_version }}"
         keep_runtime: "{{ quorum_host.unmanaged_runtime | default(false) }}"
-        reboot: "{{ patch_reboot }}"
+        reboot: "{{ kube_reboot }}"
         controller_boot_id: "{{ __patch_controller_boot_id }}"
         probes: "{{ __patch_probes }}"
         virtual_endpoint: "{{ __patch_virtual_endpoint }}"
@@ -107,13 +76,10 @@
   when: quorum_host.is_node
 
 - name: Host | Uncordon the node
-  quorum.kubernetes.kube_drain:
-    node: "{{ quorum_host.node_name }}"
-    state: schedulable
-    own_cordon_only: true
-  delegate_to: "{{ quorum_plan.first_control_plane }}"
+  ansible.builtin.import_role:
+    name: quorum.kubernetes.rollout
+    tasks_from: uncordon
   when: quorum_host.is_node
-  vars: {__quorum_cleanup: true}
 
 - name: Host | Record that the host is back in service
   quorum.kubernetes.host_patch:

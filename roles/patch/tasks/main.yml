@@ -22,5 +22,7 @@
     quiet: true
 
 - name: Wait for the workloads
-  ansible.builtin.import_tasks: workloads.yml
+  ansible.builtin.import_role:
+    name: quorum.kubernetes.rollout
+    tasks_from: recover
   when: quorum_host.is_node and not ansible_check_mode

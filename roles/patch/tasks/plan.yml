@@ -21,7 +21,7 @@
     # An incomplete repository setting must not stop OS updates. to_json makes all of it undefined.
     repositories: "{{ __kube_packages_node_repositories | to_json | from_json | default([]) if quorum_host.is_node else [] }}"
     pins: "{{ patch_pins }}"
-    reboot: "{{ patch_reboot }}"
+    reboot: "{{ kube_reboot }}"
     controller_boot_id: "{{ __patch_controller_boot_id }}"
     timeout: "{{ patch_gate_timeout }}"
     proxy: "{{ quorum_proxy }}"
@@ -39,10 +39,10 @@
   quorum.kubernetes.kube_patch_plan:
     hosts: "{{ __patch_order | map('extract', hostvars, '__patch_host') }}"
     batch: "{{ quorum_plan.upgrade_batch }}"
-    empty_dir: "{{ patch_empty_dir }}"
-    unmanaged: "{{ patch_unmanaged }}"
+    empty_dir: "{{ kube_drain_empty_dir }}"
+    unmanaged: "{{ kube_drain_unmanaged }}"
     ignore_budgets: "{{ __quorum_ignored_budgets }}"
-    allow_downtime: "{{ patch_allow_downtime }}"
+    allow_downtime: "{{ kube_allow_workload_downtime }}"
   delegate_to: "{{ quorum_plan.first_control_plane }}"
   run_once: true
   register: __patch_plan
@@ -53,9 +53,8 @@
   run_once: true
 
 - name: Plan | Group the hosts to patch
-  ansible.builtin.add_host:
-    name: "{{ __patch_entry.host }}"
-    groups: quorum_patch_one_by_one
-  loop: "{{ __patch_plan.steps | rejectattr('in_batch') }}"
-  loop_control: {loop_var: __patch_entry}
-  changed_when: false  # only changes the in-memory inventory
+  ansible.builtin.import_role:
+    name: quorum.kubernetes.rollout
+    tasks_from: plan
+  vars:
+    rollout_phase: patch

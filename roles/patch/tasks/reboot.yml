@@ -22,7 +22,7 @@
 - name: Reboot | Reboot and wait for a new boot ID
   quorum.kubernetes.builtin_reboot:
     reboot_command: /bin/systemctl reboot  # respects the kubelet's inhibitor lock for a graceful node shutdown
-    reboot_timeout: "{{ patch_reboot_timeout }}"
+    reboot_timeout: "{{ kube_reboot_timeout }}"
   register: __patch_rebooted
   failed_when: false  # the next task reports it
 

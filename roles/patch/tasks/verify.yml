@@ -12,7 +12,7 @@
 - name: Verify | Wait for the services, a new heartbeat and pod traffic
   quorum.kubernetes.host_patch:
     step: verify
-    reboot: "{{ patch_reboot }}"
+    reboot: "{{ kube_reboot }}"
     controller_boot_id: "{{ __patch_controller_boot_id }}"
     probes: "{{ __patch_probes }}"
     timeout: "{{ patch_gate_timeout }}"

@@ -6,7 +6,7 @@ __patch_step: "{{ __patch_plan.steps | selectattr('host', 'equalto', inventory_h
 # Hosts that failed are no longer in ansible_play_hosts.
 __patch_failed: "{{ ansible_play_hosts_all | difference(ansible_play_hosts) | sort }}"
 
-__patch_containerd_version: "{{ patch_containerd_version if quorum_host.is_node else '' }}"
+__patch_containerd_version: "{{ (quorum_host.containerd_version | default('') or kube_containerd_version) if quorum_host.is_node else '' }}"
 __patch_swap: "{{ [__container_runtime_swap.route] if quorum_host.adopts_runtime | default(false) else [] }}"
 __patch_controller_boot_id: "{{ lookup('ansible.builtin.file', '/proc/sys/kernel/random/boot_id', errors='ignore') or '' }}"
 __patch_probes: "{{ quorum_host.rollout.probes | combine({'timeout': patch_containerd_timeout | int}) }}"

@@ -14,12 +14,6 @@ argument_specs:
       preflight_api_port:
         type: int
         description: Port of the API server.
-      preflight_load_balancer_port:
-        type: int
-        description: Port of haproxy on load balancer hosts.
-      preflight_local_load_balancer_port:
-        type: int
-        description: Port of the local haproxy on nodes.
       preflight_endpoint:
         type: str
         description: External load balancer as C(host:port). Leave it empty if there is no external load balancer.
@@ -46,7 +40,3 @@ argument_specs:
       preflight_control_planes: *control_planes
   downloads:
     short_description: List the downloads without connecting to any host (internal)
-    options:
-      preflight_downloads_directory:
-        type: str
-        description: Directory on the controller to which the lists are written. If empty, the lists are only printed.

@@ -3,7 +3,7 @@
 - name: Validate the inventory
   quorum.kubernetes.validate_inventory:
     confirmations: "{{ __preflight_confirmations | default(omit) }}"
-    warnings: "{{ __preflight_warnings | default(true) }}"
+    warnings: "{{ __warnings | default(true) }}"
     operation: "{{ __preflight_operation | default(omit) }}"
   register: __preflight_inventory
   run_once: true

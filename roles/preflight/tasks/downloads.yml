@@ -1,5 +1,5 @@
 ---
 - name: List everything that the hosts download
   quorum.kubernetes.cluster_downloads:
-    directory: "{{ preflight_downloads_directory }}"
+    directory: "{{ kube_downloads_directory or '' }}"
   run_once: true

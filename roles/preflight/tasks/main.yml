@@ -32,18 +32,12 @@
     quorum_plan: "{{ __preflight_plan.plan | mandatory(__preflight_no_plan) }}"
   run_once: true
 
-# add_host is faster than group_by, which would run once for each host. quorum_host holds the host's part of the plan,
-# so that roles need not template the whole plan for every host.
-- name: Group the hosts by their next step
-  ansible.builtin.add_host:
-    name: "{{ __preflight_host }}"
-    groups: >-
-      {{ ['quorum_unreachable'] if __preflight_host in quorum_plan.unreachable | mandatory(__preflight_no_plan)
-         else quorum_plan.hosts[__preflight_host].groups }}
-    quorum_host: "{{ quorum_plan.hosts[__preflight_host] }}"
-  loop: "{{ ansible_play_hosts }}"
-  loop_control: {loop_var: __preflight_host}
-  changed_when: false
+- name: Group the hosts by their steps
+  ansible.builtin.import_role:
+    name: quorum.kubernetes.rollout
+    tasks_from: plan
+  vars:
+    rollout_phase: "{{ preflight_purpose }}"
 
 # Control planes that --limit excludes are locked too, or two runs with different limits would not exclude each other.
 - name: Lock the control planes

@@ -4,8 +4,8 @@ __preflight_ports:
   - 80
   - 443
   - "{{ preflight_api_port }}"
-  - "{{ preflight_load_balancer_port }}"
-  - "{{ preflight_local_load_balancer_port }}"
+  - "{{ kube_load_balancer_port }}"
+  - "{{ kube_local_load_balancer_port }}"
   - 2379
   - 2380
   - 2381

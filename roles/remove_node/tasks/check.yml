@@ -18,8 +18,10 @@
     quiet: true
   run_once: true
 
-# The keyword `hosts` of later plays cannot read a setting from the inventory.
-- name: Check | Store the host names
-  ansible.builtin.set_fact:
-    __remove_node_selected: "{{ __remove_node_hosts }}"
-  run_once: true
+- name: Check | Group the hosts
+  ansible.builtin.add_host:
+    name: "{{ __remove_node_host }}"
+    groups: quorum_selected
+  loop: "{{ __remove_node_hosts }}"
+  loop_control: {loop_var: __remove_node_host}
+  changed_when: false  # only changes the in-memory inventory

@@ -5,47 +5,25 @@
     peers: "{{ quorum_host.rollout.vip_peers }}"
   when: __remove_node_steps.reset and quorum_host.rollout.probes.load_balancer_peers is defined
 
-- name: Run the before_drain hooks
+- name: Wait until the node may be disturbed
   ansible.builtin.import_role:
-    name: quorum.kubernetes.hooks
-    rolespec_validate: false
-  vars:
-    hooks_point: before_drain
+    name: quorum.kubernetes.rollout
+    tasks_from: admit
+  vars: &drain
     hooks_operation: remove_node
     hooks_control_plane: "{{ __remove_node_delegate }}"
-  when: __remove_node_steps.drain
-
-- name: Wait until earlier nodes provide what they did before
-  quorum.kubernetes.kube_drain:
-    node: "{{ __remove_node_steps.name }}"
-    state: admitted
-    allow_downtime: "{{ remove_node_allow_downtime }}"
-    timeout: "{{ remove_node_drain_timeout }}"
-    recovery_timeout: "{{ __quorum_recovery_timeout | default(omit) }}"
-  delegate_to: "{{ __remove_node_delegate }}"
+    __rollout_node: "{{ __remove_node_steps.name }}"
+    __rollout_nodes: ["{{ __remove_node_steps.name }}"]
+    __rollout_delegate: "{{ __remove_node_delegate }}"
+    __rollout_drains: true
+    __rollout_is_removal: true
   when: __remove_node_steps.drain
 
 - name: Drain the node
-  quorum.kubernetes.kube_drain:
-    node: "{{ __remove_node_steps.name }}"
-    state: drained
-    empty_dir: "{{ remove_node_empty_dir }}"
-    unmanaged: "{{ remove_node_unmanaged }}"
-    ignore_budgets: "{{ __quorum_ignored_budgets }}"
-    allow_downtime: "{{ remove_node_allow_downtime }}"
-    wait_for_workloads: true
-    timeout: "{{ remove_node_drain_timeout }}"
-  delegate_to: "{{ __remove_node_delegate }}"
-  when: __remove_node_steps.drain
-
-- name: Run the after_drain hooks
   ansible.builtin.import_role:
-    name: quorum.kubernetes.hooks
-    rolespec_validate: false
-  vars:
-    hooks_point: after_drain
-    hooks_operation: remove_node
-    hooks_control_plane: "{{ __remove_node_delegate }}"
+    name: quorum.kubernetes.rollout
+    tasks_from: drain
+  vars: *drain
   when: __remove_node_steps.drain
 
 - name: Move the endpoint's address to another host
@@ -75,20 +53,18 @@
 
 - name: Make sure that a remaining host has the newest etcd snapshot
   ansible.builtin.include_tasks: snapshots.yml
-  when: __remove_node_steps.reset and not remove_node_keep_snapshots | bool
+  when: __remove_node_steps.reset and not kube_reset_keep_snapshots | bool
 
 - name: Reset the host
   ansible.builtin.include_role:
     name: quorum.kubernetes.reset
   vars:
-    reset_cluster_name: "{{ remove_node_cluster_name }}"
-    reset_confirm: "{{ remove_node_cluster_name }}"
+    reset_confirm: "{{ kube_cluster_name }}"
     # In check mode the member still exists, and the reset would be refused. One that is cut off never learns of its removal.
     reset_leave_cluster: "{{ not ansible_check_mode and __remove_node_steps.kind != 'dead_control_plane' }}"
     reset_kubeconfig: false
     reset_packages: false
-    reset_keep_snapshots: "{{ remove_node_keep_snapshots | bool or __remove_node_keeps_snapshots }}"
-    reset_snapshot_directory: "{{ remove_node_snapshot_directory }}"
+    reset_keep_snapshots: "{{ kube_reset_keep_snapshots | bool or __remove_node_keeps_snapshots }}"
     # If both hosts list a file, the directory is on a shared file system.
     __reset_shared_snapshots: "{{ __remove_node_snapshots[1] | map(attribute='path') }}"
     reset_load_balancer: "{{ inventory_hostname in remove_node_load_balancers }}"

@@ -3,8 +3,8 @@
 - name: Snapshots | Find the etcd snapshots on this host and on a remaining one
   quorum.kubernetes.etcd_snapshot_info:
     host: "{{ __remove_node_member }}"
-    cluster: "{{ remove_node_cluster_name }}"
-    directory: "{{ hostvars[__remove_node_member].__remove_node_directory | default(remove_node_snapshot_directory) }}"
+    cluster: "{{ kube_cluster_name }}"
+    directory: "{{ hostvars[__remove_node_member].__remove_node_directory | default(kube_backup_directory) }}"
   delegate_to: "{{ __remove_node_member }}"
   loop: ["{{ inventory_hostname }}", "{{ __remove_node_delegate }}"]
   loop_control: {loop_var: __remove_node_member}
@@ -12,8 +12,8 @@
 
 - name: Snapshots | Take a newer snapshot on the remaining host
   quorum.kubernetes.etcd_snapshot:
-    cluster: "{{ remove_node_cluster_name }}"
-    directory: "{{ hostvars[__remove_node_delegate].__remove_node_directory | default(remove_node_snapshot_directory) }}/removals"
+    cluster: "{{ kube_cluster_name }}"
+    directory: "{{ hostvars[__remove_node_delegate].__remove_node_directory | default(kube_backup_directory) }}/removals"
     keep: 1
     etcdutl: ""
     api_server_manifest: /etc/kubernetes/manifests/kube-apiserver.yaml

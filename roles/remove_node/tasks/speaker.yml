@@ -8,4 +8,4 @@
 # hostvars has no role defaults.
 - name: Delegate | Record where this host keeps its snapshots
   ansible.builtin.set_fact:
-    __remove_node_directory: "{{ remove_node_snapshot_directory }}"
+    __remove_node_directory: "{{ kube_backup_directory }}"

@@ -1,6 +1,6 @@
 ---
 # remove_node_speakers lists the healthy control planes that remain. API calls are delegated to the first one.
-__remove_node_hosts: "{{ ([remove_node_hosts] | flatten | join(',')).split(',') | map('trim') | select | unique }}"
+__remove_node_hosts: "{{ ([kube_remove_hosts or ''] | flatten | join(',')).split(',') | map('trim') | select | unique }}"
 __remove_node_unknown: "{{ __remove_node_hosts | reject('in', remove_node_nodes) }}"
 __remove_node_delegate: "{{ remove_node_speakers | first | default(inventory_hostname) }}"
 # The cluster facts that this host reported. Workers and unreachable hosts report none.
@@ -16,6 +16,6 @@ __remove_node_has_newest: >-
      and ((__remove_node_snapshots[1] + __remove_node_snapshots[0]) | sort(attribute='created') | last).host == inventory_hostname }}
 __remove_node_keeps_snapshots: "{{ __remove_node_has_newest and __remove_node_saved.path is not defined }}"
 __remove_node_summary:
-  cluster: "{{ remove_node_cluster_name }}"
+  cluster: "{{ kube_cluster_name }}"
   nodes: "{{ __remove_node_health.nodes | default([]) }}"
   next: "{{ __remove_node_removal_plan.next }}"

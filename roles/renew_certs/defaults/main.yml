@@ -5,5 +5,4 @@ renew_certs_load_balancers: "{{ quorum_plan.load_balancer.drained_on | default([
 renew_certs_local_etcd: "{{ not quorum_plan.etcd.external | default(false) }}"
 # kubeadm configuration documents with the lifetime and key algorithm.
 renew_certs_documents: "{{ [__renew_certs_configuration] if quorum_plan.renewal is defined else [] }}"
-renew_certs_days: "{{ kube_renew_days }}"
 renew_certs_timeout: 300

@@ -20,9 +20,6 @@ argument_specs:
         elements: dict
         default: []
         description: The cluster's kubeadm configuration. It sets the lifetime and key algorithm of new certificates.
-      renew_certs_days:
-        type: int
-        description: Certificates that expire within this many days are renewed.
       renew_certs_timeout:
         type: int
         default: 300

@@ -15,7 +15,7 @@
     - name: Run kubeadm certs renew and restart the static pods
       quorum.kubernetes.kubeadm_certs:
         state: renewed
-        days: "{{ renew_certs_days }}"
+        days: "{{ kube_renew_days }}"
         documents: "{{ renew_certs_documents }}"
         only_signable: "{{ __renew_certs_only_signable | default(false) }}"
         timeout: "{{ renew_certs_timeout }}"

@@ -7,11 +7,11 @@
 
 - name: Node | Record what the node provides
   ansible.builtin.include_role:
-    name: quorum.kubernetes.maintenance
-    tasks_from: before_restart
+    name: quorum.kubernetes.rollout
+    tasks_from: gate
   vars: &gate
-    __maintenance_restarted: ["{{ inventory_hostname }}"]
-    __maintenance_is_repair: true
+    __rollout_nodes: ["{{ quorum_host.node_name }}"]
+    __rollout_is_repair: true
   when: &has_api quorum_host.rebuild.has_api | default(false) and not ansible_check_mode
 
 - name: Node | Stop the pods, and rebuild the state of the runtime, the kubelet and the CNI plugin
@@ -49,8 +49,8 @@
 
 - name: Node | Wait for its workloads
   ansible.builtin.include_role:
-    name: quorum.kubernetes.maintenance
-    tasks_from: after_restart
+    name: quorum.kubernetes.rollout
+    tasks_from: recover
   vars: *gate
   when: *has_api
 

@@ -3,9 +3,6 @@ argument_specs:
   main:
     short_description: Remove Kubernetes from a host
     options:
-      reset_cluster_name:
-        type: str
-        description: Name of the cluster to reset.
       reset_confirm:
         type: str
         description: The cluster name again, as confirmation. If it is empty, the role prompts for it.
@@ -21,18 +18,12 @@ argument_specs:
         type: bool
         default: true
         description: Whether to stop the cluster's haproxy and keepalived on this host and remove their configuration.
-      reset_vip:
-        type: str
-        description: Virtual IP (VIP) of the cluster. Without one, keepalived is not touched.
       reset_packages:
         type: bool
         description: Whether to remove the Kubernetes packages too. The role fails if other packages depend on them.
       reset_keep_snapshots:
         type: bool
         description: Whether the cluster's etcd snapshots, which are not encrypted, stay on the host. Backups always stay.
-      reset_snapshot_directory:
-        type: str
-        description: Directory of the snapshots on the host.
       reset_etcd:
         type: bool
         default: false
@@ -44,9 +35,6 @@ argument_specs:
       reset_kubeconfig:
         type: bool
         description: Whether the administrator's kubeconfig on the controller is removed.
-      reset_kubeconfig_path:
-        type: path
-        description: The administrator's kubeconfig on the controller.
       reset_timeout:
         type: int
         default: 300

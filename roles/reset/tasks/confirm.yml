@@ -8,9 +8,9 @@
 
 - name: Confirm | Verify the cluster name
   ansible.builtin.assert:
-    that: __reset_answer == reset_cluster_name or ansible_check_mode
+    that: __reset_answer == kube_cluster_name or ansible_check_mode
     fail_msg: >-
-      E2430 the reset of cluster '{{ reset_cluster_name }}' was not confirmed with its name. Nothing was changed.
-      Fix: run again with -e kube_confirm_reset={{ reset_cluster_name }}
+      E2430 the reset of cluster '{{ kube_cluster_name }}' was not confirmed with its name. Nothing was changed.
+      Fix: run again with -e kube_confirm_reset={{ kube_cluster_name }}
     quiet: true
   run_once: true

@@ -5,7 +5,7 @@
     absent: [/etc/keepalived/keepalived.conf, /etc/keepalived/check-haproxy, /usr/libexec/keepalived/check-haproxy]
     unmanaged_patterns: "{{ __reset_keepalived_unmanaged_patterns }}"
     services: [{name: keepalived, state: stopped, enabled: false}]
-  when: reset_vip | length > 0  # without a VIP, this collection does not manage keepalived
+  when: kube_api_vip is truthy  # without a VIP, this collection does not manage keepalived
 
 - name: Load balancer | Stop haproxy and remove its configuration
   quorum.kubernetes.host_config:

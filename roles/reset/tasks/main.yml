@@ -64,8 +64,8 @@
 - name: Remove the etcd snapshot timer and the snapshots
   quorum.kubernetes.etcd_snapshot_timer:
     state: absent
-    cluster: "{{ reset_cluster_name }}"
-    directory: "{{ reset_snapshot_directory }}"
+    cluster: "{{ kube_cluster_name }}"
+    directory: "{{ kube_backup_directory }}"
     delete: >-
       {{ {'etcd_cas': __reset_found.etcd_cas, 'shared': __reset_shared_snapshots | default([]) + __others}
          if __reset_found.etcd_cas | default([]) else {} }}
@@ -90,7 +90,7 @@
 
 - name: Remove the administrator's kubeconfig
   quorum.kubernetes.admin_kubeconfig:
-    path: "{{ reset_kubeconfig_path }}"
+    path: "{{ __quorum_kubeconfig_path }}"
     state: absent
     related_ca_hashes: "{{ __reset_plan.related_ca_hashes | default(__reset_own_info.host.authorities.related) | default([]) }}"
   vars: {__quorum_cleanup: true}

@@ -1,5 +1,5 @@
 ---
-__reset_prompt: "This removes cluster '{{ reset_cluster_name }}' and its data from all hosts in this run. Type the cluster name to confirm"
+__reset_prompt: "This removes cluster '{{ kube_cluster_name }}' and its data from all hosts in this run. Type the cluster name to confirm"
 __reset_answer: "{{ (reset_confirm | string).split(',')[0] or (__reset_prompt_result.user_input | default('')) }}"
 # A removed node that remains an external etcd member keeps its snapshots.
 __reset_deletes_snapshots: >-
@@ -29,7 +29,7 @@ __reset_keepalived_packages:
     marker_line: "vrrp_instance kube_api {"
     unmanaged_pattern: "{{ (__reset_keepalived_unmanaged_patterns | first).pattern }}"
     service: keepalived
-__reset_load_balancer_packages: "{{ (__reset_keepalived_packages if reset_vip else []) + __reset_haproxy_packages }}"
+__reset_load_balancer_packages: "{{ (__reset_keepalived_packages if kube_api_vip else []) + __reset_haproxy_packages }}"
 
 __reset_hosts: "{{ __reset_plan.hosts | default(ansible_play_hosts) }}"  # the reachable ones
 # A reset of workers does not concern etcd.

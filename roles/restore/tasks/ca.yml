@@ -8,7 +8,7 @@
 - name: CA | Restore the external etcd CA if no host has it
   quorum.kubernetes.cluster_restore:
     backup: "{{ __restore_file }}"
-    cluster: "{{ restore_cluster }}"
+    cluster: "{{ kube_cluster_name }}"
     passphrase: "{{ __restore_passphrase }}"
     directory: "{{ __restore_unpack_directory }}"
     paths: [/etc/etcd/pki/ca.crt, /etc/etcd/pki/ca.key]

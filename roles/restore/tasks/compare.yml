@@ -7,9 +7,9 @@
     passphrase: "{{ __restore_passphrase }}"
     ca_cert_hash: "{{ restore_ca_cert_hash }}"
     related_ca_hashes: "{{ restore_related_ca_hashes }}"
-    keep_etcd: "{{ restore_keep_etcd }}"
+    keep_etcd: "{{ kube_restore_keep_etcd }}"
   register: __restore_keys
-  when: not __restore_is_preview | default(false) or (restore_backup | length > 0 and restore_passphrase | length > 0)
+  when: not __restore_is_preview | default(false) or (kube_restore_backup is truthy and __quorum_backup_passphrase | length > 0)
 
 - name: Compare | Report that the backup cannot be opened
   ansible.builtin.debug:

@@ -14,8 +14,8 @@
 - name: List | Query the repository
   quorum.kubernetes.backup_repository:
     repository: "{{ quorum_backup_repository }}"
-    cluster: "{{ restore_cluster }}"
-    id: "{{ restore_from_repository }}"
+    cluster: "{{ kube_cluster_name }}"
+    id: "{{ kube_restore_from_repository or '' }}"
     related_ca_hashes: "{{ restore_related_ca_hashes }}"
   register: __restore_listed
   run_once: true
@@ -24,5 +24,5 @@
   ansible.builtin.debug:
     msg: "{{ [__restore_heading] + (__restore_listed.backups or ['none']) }}"
   vars:
-    __restore_heading: "{{ 'Selected backup' if restore_from_repository else 'Backups' }} of the cluster {{ restore_cluster }}:"
+    __restore_heading: "{{ 'Selected backup' if kube_restore_from_repository else 'Backups' }} of the cluster {{ kube_cluster_name }}:"
   run_once: true

@@ -2,7 +2,7 @@
 # This changes nothing in the cluster. All hosts are checked before the first one changes.
 - name: Check that the backup exists
   ansible.builtin.assert:
-    that: (__restore_has_backup or restore_snapshot | length > 0) and __restore_missing | length == 0
+    that: (__restore_has_backup or kube_restore_snapshot is truthy) and __restore_missing | length == 0
     fail_msg: >-
       E2363 {{ __restore_missing | join(' and ') ~ ' is not a file on the controller'
       if __restore_missing else 'no backup was specified' }}.
@@ -22,13 +22,13 @@
 
 - name: Check that the existing etcd data can be kept
   ansible.builtin.assert:
-    that: restore_can_keep_etcd | bool and restore_snapshot | length == 0
+    that: restore_can_keep_etcd | bool and kube_restore_snapshot is falsy
     fail_msg: >-
       E2365 kube_restore_keep_etcd applies only if etcd is external, all control planes are lost and no snapshot is specified.
       Fix: if such a restore was interrupted, run cluster.yml; or unset that variable to restore the etcd data from the backup or snapshot
     quiet: true
   run_once: true
-  when: restore_keep_etcd | bool
+  when: kube_restore_keep_etcd | bool
 
 - name: Select the snapshot
   ansible.builtin.include_tasks: snapshots.yml
@@ -38,7 +38,7 @@
   ansible.builtin.assert:
     that: __restore_selected | length > 0
     fail_msg: >-
-      E2363 {{ restore_snapshot }} is neither a file on the controller nor a snapshot of this cluster on its hosts.
+      E2363 {{ kube_restore_snapshot or '' }} is neither a file on the controller nor a snapshot of this cluster on its hosts.
       Fix: use a name that restore.yml --tags list shows, or a backup
     quiet: true
   run_once: true
@@ -58,13 +58,13 @@
   ansible.builtin.include_tasks: compare.yml
   vars:
     __restore_is_preview: true
-  when: __restore_has_backup and (ansible_check_mode or (restore_confirm != restore_cluster and restore_backup | length > 0))
+  when: __restore_has_backup and (ansible_check_mode or (kube_confirm_restore != kube_cluster_name and kube_restore_backup is truthy))
 
 # The keys of a backup in the repository are known only after its download, so open.yml asks then.
 - name: Require the confirmation
   ansible.builtin.import_tasks: confirm.yml
   run_once: true
-  when: ansible_check_mode or restore_from_repository | length == 0
+  when: ansible_check_mode or kube_restore_from_repository is falsy
 
 - name: Unpack and verify the backup
   ansible.builtin.include_tasks: open.yml

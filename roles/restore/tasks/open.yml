@@ -1,13 +1,13 @@
 ---
 - name: Unpack | Select a backup in the repository
   ansible.builtin.include_tasks: list.yml
-  when: restore_from_repository | length > 0
+  when: kube_restore_from_repository is truthy
 
 - name: Unpack | Install etcdutl, which restores the snapshot
   quorum.kubernetes.etcd_release:
-    version: "{{ restore_etcd_version }}"
-    url: "{{ restore_etcd_archive_url }}"
-    checksum: "{{ restore_etcd_archive_checksum }}"
+    version: "{{ __quorum_etcd_version }}"
+    url: "{{ kube_etcd_archive_url }}"
+    checksum: "{{ kube_etcd_archive_checksum or '' }}"
     programs: [etcdutl]
     proxy: "{{ quorum_proxy }}"
 
@@ -29,16 +29,16 @@
         src: "{{ __restore_upload | expanduser | realpath }}"
         dest: "{{ __restore_work_directory }}/{{ __restore_upload | basename }}"
         mode: "0600"
-      loop: "{{ [restore_backup, __restore_snapshot_source] | select }}"
+      loop: "{{ [kube_restore_backup, __restore_snapshot_source] | select }}"
       loop_control: {loop_var: __restore_upload}
 
     - name: Unpack | Download the backup
       quorum.kubernetes.backup_repository:
         repository: "{{ quorum_backup_repository }}"
-        cluster: "{{ restore_cluster }}"
+        cluster: "{{ kube_cluster_name }}"
         id: "{{ __restore_listed.id }}"
         dest: "{{ __restore_file }}"
-      when: restore_from_repository | length > 0
+      when: kube_restore_from_repository is truthy
 
     - name: Unpack | Extract and verify the backup
       quorum.kubernetes.cluster_restore:
@@ -46,13 +46,13 @@
         snapshot: "{{ __restore_snapshot_file }}"
         control_plane: "{{ 'control_plane' in quorum_host.roles | default([]) }}"
         keys_since: "{{ __restore_keys_since | min if not __restore_has_backup and inventory_hostname in __restore_servers else '' }}"
-        cluster: "{{ restore_cluster }}"
+        cluster: "{{ kube_cluster_name }}"
         ca_cert_hash: "{{ restore_ca_cert_hash }}"
         related_ca_hashes: "{{ restore_related_ca_hashes }}"
-        etcd_ca: "{{ '/etc/etcd/pki/ca.crt' if restore_keep_etcd | bool else '' }}"
+        etcd_ca: "{{ '/etc/etcd/pki/ca.crt' if kube_restore_keep_etcd | bool else '' }}"
         passphrase: "{{ __restore_passphrase }}"
         directory: "{{ __restore_unpack_directory }}"
-        data_directory: "{{ '' if restore_keep_etcd | bool else restore_data_directory }}"
+        data_directory: "{{ '' if kube_restore_keep_etcd | bool else restore_data_directory }}"
         kubernetes_version: "{{ __restore_plan.version | default('') }}"
       register: __restore_unpacked_backup
 
@@ -62,7 +62,7 @@
 
     - name: Unpack | Require the confirmation
       ansible.builtin.import_tasks: confirm.yml
-      when: restore_from_repository | length > 0
+      when: kube_restore_from_repository is truthy
 
     - name: Unpack | Check that the API endpoint will be served
       ansible.builtin.include_tasks: unmanaged.yml

@@ -2,7 +2,7 @@
 - name: Secrets | Restore the private keys
   quorum.kubernetes.cluster_restore:
     backup: "{{ __restore_file }}"
-    cluster: "{{ restore_cluster }}"
+    cluster: "{{ kube_cluster_name }}"
     passphrase: "{{ __restore_passphrase }}"
     directory: "{{ __restore_unpack_directory }}"
     paths: "{{ restore_secrets }}"

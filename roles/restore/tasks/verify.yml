@@ -8,5 +8,5 @@
     timeout: "{{ restore_timeout }}"
   vars:
     # Without a pod network no node becomes Ready.
-    __restore_nodes: "{{ quorum_plan.nodes | map(attribute='name') if restore_network_plugin != 'none' or __quorum_cni != '' else [] }}"
+    __restore_nodes: "{{ quorum_plan.nodes | map(attribute='name') if kube_network_plugin != 'none' or __quorum_cni != '' else [] }}"
   when: not ansible_check_mode

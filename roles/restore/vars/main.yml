@@ -1,24 +1,25 @@
 ---
 # The restore works in its own subdirectory, which can be deleted afterwards without touching the backups.
-__restore_work_directory: "{{ restore_directory }}/.quorum-restore"
-__restore_file: "{{ __restore_work_directory }}/{{ 'download.tar' if restore_from_repository else restore_backup | basename }}"
-__restore_passphrase: "{{ (quorum_backup_repository | from_json).password if restore_from_repository else restore_passphrase }}"
-__restore_has_backup: "{{ (restore_backup or restore_from_repository) | length > 0 }}"
+__restore_work_directory: "{{ kube_backup_directory }}/.quorum-restore"
+__restore_file: "{{ __restore_work_directory }}/{{ 'download.tar' if kube_restore_from_repository else (kube_restore_backup or '') | basename }}"
+__restore_passphrase: "{{ (quorum_backup_repository | from_json).password if kube_restore_from_repository else __quorum_backup_passphrase }}"
+__restore_has_backup: "{{ kube_restore_backup is truthy or kube_restore_from_repository is truthy }}"
 __restore_missing: >-
-  {{ [restore_backup, '' if __restore_is_on_hosts else restore_snapshot] | select | map('expanduser') | reject('ansible.builtin.file') }}
+  {{ [kube_restore_backup, '' if __restore_is_on_hosts else kube_restore_snapshot] | select
+     | map('expanduser') | reject('ansible.builtin.file') }}
 
-# restore_snapshot is a file on the controller. Otherwise it selects one of those that snapshots.yml finds on the hosts.
+# kube_restore_snapshot is a file on the controller. Otherwise it selects one of those that snapshots.yml finds on the hosts.
 __restore_is_on_hosts: >-
-  {{ (restore_snapshot == 'latest' or restore_snapshot.endswith('.snapshot.tar'))
-     and restore_snapshot | expanduser is not ansible.builtin.file }}
+  {{ (kube_restore_snapshot == 'latest' or (kube_restore_snapshot or '').endswith('.snapshot.tar'))
+     and kube_restore_snapshot | expanduser is not ansible.builtin.file }}
 __restore_found: "{{ ansible_play_hosts | map('extract', hostvars, '__restore_on_host') }}"
 __restore_snapshots: "{{ __restore_found | map(attribute='snapshots') | flatten | sort(attribute='created') }}"
 __restore_selected: >-
-  {{ __restore_snapshots[-1:] if restore_snapshot == 'latest'
-     else (__restore_snapshots | selectattr('name', 'eq', restore_snapshot | basename) | list)[:1] if restore_snapshot
+  {{ __restore_snapshots[-1:] if kube_restore_snapshot == 'latest'
+     else (__restore_snapshots | selectattr('name', 'eq', kube_restore_snapshot | basename) | list)[:1] if kube_restore_snapshot
      else __restore_snapshots }}
-__restore_snapshot_source: "{{ __restore_transit.path ~ '/' ~ __restore_selected[0].name if __restore_is_on_hosts else restore_snapshot }}"
-__restore_snapshot_file: "{{ __restore_work_directory ~ '/' ~ (__restore_snapshot_source | basename) if restore_snapshot else '' }}"
+__restore_snapshot_source: "{{ __restore_transit.path ~ '/' ~ __restore_selected[0].name if __restore_is_on_hosts else (kube_restore_snapshot or '') }}"
+__restore_snapshot_file: "{{ __restore_work_directory ~ '/' ~ (__restore_snapshot_source | basename) if kube_restore_snapshot else '' }}"
 # Without a backup, the control planes that serve the restored data need their keys. The others join afterwards.
 __restore_servers: "{{ __restore_plan.phases.start | default([inventory_hostname]) }}"
 __restore_keys_since: "{{ __restore_servers | map('extract', hostvars, ['__restore_on_host', 'keys_since']) }}"
@@ -33,13 +34,13 @@ __restore_ca_is_lost: "{{ __restore_ca_keys | map(attribute='stat.exists') | sel
 # All hosts use the first host's value, because all members must start with the same revision.
 __restore_revision_bump: "{{ hostvars[ansible_play_hosts_all | first].__restore_unpacked_backup.bump_revision }}"
 # A new cluster token prevents members with pre-restore data from joining.
-__restore_token: "{{ restore_cluster }}-{{ __restore_unpacked_backup.manifest.created }}-restored-{{ __restore_revision_bump }}"
+__restore_token: "{{ kube_cluster_name }}-{{ __restore_unpacked_backup.manifest.created }}-restored-{{ __restore_revision_bump }}"
 # A snapshot was verified against the backup's generated encryption key. If the host has another one, the data is older.
 __restore_data_may_be_newer: >-
-  {{ restore_keep_etcd | bool or (restore_snapshot | length > 0 and 'encryption-key' not in __restore_keys.rotated | default([])) }}
+  {{ kube_restore_keep_etcd | bool or (kube_restore_snapshot is truthy and 'encryption-key' not in __restore_keys.rotated | default([])) }}
 # The module reports a file that tar cannot read as corrupt.
 __restore_encrypted_part: "{{ lookup('ansible.builtin.pipe', __restore_extract, errors='ignore') or 'unreadable' }}"
-__restore_extract: "tar -xOf {{ restore_backup | expanduser | realpath | quote }} secrets.sealed"
+__restore_extract: "tar -xOf {{ (kube_restore_backup or '') | expanduser | realpath | quote }} secrets.sealed"
 __restore_signer_keys: "{{ hostvars[restore_signer].__restore_keys }}"
 # kubeadm_info reports this file as the fact `restoring`.
 __restore_marker: /var/lib/quorum/restore-unfinished

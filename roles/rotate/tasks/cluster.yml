@@ -2,7 +2,7 @@
 ---
 - name: Cluster | Renew the admin kubeconfig on the controller
   quorum.kubernetes.admin_kubeconfig:
-    path: "{{ rotate_kubeconfig_path }}"
+    path: "{{ __quorum_kubeconfig_path }}"
     server: "{{ quorum_plan.admin_endpoint }}"
     related_ca_hashes: "{{ quorum_plan.related_ca_hashes }}"
   delegate_to: "{{ quorum_plan.admin_host }}"
@@ -11,11 +11,11 @@
 - name: Cluster | Prepare objects and pods for the stage
   quorum.kubernetes.kube_rotation_cluster:
     before: "{{ __rotate_stage }}"
-    restart_workloads: "{{ rotate_restart_workloads }}"
-    empty_dir: "{{ rotate_empty_dir }}"
-    allow_downtime: "{{ rotate_allow_downtime }}"
+    restart_workloads: "{{ kube_rotate_restart_workloads }}"
+    empty_dir: "{{ kube_drain_empty_dir }}"
+    allow_downtime: "{{ kube_allow_workload_downtime }}"
     nodes: "{{ quorum_plan.hosts.values() | selectattr('state', 'equalto', 'complete') | map(attribute='node_name') }}"
-    timeout: "{{ rotate_pod_timeout | int if __rotate_stage in ['pause', 'serve'] else rotate_timeout | int }}"
+    timeout: "{{ kube_drain_timeout | int if __rotate_stage in ['pause', 'serve'] else rotate_timeout | int }}"
   register: __rotate_cluster
 
 - name: Cluster | Show what depends on the keys that will be refused

@@ -37,6 +37,3 @@ argument_specs:
         type: list
         elements: str
         description: Namespaces that are not checked.
-      security_pod_allow_violations:
-        type: bool
-        description: Whether violations only cause warnings.

@@ -3,4 +3,4 @@
   quorum.kubernetes.pod_security_info:
     level: "{{ security_pod_level }}"
     exempt: "{{ security_pod_exempt }}"
-    fail: "{{ not security_pod_allow_violations | bool }}"
+    fail: "{{ not kube_allow_pod_security_violations | bool }}"

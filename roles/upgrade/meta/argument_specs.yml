@@ -9,10 +9,6 @@ argument_specs:
       upgrade_speaker:
         type: str
         description: Control plane on which kubectl runs.
-      upgrade_hosts:
-        type: dict
-        default: {}
-        description: Node names by inventory name, in upgrade order.
       upgrade_images:
         type: list
         elements: str
@@ -31,42 +27,10 @@ argument_specs:
         type: bool
         default: true
         description: Whether the cluster uses stacked etcd.
-      upgrade_cluster:
-        type: str
-        description: Name of the cluster.
-      upgrade_version:
-        type: str
-        description: Version to which the cluster is upgraded.
       upgrade_os:
         type: dict
         default: {}
         description: The host's distribution as C(id) and C(codename).
-      upgrade_drain_policy:
-        type: str
-        choices: [stop, continue]
-        description: What to do if draining a worker times out. C(stop) ends the run; C(continue) skips that worker.
-      upgrade_drain_timeout:
-        type: int
-        description: Timeout for draining a node, in seconds.
-      upgrade_empty_dir:
-        type: bool
-        description: Whether pods with emptyDir volumes are evicted too. Their data is lost.
-      upgrade_batch:
-        type: str
-        description: How many workers upgrade.yml upgrades at once, as a number or a percentage. Used for the time estimate.
-      upgrade_allow_downtime:
-        type: bool
-        description: Whether to only warn about rejected replacement pods and about workloads that do not recover.
-      upgrade_unmanaged:
-        type: bool
-        description: Whether to evict pods that no controller manages. They are not recreated.
-      upgrade_ignore_preflight_errors:
-        type: list
-        elements: str
-        description: Names of kubeadm preflight checks whose errors are ignored.
-      upgrade_timeouts:
-        type: dict
-        description: The C(timeouts) of the kubeadm configuration.
       upgrade_timeout:
         type: int
         default: 1800
@@ -75,32 +39,14 @@ argument_specs:
         type: int
         default: 300
         description: Timeout for each health check, in seconds.
-      upgrade_snapshot:
-        type: bool
-        description: Whether an etcd snapshot is saved and verified before anything is changed.
       upgrade_snapshot_directory:
         type: path
         description: Directory on the control plane for pre-upgrade snapshots. Scheduled snapshots use a different one.
-      upgrade_snapshot_keep:
-        type: int
-        description: Number of pre-upgrade snapshots to keep. With 0, no snapshot is deleted.
-      upgrade_etcd_version:
-        type: str
-        description: Version of etcdutl, which verifies the snapshot.
-      upgrade_etcd_archive_url:
-        type: str
-        description: URL of etcd's release archive. C({version}) and C({arch}) are substituted.
-      upgrade_etcd_archive_checksum:
-        type: str
-        description: Checksum of that archive as C(sha256:HEX). The collection includes the checksums of some releases.
   plan:
     short_description: Show the remaining upgrade steps of each host (internal)
     options: *options
   control_plane:
     short_description: Upgrade one control plane (internal)
-    options: *options
-  workloads:
-    short_description: Wait until the evicted workloads are ready (internal)
     options: *options
   fetch:
     short_description: Download packages and images in advance (internal)
@@ -122,9 +68,6 @@ argument_specs:
     options: *options
   snapshot:
     short_description: Take and verify an etcd snapshot (internal)
-    options: *options
-  group:
-    short_description: Group the hosts by their remaining upgrade step (internal)
     options: *options
   trial_plan:
     short_description: Show what a trial, its rollback or its commit will do (internal)

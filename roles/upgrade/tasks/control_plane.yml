@@ -1,44 +1,23 @@
 ---
-- name: Control plane | Run the before_drain hooks
+- name: Control plane | Wait until the node may be disturbed
   ansible.builtin.import_role:
-    name: quorum.kubernetes.hooks
-    rolespec_validate: false
-  vars:
-    hooks_point: before_drain
+    name: quorum.kubernetes.rollout
+    tasks_from: admit
+  vars: &drain
     hooks_operation: upgrade
-
-- name: Control plane | Wait until earlier nodes provide what they did before
-  quorum.kubernetes.kube_drain:
-    node: "{{ upgrade_node_name }}"
-    state: "{{ 'admitted' if __upgrade_step.drain else 'recorded' }}"
-    wait_for_workloads: true
-    allow_downtime: "{{ upgrade_allow_downtime }}"
-    timeout: "{{ upgrade_drain_timeout }}"
-    recovery_timeout: "{{ __quorum_recovery_timeout | default(omit) }}"
-  when: __upgrade_disturbs_pods
+    __rollout_drains: "{{ __upgrade_step.drain }}"
+    __rollout_needs_gate: "{{ __upgrade_disturbs_pods }}"
+    __rollout_delegate: "{{ inventory_hostname }}"
 
 - name: Control plane | Upgrade the control plane
   block:
     # The drain comes first, because replacing the static pods restarts the kubelet.
     - name: Control plane | Drain the node
-      quorum.kubernetes.kube_drain:
-        node: "{{ upgrade_node_name }}"
-        state: drained
-        empty_dir: "{{ upgrade_empty_dir }}"
-        unmanaged: "{{ upgrade_unmanaged }}"
-        ignore_budgets: "{{ __quorum_ignored_budgets }}"
-        allow_downtime: "{{ upgrade_allow_downtime }}"
-        timeout: "{{ upgrade_drain_timeout }}"
-      when: __upgrade_step.drain
-
-    - name: Control plane | Run the after_drain hooks
       ansible.builtin.import_role:
-        name: quorum.kubernetes.hooks
-        rolespec_validate: false
-      vars:
-        hooks_point: after_drain
-        hooks_operation: upgrade
-      when: not __upgrade_keeps_kubelet
+        name: quorum.kubernetes.rollout
+        tasks_from: drain
+      vars: *drain
+      when: __upgrade_step.drain or not __upgrade_keeps_kubelet
 
     - name: Control plane | Take the control plane out of service
       ansible.builtin.include_role:
@@ -52,10 +31,10 @@
 
     - name: Control plane | Run kubeadm upgrade
       quorum.kubernetes.kubeadm_upgrade:
-        version: "{{ upgrade_version }}"
+        version: "{{ __quorum_version }}"
         ignore_preflight_errors: "{{ __upgrade_ignored }}"
         disabled_addons: "{{ hostvars[upgrade_speaker].__upgrade_plan.disabled_addons }}"
-        timeouts: "{{ upgrade_timeouts }}"
+        timeouts: "{{ kube_timeouts }}"
         drained: "{{ upgrade_load_balancers | length > 0 }}"
         keeps_kubelet: "{{ __upgrade_keeps_kubelet }}"
         kubelet: "{{ quorum_plan.corrections.kubelets[inventory_hostname] | default({}) }}"
@@ -91,13 +70,11 @@
     - name: Control plane | Return the node to service
       ansible.builtin.import_tasks: control_plane_return.yml
 
-- name: Control plane | Wait until the node provides what it did before
-  quorum.kubernetes.kube_drain:
-    node: "{{ upgrade_node_name }}"
-    state: recovered
-    allow_downtime: "{{ upgrade_allow_downtime }}"
-    timeout: "{{ upgrade_drain_timeout }}"
-    recovery_timeout: "{{ __quorum_recovery_timeout | default(omit) }}"
+- name: Control plane | Wait for the workloads
+  ansible.builtin.import_role:
+    name: quorum.kubernetes.rollout
+    tasks_from: recover
+  vars: *drain
   when: __upgrade_disturbs_pods
 
 # kubeadm starts this rollout on the last control plane. Without kube-proxy, a node would keep routing to the pods that the

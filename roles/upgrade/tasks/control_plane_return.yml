@@ -1,11 +1,11 @@
 ---
 - name: Control plane | Uncordon the node
-  quorum.kubernetes.kube_drain:
-    node: "{{ upgrade_node_name }}"
-    state: schedulable
-    own_cordon_only: true
+  ansible.builtin.import_role:
+    name: quorum.kubernetes.rollout
+    tasks_from: uncordon
+  vars:
+    __rollout_delegate: "{{ inventory_hostname }}"
   when: __upgrade_may_uncordon
-  vars: {__quorum_cleanup: true}
 
 - name: Control plane | Return the control plane to service
   ansible.builtin.include_role:

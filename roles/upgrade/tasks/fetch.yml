@@ -1,4 +1,10 @@
 ---
+- name: Fetch | Forget the results of the previous step of a route
+  ansible.builtin.set_fact:
+    __upgrade_kubeadm: {}
+  when: __upgrade_route.round | default(0) > 0
+  run_once: true
+
 - name: Fetch | Prepare the hand-over of containerd
   ansible.builtin.include_role:
     name: quorum.kubernetes.container_runtime
@@ -23,7 +29,7 @@
 # The new kubeadm begins the upgrade. Until a node has it, cluster.yml can still change a flag.
 - name: Fetch | Check the flags, and the free disk space for kubeadm's etcd backup
   quorum.kubernetes.kubeadm_upgrade:
-    version: "{{ upgrade_version }}"
+    version: "{{ __quorum_version }}"
     images: "{{ upgrade_images if __upgrade_validates_flags else [] }}"
   check_mode: true
   changed_when: false
@@ -39,7 +45,7 @@
   ansible.builtin.include_role:
     name: quorum.kubernetes.kube_packages
   vars:
-    kube_packages_version: "{{ upgrade_version }}"
+    kube_packages_version: "{{ __quorum_version }}"
     kube_packages_os: "{{ upgrade_os }}"
     kube_packages_required: []
     kube_packages_more: []

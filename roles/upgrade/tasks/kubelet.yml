@@ -13,7 +13,7 @@
   ansible.builtin.include_role:
     name: quorum.kubernetes.kube_packages
   vars: &packages
-    kube_packages_version: "{{ upgrade_version }}"
+    kube_packages_version: "{{ __quorum_version }}"
     kube_packages_os: "{{ upgrade_os }}"
     kube_packages_required: []
     kube_packages_more: []
@@ -50,7 +50,7 @@
     static_pods: "{{ __upgrade_is_control_plane }}"
     nodes_ready: ["{{ upgrade_node_name }}"]
     all_nodes: false
-    node_versions: "{{ {} if __upgrade_keeps_kubelet else {upgrade_node_name: upgrade_version} }}"
+    node_versions: "{{ {} if __upgrade_keeps_kubelet else {upgrade_node_name: __quorum_version} }}"
     nodes_changed: "{{ [upgrade_node_name] if __upgrade_keeps_kubelet else [] }}"
     timeout: "{{ upgrade_gate_timeout }}"
   delegate_to: "{{ inventory_hostname if __upgrade_is_control_plane else upgrade_speaker }}"

@@ -1,11 +1,11 @@
 ---
 - name: Plan | Plan the upgrade
   quorum.kubernetes.kube_upgrade_plan:
-    version: "{{ upgrade_version }}"
+    version: "{{ __quorum_version }}"
     images: "{{ upgrade_images }}"
-    hosts: "{{ upgrade_hosts }}"
+    hosts: "{{ __upgrade_nodes }}"
     control_planes: "{{ quorum_plan.restart_order | default([]) }}"
-    batch: "{{ upgrade_batch }}"
+    batch: "{{ kube_upgrade_batch }}"
     disabled_addons: "{{ __upgrade_disabled_addons }}"
     ignore_preflight_errors: "{{ __upgrade_ignored }}"
     trial: "{{ __upgrade_action == 'trial' }}"
@@ -13,10 +13,10 @@
     emulated: "{{ quorum_plan.upgrade.trial.emulated | default('') }}"
     downgrade: "{{ __upgrade_action == 'downgrade' }}"
     route: "{{ __upgrade_route.step | default({}) }}"
-    empty_dir: "{{ upgrade_empty_dir }}"
-    unmanaged: "{{ upgrade_unmanaged }}"
+    empty_dir: "{{ kube_drain_empty_dir }}"
+    unmanaged: "{{ kube_drain_unmanaged }}"
     ignore_budgets: "{{ __quorum_ignored_budgets }}"
-    allow_downtime: "{{ upgrade_allow_downtime }}"
+    allow_downtime: "{{ kube_allow_workload_downtime }}"
   register: __upgrade_plan
 
 - name: Plan | Show the upgrade plan

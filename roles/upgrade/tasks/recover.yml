@@ -4,9 +4,9 @@
   block:
     - name: Recover | Verify the static pods
       quorum.kubernetes.kubeadm_upgrade:
-        version: "{{ upgrade_version }}"
+        version: "{{ __quorum_version }}"
         recover: true
-        timeouts: "{{ upgrade_timeouts }}"
+        timeouts: "{{ kube_timeouts }}"
         timeout: "{{ upgrade_timeout }}"
       register: __upgrade_kubeadm
 

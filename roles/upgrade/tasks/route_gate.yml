@@ -9,4 +9,6 @@
     name: quorum.kubernetes.handover
 
 - name: Route | Wait for the workloads
-  ansible.builtin.import_tasks: workloads.yml
+  ansible.builtin.import_role:
+    name: quorum.kubernetes.rollout
+    tasks_from: recover

@@ -1,17 +1,17 @@
 ---
 - name: Snapshot | Install etcdutl, which verifies the snapshot
   quorum.kubernetes.etcd_release:
-    version: "{{ upgrade_etcd_version }}"
-    url: "{{ upgrade_etcd_archive_url }}"
-    checksum: "{{ upgrade_etcd_archive_checksum }}"
+    version: "{{ __quorum_etcd_version }}"
+    url: "{{ kube_etcd_archive_url }}"
+    checksum: "{{ kube_etcd_archive_checksum or '' }}"
     programs: [etcdutl]
     proxy: "{{ quorum_proxy }}"
-  when: upgrade_snapshot | bool
+  when: kube_upgrade_snapshot | bool
 
 - name: Snapshot | Take an etcd snapshot and verify it with a test restore
   quorum.kubernetes.etcd_snapshot:
-    cluster: "{{ upgrade_cluster }}"
+    cluster: "{{ kube_cluster_name }}"
     directory: "{{ upgrade_snapshot_directory }}"
-    keep: "{{ upgrade_snapshot_keep }}"
+    keep: "{{ kube_etcd_snapshot_keep }}"
     api_server_manifest: /etc/kubernetes/manifests/kube-apiserver.yaml
-  when: upgrade_snapshot | bool
+  when: kube_upgrade_snapshot | bool

@@ -14,7 +14,7 @@
     - name: Trial | Restart the API server, controller manager and scheduler
       quorum.kubernetes.kubeadm_trial:
         state: "{{ 'absent' if quorum_plan.upgrade.action == 'rollback' else 'present' }}"
-        version: "{{ upgrade_version }}"
+        version: "{{ __quorum_version }}"
         previous: "{{ quorum_plan.upgrade.current }}"
         timeout: "{{ upgrade_gate_timeout }}"
       register: __upgrade_switch

@@ -2,5 +2,5 @@
 - name: Trial | Record the commit
   quorum.kubernetes.kubeadm_trial:
     state: committed
-    version: "{{ upgrade_version }}"
+    version: "{{ __quorum_version }}"
     previous: "{{ quorum_plan.upgrade.current }}"

@@ -6,10 +6,10 @@
     __upgrade_pending: "Control planes to restart, one at a time: {{ quorum_plan.upgrade.hosts | join(', ') or 'none' }}."
     __upgrade_summaries:
       trial:
-        - "Trial of {{ upgrade_version }}: only the API servers, controller managers and schedulers change. No node is drained."
+        - "Trial of {{ __quorum_version }}: only the API servers, controller managers and schedulers change. No node is drained."
         - "{{ __upgrade_pending }}"
         - "To roll back, set the inventory back to {{ quorum_plan.upgrade.current }} and run upgrade.yml."
-        - "To commit, run upgrade.yml -e kube_confirm_upgrade={{ upgrade_cluster }}"
+        - "To commit, run upgrade.yml -e kube_confirm_upgrade={{ kube_cluster_name }}"
       rollback:
         - "Rollback of the trial to {{ quorum_plan.upgrade.current }}. No node is drained, and all data is kept."
         - "{{ __upgrade_pending }}"

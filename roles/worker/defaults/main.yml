@@ -7,9 +7,5 @@ worker_clean: "{{ quorum_host.clean | default(false) }}"
 worker_first_control_plane: "{{ quorum_plan.first_control_plane | default('') }}"
 worker_endpoint: "{{ quorum_plan.endpoint | default('') }}"
 # The kubeadm configuration documents.
-worker_documents: []
-worker_version: "{{ quorum_plan.versions.kubernetes | default(kube_version) }}"
-worker_kubelet_extra_args: "{{ kube_kubelet_extra_args }}"
-worker_ignore_preflight_errors: "{{ kube_ignore_preflight_errors }}"
-worker_timeouts: "{{ kube_timeouts }}"
+worker_documents: "{{ quorum_host.documents | default([]) }}"
 worker_timeout: 600

@@ -34,20 +34,6 @@ argument_specs:
         description: >-
           The cluster's kubeadm configuration. A running worker gets its kubelet settings from it. A join uses it
           only if it contains a JoinConfiguration.
-      worker_version:
-        type: str
-        description: Kubernetes version as C(MAJOR.MINOR.PATCH).
-      worker_kubelet_extra_args:
-        type: list
-        elements: dict
-        description: Extra flags for the kubelet, each with C(name) and C(value).
-      worker_ignore_preflight_errors:
-        type: list
-        elements: str
-        description: Names of kubeadm preflight checks whose errors are ignored.
-      worker_timeouts:
-        type: dict
-        description: The C(timeouts) of the kubeadm configuration.
       worker_timeout:
         type: int
         default: 600

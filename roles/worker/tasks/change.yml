@@ -3,7 +3,7 @@
 - name: Change | Apply the kubelet settings
   quorum.kubernetes.kubeadm_config:
     documents: "{{ worker_documents }}"
-    kubelet_extra_args: "{{ worker_kubelet_extra_args + quorum_host.added_kubelet_args | default([]) }}"
+    kubelet_extra_args: "{{ kube_kubelet_extra_args + quorum_host.added_kubelet_args | default([]) }}"
     kubelet_patch: "{{ quorum_host.kubelet_patch | default(omit) }}"
     part: "{{ __worker_part | default('host') }}"
 

@@ -17,7 +17,7 @@
         token: "{{ control_plane_join_token.token | default('') }}"
         ca_cert_hashes: "{{ [control_plane_join_token.ca_cert_hash] if control_plane_join_token.ca_cert_hash is defined else [] }}"
         endpoint: "{{ worker_endpoint }}"
-        ignore_preflight_errors: "{{ worker_ignore_preflight_errors }}"
+        ignore_preflight_errors: "{{ kube_ignore_preflight_errors }}"
         clean: "{{ worker_clean }}"
         timeout: "{{ worker_timeout }}"
       # The token must be deleted even if the connection to this host is lost.

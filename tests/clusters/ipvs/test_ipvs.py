@@ -10,7 +10,6 @@ from pathlib import Path
 
 import pytest
 
-from lab.cache import write_file
 from tests.support.clients.pods import SERVICE_NAME, NetworkPods
 from tests.support.figures import Figure
 from tests.support.hosts import remote, virtual_worker
@@ -18,6 +17,7 @@ from tests.support.hosts.inventory import Host, Inventory, kubeconfig_path, part
 from tests.support.hosts.nodes import Lab
 from tests.support.sites.site import Site
 from tests.support.waiting import PATIENCE, wait_until
+from tests.unit.roles.rendering import render
 
 SETTLED = 20.0  # seconds on a lab node
 # Commands that print each part of kube-proxy's state. It never deletes its IPv6 sets, which no rule uses afterwards.
@@ -43,7 +43,6 @@ exec /usr/local/bin/kube-proxy --config=$config --hostname-override="$NODE_NAME"
 def site(lab: Lab, inventory: Inventory, scenario_directory: Path) -> Site:
     """A cluster in ipvs mode. The worker joins last, because each run on it takes minutes."""
     whole = virtual_worker.add(lab, inventory)
-    write_file(whole.path.parent / "host_vars" / "cp1.yml", "node_proxy_mode: iptables\n")  # loads no IPVS modules
     found = Site("ipvs", part(whole, ["cp1"]), scenario_directory)
     if not kubeconfig_path(whole).exists():
         set_mode(found, "iptables")
@@ -73,6 +72,8 @@ def state(host: Host) -> set[str]:
 def set_mode(site: Site, mode: str) -> float:
     """Run cluster.yml, and return its duration."""
     variables = {"kube_proxy_mode": mode, "host_rollout_timeout": round(SETTLED * PATIENCE)}
+    modules = render("node", "__node_ipvs_modules")
+    variables["__node_ipvs_modules"] = f"{{{{ [] if inventory_hostname == 'cp1' else {modules} }}}}"  # see KUBE_PROXY
     outcome, errors = site.run("cluster.yml", f"--extra-vars={json.dumps(variables)}", minutes=30)
     assert errors == ""
     return outcome.seconds

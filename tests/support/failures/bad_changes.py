@@ -104,18 +104,18 @@ class Damage:
         assert self.api.failed + self.service.failed <= (self.api.sent + self.service.sent) * MAY_FAIL
 
 
+# The checks refuse such values in kube_containerd_config. The role merges this private variable into the same file.
+UNCHECKED_CONTAINERD_CONFIG = "__container_runtime_snapshotter"
 MISSING_RUNTIME = BadChange(
     "containerd-default-runtime-does-not-exist",
     "E2440",
-    {"container_runtime_config": {"plugins": {CRI: {"containerd": {"default_runtime_name": "nvidia"}}}}},
+    {UNCHECKED_CONTAINERD_CONFIG: {"plugins": {CRI: {"containerd": {"default_runtime_name": "nvidia"}}}}},
 )
 
 
 def arguments(site: Site, variables: Mapping[str, Any]) -> list[str]:
     """Extra variables, merged over what the lab needs. A role's variable gets past the checks of the inventory."""
     base = {name: site.inventory.variable(name) for name in variables}
-    if "container_runtime_config" in variables:
-        base["container_runtime_config"] = site.inventory.variable("kube_containerd_config")
     return ["-e", json.dumps(merge_hash({name: value for name, value in base.items() if value}, variables))]
 
 

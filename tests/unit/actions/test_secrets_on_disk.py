@@ -51,7 +51,7 @@ def test_a_loop_over_the_role_kubeconfig_and_the_files_of_two_clusters(tmp_path)
         (tmp_path / "all.json").write_text(json.dumps({"user_kubeconfig": answer}))
         task = {
             "include_role": {"name": "quorum.kubernetes.kubeconfig"},
-            "vars": {"kubeconfig_user_name": "{{ item }}", "kubeconfig_user_role": "view", **more},
+            "vars": {"kube_user": "{{ item }}", "kube_user_role": "view", **more},
             "loop": ["ann", "bob"],
         }
         return play(tmp_path, [task], {"ansible_connection": "simulated", "simulated_answers": str(tmp_path)})
@@ -64,7 +64,7 @@ def test_a_loop_over_the_role_kubeconfig_and_the_files_of_two_clusters(tmp_path)
     issued = files()
     assert issued.keys() == {"ann", "bob"}
     assert "E2654" in run(OTHER_CA, "https://b").stdout
-    assert run(OTHER_CA, "https://b", kubeconfig_user_revoke=True).returncode == 0
+    assert run(OTHER_CA, "https://b", kube_user_revoke=True).returncode == 0
     assert files() == issued
     assert run(OTHER_CA, "https://a").returncode == 0  # after a rotation
     assert OTHER_CA in files()["ann"]

@@ -66,7 +66,7 @@ def test_a_backup_without_a_name_warns_and_takes_that_of_the_cluster(name, used)
     assert not found.errors
     assert "E1023" in [one.code for one in found.findings]
     plan = report.plan(made.context, found)
-    assert render("backup", "backup_cluster", quorum_plan=plan) == used
+    assert render("backup", "__backup_cluster", quorum_plan=plan) == used
 
 
 @pytest.mark.parametrize("operation", [*CHANGING, "defrag"])

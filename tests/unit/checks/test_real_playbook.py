@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 import stat
 from pathlib import Path
 from typing import Any
@@ -252,11 +253,11 @@ def test_what_the_first_release_accepted_is_not_refused(site: Site) -> None:
 kube_version: 1.37.1
 dns_domain: example.com
 ansible_users: [deploy]
-kube_own_variables: [kube_addons]
-kube_addons: [dashboard]
+kube_own_variables: [kube_addon]
+kube_addon: [dashboard]
 kube_drain_timeout: 1_200
 kube_kubelet_config: {memoryThrottlingFactor: 0.90}
-worker_kubelet_extra_args: "{{ kube_kubelet_extra_args + [{'name': 'max-pods', 'value': '50'}] }}"
+worker_kubelet_extra_args: "{{ kube_kubelet_extra_args }}"
 """,
     )
     site.run("-i", str(site.write("more.ini", "# later\n")))
@@ -265,12 +266,19 @@ worker_kubelet_extra_args: "{{ kube_kubelet_extra_args + [{'name': 'max-pods', '
     assert site.trace.exists()
 
 
-def test_a_variable_of_a_role_is_checked(site: Site) -> None:
+def test_a_roles_name_for_a_setting_is_refused(site: Site) -> None:
     site.write("group_vars/kube_control_plane.yml", "control_plane_cluster_configuration: {apiserver: {}}\n")
     site.write("group_vars/kube_node.yml", 'worker_timeouts: "{{ ansible_facts.own }}"\n')
-    assert site.run() == 2
-    assert [line.split()[0] for line in site.lines] == ["E0839", "W0947"]
-    assert "control_plane_cluster_configuration in group_vars/kube_control_plane.yml" in site.lines[0]
+    assert site.run("-e", "kube_packages_key_url=https://example.com/key") == 2
+    assert [line.split()[0] for line in site.lines] == ["E0907"] * 3
+    renamed = {re.search(r"but (\w+) is set.*rename it to (\w+)", line).groups() for line in site.lines}
+    assert renamed == {
+        ("control_plane_cluster_configuration", "kube_cluster_configuration"),
+        ("worker_timeouts", "kube_timeouts"),
+        ("kube_packages_key_url", "kube_package_key_url"),
+    }
+    assert "(group_vars/kube_control_plane.yml)" in "".join(site.lines)
+    assert not site.trace.exists()
 
 
 def test_three_mistakes_are_three_lines_and_nothing_is_touched(site: Site) -> None:
@@ -434,8 +442,8 @@ def test_a_stored_confirmation_stops_the_playbook_that_asks_for_it_and_no_other(
         "reset": ["kube_confirm_reset", "reset_confirm"],
         "remove_node": ["kube_confirm_stranded_data"],
         "backup": ["kube_confirm_lost"],
-        "restore": ["kube_confirm_lost", "kube_confirm_restore", "restore_confirm"],
-        "rotate": ["kube_confirm_rotate", "kube_rotate", "kube_rotate_abandon", "rotate_confirm"],
+        "restore": ["kube_confirm_lost", "kube_confirm_restore"],
+        "rotate": ["kube_confirm_rotate", "kube_rotate", "kube_rotate_abandon"],
     }
     named = [line.split()[1] for line in refused.lines if line.startswith("E0915")]
     assert named == asks.get(refused.playbook.stem, [])

@@ -10,7 +10,7 @@ from typing import Any
 
 import pytest
 import yaml
-from ansible_collections.quorum.kubernetes.plugins.lookup import forget_groups
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._plan import steps
 from ansible_collections.quorum.kubernetes.tests.unit.checks.test_real_playbook import INVENTORY, Site
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import deployed
 from ansible_collections.quorum.kubernetes.tests.unit.project.project import IMPORT, PLAYBOOKS, STEPS, load
@@ -45,7 +45,8 @@ def run(folder: Path, *plays: dict[str, Any]) -> Site:
 
 def test_only_the_groups_of_the_collection_are_forgotten(tmp_path: Path) -> None:
     own = "['quorum_own', 'quorum_own_dynamic']"
-    forgotten = check(f"groups | select('match', 'quorum') | sort == {own}", f"group_names[1:] == {own}", "own == 1")
+    filled = "groups | dict2items | selectattr('value') | map(attribute='key')"
+    forgotten = check(f"{filled} | select('match', 'quorum') | sort == {own}", f"group_names[1:] == {own}", "own == 1")
     again = {"ansible.builtin.add_host": {"name": "cp2", "groups": "quorum_first"}}
     selected = play("quorum_first", check("ansible_play_hosts == ['cp2']"))
     site = run(tmp_path, START, EARLIER, START, play("cp1", forgotten, again), selected)
@@ -79,9 +80,24 @@ def test_every_playbook_starts_by_forgetting_the_groups() -> None:
     assert {load(path)[0].get(IMPORT) for path in PLAYBOOKS} == {"steps/inventory.yml"}
 
 
-def test_every_group_that_a_playbook_or_a_plan_names_is_forgotten() -> None:
-    sources = [*PLAYBOOKS, *STEPS, *ROOT.glob("roles/*/tasks/*.yml"), *ROOT.glob("plugins/plugin_utils/_plan/*.py")]
+@pytest.mark.parametrize(("pattern", "first"), [("w1", []), ("quorum_replan", ["cp1"])])
+def test_a_new_plan_replaces_the_groups_of_the_last_one_and_a_skipped_one_only_those_of_its_round(
+    tmp_path, pattern, first
+):
+    names = ["quorum_first", "quorum_bundle", "quorum_planned"]
+    earlier = play("cp1", {"ansible.builtin.add_host": {"name": "cp1", "groups": names}})
+    plan = play(f"{{{{ query('quorum.kubernetes.hosts_to_plan', '{pattern}') }}}}")
+    expected = check(f"{names} | map('extract', groups | combine(absent)) == {[first, [], ['cp1']]}")
+    expected["vars"] = {"absent": "{{ dict.fromkeys(names | reject('in', groups), []) }}", "names": names}
+    refresh = {"ansible.builtin.meta": "refresh_inventory"}  # as a hook may do
+    site = run(tmp_path, START, earlier, plan, play("cp1", expected, refresh, expected))
+    assert site.output.count("All assertions passed") == 2
+
+
+def test_every_group_that_a_play_or_a_task_names_is_in_the_list_of_steps() -> None:
+    sources = [*PLAYBOOKS, *STEPS, *ROOT.glob("roles/*/tasks/*.yml")]
     names = set(re.findall(r"\bquorum_\w*[a-z]\b", "".join(path.read_text() for path in sources)))
-    others = ("plan", "host", "settings", "proxy", "runtime", "summary", "backup_repository", "loss", "lost")
-    names -= {f"quorum_{name}" for name in others}
-    assert sorted(name for name in names if not forget_groups.is_own(name)) == []
+    others = ("plan", "host", "proxy", "runtime", "summary", "backup_repository", "lost")
+    assert names - {f"quorum_{name}" for name in others} - set(steps.GROUPS) == set()
+    assert len(set(steps.GROUPS)) == len(steps.GROUPS)
+    assert {name for name in steps.GROUPS if not name.startswith("quorum_rotation_")} - names == set()

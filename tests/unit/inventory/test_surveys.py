@@ -8,7 +8,6 @@ from __future__ import annotations
 import re
 
 import pytest
-from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.own_variables import ADDED_LATER
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.variables import VARIABLES
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import world
 from ansible_collections.quorum.kubernetes.tests.unit.project.project import load
@@ -34,8 +33,6 @@ def test_no_role_gets_null_for_a_blank_text() -> None:
         for name, value in load(path).items() if role != "decisions" else ():
             if nulls.keys() & set(re.findall(r"\w+", str(value))):
                 assert render(role, name, inventory_hostname="w1", **nulls) is not None, name
-    for name in ADDED_LATER.intersection(BLANK):
-        assert render("network", f"quorum_settings.{name}", **nulls) == "", name
 
 
 @pytest.mark.parametrize(

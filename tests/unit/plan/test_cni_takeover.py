@@ -124,7 +124,7 @@ def test_the_comparison_knows_the_values_of_the_role(variables: dict[str, object
 def test_a_dual_stack_calico_keeps_its_ipv6_detection(method: str) -> None:
     cidrs = "10.244.0.0/16,fd00:10:244::/56"
     inventory = world().set("kube_network_plugin", "calico").set("kube_pod_subnet", cidrs).inventory
-    given = {"kube_pod_subnet": cidrs, "network_calico_ip_autodetection": method}
+    given = {"kube_pod_subnet": cidrs, "__network_calico_ip_autodetection": method}
     same = render("network", "__network_calico_environment", "calico.yml", **given)
     assert cni_takeover.changes(inventory, fact("calico", {}, env=same)) == []
     other = fact("calico", {}, env=[*same, {"name": "IP6_AUTODETECTION_METHOD", "value": "interface=eth2"}])

@@ -131,13 +131,6 @@ def test_a_current_worker_outside_the_inventory_keeps_its_node(is_resumed: bool)
     assert ("autoscaled" in planned(made)["nodes"]) is not is_resumed
 
 
-def test_the_first_plan_leaves_no_group_that_the_second_may_assign_differently() -> None:
-    made = healthy()
-    found = planned(made)
-    groups = {name for one in restore.with_groups(plan(made), found)["hosts"].values() for name in one["groups"]}
-    assert {name for name in groups if not name.startswith("quorum_restore_")} == {"quorum_planned"}
-
-
 def test_a_marked_host_that_a_later_restore_left_out_is_no_unfinished_restore() -> None:
     made = changed(healthy, stopped("cp2"), fact("cp2", "restoring", True))
     assert restore.unfinished(made.inventory, made.context.facts) == ["cp2"]

@@ -147,165 +147,99 @@ conditions: [AddressIsHeld, AdoptionFinished, ApiAnswers, ApiServersAreReady, Ap
 roles:
   container_runtime:
     main: {container_runtime_sandbox_image: str, container_runtime_images: list, container_runtime_pull_parallel: int, container_runtime_socket: str,
-      container_runtime_is_node: bool, container_runtime_mirrors: dict, container_runtime_registries: dict, container_runtime_config: dict,
-      container_runtime_files: list, container_runtime_runtimes: dict}
+      container_runtime_is_node: bool, container_runtime_files: list, container_runtime_runtimes: dict}
   control_plane:
     main: {control_plane_action: str init join_control_plane, control_plane_node_name: str, control_plane_node_ip: str,
-      control_plane_node_ips: list, control_plane_schedulable: bool, control_plane_restarts: bool, control_plane_overwrite_manual_changes: bool,
-      control_plane_clean: bool, control_plane_forget_member: bool, control_plane_join_as: str control_plane worker, control_plane_join_file: path,
-      control_plane_first: str, control_plane_endpoint: str, control_plane_sans: list, control_plane_documents: list, control_plane_certificate_authorities: dict,
-      control_plane_load_balancers: list, control_plane_etcd_endpoints: list, control_plane_version: str, control_plane_cluster_name: str,
-      control_plane_api_port: int, control_plane_image_repository: str, control_plane_pod_subnet: str, control_plane_service_subnet: str,
-      control_plane_node_cidr_mask: int, control_plane_node_cidr_mask_ipv6: int, control_plane_dns_domain: str, control_plane_proxy_mode: str
-        iptables nftables ipvs, control_plane_apiserver_extra_args: list, control_plane_controller_manager_extra_args: list,
-      control_plane_scheduler_extra_args: list, control_plane_leader_election: dict, control_plane_kubelet_extra_args: list,
-      control_plane_kubelet_config: dict, control_plane_proxy_config: dict, control_plane_cluster_configuration: dict, control_plane_ignore_preflight_errors: list,
-      control_plane_managed_files: list, control_plane_timeouts: dict, control_plane_timeout: int, control_plane_gate_timeout: int}
+      control_plane_node_ips: list, control_plane_schedulable: bool, control_plane_restarts: bool, control_plane_clean: bool,
+      control_plane_forget_member: bool, control_plane_join_as: str control_plane worker, control_plane_join_file: path,
+      control_plane_first: str, control_plane_endpoint: str, control_plane_sans: list, control_plane_documents: list, control_plane_load_balancers: list,
+      control_plane_etcd_endpoints: list, control_plane_timeout: int, control_plane_gate_timeout: int}
     join_secrets: {control_plane_node_name: str, control_plane_node_ip: str, control_plane_join_as: str control_plane worker,
       control_plane_join_file: path, control_plane_first: str, control_plane_endpoint: str}
   etcd:
     main: {etcd_is_member: bool, etcd_start: bool, etcd_leave_cluster: bool, etcd_name: str, etcd_members: list, etcd_hosts: list,
-      etcd_in_use: bool, etcd_token: str, etcd_version: str, etcd_archive_url: str, etcd_archive_checksum: str, etcd_data_directory: str,
-      etcd_quota_mib: int, etcd_compaction_retention: str, etcd_config: dict, etcd_expose_metrics: bool, etcd_certificate_authority: dict,
-      etcd_certificate_days: int, etcd_renew_days: int, etcd_only_nodes: list, etcd_timeout: int}
+      etcd_in_use: bool, etcd_token: str, etcd_version: str, etcd_certificate_authority: dict, etcd_certificate_days: int,
+      etcd_renew_days: int, etcd_only_nodes: list, etcd_timeout: int}
   kube_packages:
     main: {kube_packages_node: bool, kube_packages_required: list, kube_packages_allow_downgrade: bool, kube_packages_more: list,
       kube_packages_only: list, kube_packages_fetch: bool, kube_packages_os: dict, kube_packages_lock_timeout: int, kube_packages_version: str,
-      kube_packages_repository: str, kube_packages_key_url: str, kube_packages_key_fingerprint: str, kube_packages_containerd_version: str,
-      kube_packages_containerd_repository: dict, kube_packages_containerd_key_url: str, kube_packages_containerd_key_fingerprint: str}
+      kube_packages_containerd_version: str}
   load_balancer:
     main: {load_balancer_backends: list, load_balancer_bind_addresses: list, load_balancer_os_family: str debian redhat,
       load_balancer_port: int, load_balancer_localhost_port: int, load_balancer_stats_port: int, load_balancer_vip: str,
-      load_balancer_vip_prefix: int, load_balancer_vip_interface: str, load_balancer_vip_router_id: int, load_balancer_priority: int,
-      load_balancer_address: str, load_balancer_peers: list, load_balancer_before: dict, load_balancer_unneeded: list haproxy
-        keepalived}
+      load_balancer_vip_prefix: int, load_balancer_vip_interface: str, load_balancer_priority: int, load_balancer_address: str,
+      load_balancer_peers: list, load_balancer_before: dict, load_balancer_unneeded: list haproxy keepalived}
   network:
-    main: {network_plugin: str flannel calico cilium manifests none, network_manifests: list, network_pod_subnet: str, network_service_subnet: str,
-      network_dns_domain: str, network_mtu: int, network_tunnel_port: int, network_verify_traffic: bool, network_flannel_version: str,
-      network_flannel_image: str, network_flannel_cni_plugin_image: str, network_flannel_interface: str, network_policies: bool,
-      network_policies_image: str, network_calico_version: str, network_calico_vxlan: str Always CrossSubnet, network_calico_ip_autodetection: str,
-      network_calico_manifest_url: str, network_calico_manifest_checksum: str, network_cilium_version: str, network_cilium_hubble: bool,
-      network_cilium_values: dict, network_cilium_chart_url: str, network_cilium_chart_checksum: str, network_overwrite_manual_changes: bool,
-      network_helm_version: str, network_helm_archive_url: str, network_helm_archive_checksum: str, network_kubernetes_version: str,
-      network_nodes: list, network_api_endpoint: str, network_without_kube_proxy: bool}
+    main: {network_verify_traffic: bool, network_nodes: list, network_api_endpoint: str, network_without_kube_proxy: bool}
   node:
-    main: {node_kernel_modules: list, node_os_family: str debian redhat, node_sysctls: dict, node_pod_subnet: str, node_router_interfaces: list,
-      node_kernel_defaults: bool, node_proxy_mode: str iptables nftables ipvs, node_swap_off: bool, node_file_permissions: bool}
+    main: {node_kernel_modules: list, node_os_family: str debian redhat, node_sysctls: dict, node_router_interfaces: list,
+      node_kernel_defaults: bool, node_file_permissions: bool}
   reset:
-    main: {reset_cluster_name: str, reset_confirm: str, reset_node: bool, reset_leave_cluster: bool, reset_load_balancer: bool,
-      reset_vip: str, reset_packages: bool, reset_keep_snapshots: bool, reset_snapshot_directory: str, reset_etcd: bool,
-      reset_etcd_member: bool, reset_kubeconfig: bool, reset_kubeconfig_path: path, reset_timeout: int}
+    main: {reset_confirm: str, reset_node: bool, reset_leave_cluster: bool, reset_load_balancer: bool, reset_packages: bool,
+      reset_keep_snapshots: bool, reset_etcd: bool, reset_etcd_member: bool, reset_kubeconfig: bool, reset_timeout: int}
   worker:
     main: {worker_node_name: str, worker_node_ip: str, worker_node_ips: list, worker_clean: bool, worker_first_control_plane: str,
-      worker_endpoint: str, worker_documents: list, worker_version: str, worker_kubelet_extra_args: list, worker_ignore_preflight_errors: list,
-      worker_timeouts: dict, worker_timeout: int}
+      worker_endpoint: str, worker_documents: list, worker_timeout: int}
 role variables:
-  addons: {addons_names: list, addons_images: dict, addons_mirror: str, addons_load_balancer_addresses: list, addons_control_planes_answer: bool,
-    addons_measured_nodes: list, addons_wait: bool, addons_timeout: int, addons_kubelets: dict, addons_tools: list helm
-      kompose kustomize etcdctl, addons_helm_version: str, addons_helm_archive_url: str, addons_helm_archive_checksum: str,
-    addons_kompose_version: str, addons_kompose_url: str, addons_kompose_checksum: str, addons_kustomize_version: str, addons_kustomize_archive_url: str,
-    addons_kustomize_archive_checksum: str, addons_etcd_version: str, addons_etcd_archive_url: str, addons_etcd_archive_checksum: str}
-  adopt: {adopt_directory: str, adopt_inventory: bool, adopt_allow_changes: list, adopt_etcd_image_tag: str, adopt_timeout: int,
-    adopt_containerd_version: str, adopt_image_repository: str, adopt_kubelet_extra_args: list}
-  backup: {backup_cluster: str, backup_directory: str, backup_keep: int, backup_passphrase: str, backup_fetch_directory: str,
-    backup_more_secrets: dict, backup_schedule: str, backup_snapshot_keep: int, backup_external_etcd: bool, backup_etcd_version: str,
-    backup_etcd_archive_url: str, backup_etcd_archive_checksum: str}
-  bundle: {bundle_path: str, bundle_repositories: list}
-  check: {check_version: str, check_service: str, check_backup_directory: path, check_cluster: str, check_control_planes: list,
-    check_accept: raw, check_strict: bool, check_timeout: int, check_json: str, check_page: str, check_metrics: str, check_support_bundle: str}
-  cluster_dns: {cluster_dns_corefile: str, cluster_dns_replicas: int, cluster_dns_resources: dict, cluster_dns_budget: bool,
-    cluster_dns_service_domain: str, cluster_dns_overwrite: bool, cluster_dns_canary: bool, cluster_dns_timeout: int}
+  addons: {addons_control_planes_answer: bool, addons_measured_nodes: list, addons_wait: bool, addons_timeout: int, addons_kubelets: dict}
+  adopt: {adopt_directory: str, adopt_inventory: bool, adopt_allow_changes: list, adopt_etcd_image_tag: str, adopt_timeout: int}
+  backup: {backup_fetch_directory: str, backup_more_secrets: dict, backup_external_etcd: bool}
+  bundle: {bundle_repositories: list}
+  check: {check_control_planes: list}
+  cluster_dns: {cluster_dns_corefile: str, cluster_dns_replicas: int, cluster_dns_resources: dict, cluster_dns_canary: bool,
+    cluster_dns_timeout: int}
   container_runtime: {container_runtime_sandbox_image: str, container_runtime_images: list, container_runtime_pull_parallel: int,
-    container_runtime_socket: str, container_runtime_is_node: bool, container_runtime_mirrors: dict, container_runtime_registries: dict,
-    container_runtime_config: dict, container_runtime_files: list, container_runtime_runtimes: dict}
+    container_runtime_socket: str, container_runtime_is_node: bool, container_runtime_files: list, container_runtime_runtimes: dict}
   control_plane: {control_plane_action: str init join_control_plane, control_plane_node_name: str, control_plane_node_ip: str,
-    control_plane_node_ips: list, control_plane_schedulable: bool, control_plane_restarts: bool, control_plane_overwrite_manual_changes: bool,
-    control_plane_clean: bool, control_plane_forget_member: bool, control_plane_join_as: str control_plane worker, control_plane_join_file: path,
-    control_plane_first: str, control_plane_endpoint: str, control_plane_sans: list, control_plane_documents: list, control_plane_certificate_authorities: dict,
-    control_plane_load_balancers: list, control_plane_etcd_endpoints: list, control_plane_version: str, control_plane_cluster_name: str,
-    control_plane_api_port: int, control_plane_image_repository: str, control_plane_pod_subnet: str, control_plane_service_subnet: str,
-    control_plane_node_cidr_mask: int, control_plane_node_cidr_mask_ipv6: int, control_plane_dns_domain: str, control_plane_proxy_mode: str
-      iptables nftables ipvs, control_plane_apiserver_extra_args: list, control_plane_controller_manager_extra_args: list,
-    control_plane_scheduler_extra_args: list, control_plane_leader_election: dict, control_plane_kubelet_extra_args: list,
-    control_plane_kubelet_config: dict, control_plane_proxy_config: dict, control_plane_cluster_configuration: dict, control_plane_ignore_preflight_errors: list,
-    control_plane_managed_files: list, control_plane_timeouts: dict, control_plane_timeout: int, control_plane_gate_timeout: int,
-    control_plane_local_etcd: bool, control_plane_return_timeout: int}
+    control_plane_node_ips: list, control_plane_schedulable: bool, control_plane_restarts: bool, control_plane_clean: bool,
+    control_plane_forget_member: bool, control_plane_join_as: str control_plane worker, control_plane_join_file: path, control_plane_first: str,
+    control_plane_endpoint: str, control_plane_sans: list, control_plane_documents: list, control_plane_load_balancers: list,
+    control_plane_etcd_endpoints: list, control_plane_timeout: int, control_plane_gate_timeout: int, control_plane_local_etcd: bool,
+    control_plane_return_timeout: int}
   defrag: {defrag_force: bool, defrag_stacked: bool, defrag_quota_bytes: int, defrag_load_balancers: list, defrag_disconnect_mib: int,
     defrag_timeout: int}
   etcd: {etcd_is_member: bool, etcd_start: bool, etcd_leave_cluster: bool, etcd_name: str, etcd_members: list, etcd_hosts: list,
-    etcd_in_use: bool, etcd_token: str, etcd_version: str, etcd_archive_url: str, etcd_archive_checksum: str, etcd_data_directory: str,
-    etcd_quota_mib: int, etcd_compaction_retention: str, etcd_config: dict, etcd_expose_metrics: bool, etcd_certificate_authority: dict,
-    etcd_certificate_days: int, etcd_renew_days: int, etcd_only_nodes: list, etcd_timeout: int}
+    etcd_in_use: bool, etcd_token: str, etcd_version: str, etcd_certificate_authority: dict, etcd_certificate_days: int,
+    etcd_renew_days: int, etcd_only_nodes: list, etcd_timeout: int}
   handover: {handover_nodes: list, handover_dns_disabled: bool, handover_endpoint: str, handover_former_endpoints: list,
-    handover_admin_endpoint: str, handover_admin_host: str, handover_timeout: int, handover_cloud_timeout: int, handover_verify_traffic: bool,
-    handover_version: str, handover_network_plugin: str flannel calico cilium manifests none, handover_cluster_name: str,
-    handover_kubeconfig_path: path}
-  hooks: {hooks_files: dict, hooks_point: str before_drain after_drain before_uncordon after_join, hooks_operation: str,
-    hooks_node_name: str, hooks_control_plane: str}
-  host: {host_is_node: bool, host_has_load_balancer: bool, host_rollout: str none stage apply, host_rollout_timeout: int,
-    host_trusted_cas: str}
+    handover_admin_endpoint: str, handover_admin_host: str, handover_timeout: int, handover_cloud_timeout: int, handover_verify_traffic: bool}
+  hooks: {hooks_point: str before_drain after_drain before_uncordon after_join, hooks_operation: str, hooks_node_name: str,
+    hooks_control_plane: str}
+  host: {host_is_node: bool, host_has_load_balancer: bool, host_rollout: str none stage apply, host_rollout_timeout: int}
   kube_packages: {kube_packages_node: bool, kube_packages_required: list, kube_packages_allow_downgrade: bool, kube_packages_more: list,
     kube_packages_only: list, kube_packages_fetch: bool, kube_packages_os: dict, kube_packages_lock_timeout: int, kube_packages_version: str,
-    kube_packages_repository: str, kube_packages_key_url: str, kube_packages_key_fingerprint: str, kube_packages_containerd_version: str,
-    kube_packages_containerd_repository: dict, kube_packages_containerd_key_url: str, kube_packages_containerd_key_fingerprint: str,
-    kube_packages_unwanted: list}
-  kubeconfig: {kubeconfig_control_planes: list, kubeconfig_admin_conf: str, kubeconfig_cluster_name: str, kubeconfig_user_endpoint: str,
-    kubeconfig_user_name: str, kubeconfig_user_role: str, kubeconfig_user_namespace: str, kubeconfig_user_lifetime: str,
-    kubeconfig_user_revoke: bool, kubeconfig_user_directory: str}
+    kube_packages_containerd_version: str, kube_packages_unwanted: list}
+  kubeconfig: {kubeconfig_control_planes: list, kubeconfig_admin_conf: str, kubeconfig_user_directory: str}
   load_balancer: {load_balancer_backends: list, load_balancer_bind_addresses: list, load_balancer_os_family: str debian
       redhat, load_balancer_port: int, load_balancer_localhost_port: int, load_balancer_stats_port: int, load_balancer_vip: str,
-    load_balancer_vip_prefix: int, load_balancer_vip_interface: str, load_balancer_vip_router_id: int, load_balancer_priority: int,
-    load_balancer_address: str, load_balancer_peers: list, load_balancer_before: dict, load_balancer_unneeded: list haproxy
-      keepalived}
-  maintenance: {maintenance_node_name: str, maintenance_speaker: str, maintenance_hosts: raw, maintenance_powered_off: raw,
-    maintenance_nodes: list, maintenance_control_planes: list, maintenance_local_etcd: bool, maintenance_empty_dir: bool,
-    maintenance_allow_downtime: bool, maintenance_unmanaged: bool, maintenance_timeout: int}
-  manifests: {manifests_files: list, manifests_overwrite: bool, manifests_timeout: int}
-  network: {network_plugin: str flannel calico cilium manifests none, network_manifests: list, network_pod_subnet: str,
-    network_service_subnet: str, network_dns_domain: str, network_mtu: int, network_tunnel_port: int, network_verify_traffic: bool,
-    network_flannel_version: str, network_flannel_image: str, network_flannel_cni_plugin_image: str, network_flannel_interface: str,
-    network_policies: bool, network_policies_image: str, network_calico_version: str, network_calico_vxlan: str Always CrossSubnet,
-    network_calico_ip_autodetection: str, network_calico_manifest_url: str, network_calico_manifest_checksum: str, network_cilium_version: str,
-    network_cilium_hubble: bool, network_cilium_values: dict, network_cilium_chart_url: str, network_cilium_chart_checksum: str,
-    network_overwrite_manual_changes: bool, network_helm_version: str, network_helm_archive_url: str, network_helm_archive_checksum: str,
-    network_kubernetes_version: str, network_nodes: list, network_api_endpoint: str, network_without_kube_proxy: bool}
-  node: {node_kernel_modules: list, node_os_family: str debian redhat, node_sysctls: dict, node_pod_subnet: str, node_router_interfaces: list,
-    node_kernel_defaults: bool, node_proxy_mode: str iptables nftables ipvs, node_swap_off: bool, node_file_permissions: bool}
-  patch: {patch_reboot: str needed always never, patch_reboot_timeout: int, patch_containerd_version: str, patch_pins: dict,
-    patch_containerd_timeout: int, patch_drain_timeout: int, patch_empty_dir: bool, patch_allow_downtime: bool, patch_unmanaged: bool,
-    patch_gate_timeout: int}
+    load_balancer_vip_prefix: int, load_balancer_vip_interface: str, load_balancer_priority: int, load_balancer_address: str,
+    load_balancer_peers: list, load_balancer_before: dict, load_balancer_unneeded: list haproxy keepalived}
+  maintenance: {maintenance_node_name: str, maintenance_speaker: str, maintenance_nodes: list, maintenance_control_planes: list,
+    maintenance_local_etcd: bool}
+  manifests: {manifests_timeout: int}
+  network: {network_verify_traffic: bool, network_nodes: list, network_api_endpoint: str, network_without_kube_proxy: bool}
+  node: {node_kernel_modules: list, node_os_family: str debian redhat, node_sysctls: dict, node_router_interfaces: list,
+    node_kernel_defaults: bool, node_file_permissions: bool}
+  patch: {patch_pins: dict, patch_containerd_timeout: int, patch_gate_timeout: int}
   preflight: {preflight_purpose: str build upgrade maintain restore, preflight_node_name: str, preflight_api_port: int,
-    preflight_load_balancer_port: int, preflight_local_load_balancer_port: int, preflight_endpoint: str, preflight_resolver_file: str,
-    preflight_paths: list, preflight_snapshot_paths: list, preflight_control_planes: list, preflight_downloads_directory: str}
-  remove_node: {remove_node_hosts: raw, remove_node_cluster_name: str, remove_node_nodes: list, remove_node_speakers: list,
-    remove_node_load_balancers: list, remove_node_local_etcd: bool, remove_node_empty_dir: bool, remove_node_allow_downtime: bool,
-    remove_node_unmanaged: bool, remove_node_drain_timeout: int, remove_node_keep_snapshots: bool, remove_node_snapshot_directory: str,
+    preflight_endpoint: str, preflight_resolver_file: str, preflight_paths: list, preflight_snapshot_paths: list, preflight_control_planes: list}
+  remove_node: {remove_node_nodes: list, remove_node_speakers: list, remove_node_load_balancers: list, remove_node_local_etcd: bool,
     remove_node_timeout: int}
   renew_certs: {renew_certs_node_name: str, renew_certs_load_balancers: list, renew_certs_local_etcd: bool, renew_certs_documents: list,
-    renew_certs_days: int, renew_certs_timeout: int}
+    renew_certs_timeout: int}
   repair: {repair_control_plane: str, repair_documents: list, repair_unmanaged_network: bool, repair_joins: bool}
-  reset: {reset_cluster_name: str, reset_confirm: str, reset_node: bool, reset_leave_cluster: bool, reset_load_balancer: bool,
-    reset_vip: str, reset_packages: bool, reset_keep_snapshots: bool, reset_snapshot_directory: str, reset_etcd: bool, reset_etcd_member: bool,
-    reset_kubeconfig: bool, reset_kubeconfig_path: path, reset_timeout: int}
-  restore: {restore_backup: str, restore_from_repository: str, restore_snapshot: str, restore_keep_etcd: bool, restore_can_keep_etcd: bool,
-    restore_confirm: str, restore_cluster: str, restore_passphrase: str, restore_directory: str, restore_ca_cert_hash: str,
-    restore_related_ca_hashes: list, restore_signer: str, restore_silent_hosts: list, restore_secrets: list, restore_members: list,
-    restore_name: str, restore_data_directory: str, restore_owner: str, restore_etcd_version: str, restore_etcd_archive_url: str,
-    restore_etcd_archive_checksum: str, restore_network_plugin: str, restore_timeout: int}
-  rotate: {rotate_keys: str, rotate_cluster_name: str, rotate_confirm: str, rotate_abandon: bool, rotate_restart_workloads: bool,
-    rotate_empty_dir: bool, rotate_jwks_pause: str auto always never, rotate_allow_downtime: bool, rotate_pod_timeout: int,
-    rotate_kubeconfig_path: str, rotate_timeout: int}
+  reset: {reset_confirm: str, reset_node: bool, reset_leave_cluster: bool, reset_load_balancer: bool, reset_packages: bool,
+    reset_keep_snapshots: bool, reset_etcd: bool, reset_etcd_member: bool, reset_kubeconfig: bool, reset_timeout: int}
+  restore: {restore_can_keep_etcd: bool, restore_ca_cert_hash: str, restore_related_ca_hashes: list, restore_signer: str,
+    restore_silent_hosts: list, restore_secrets: list, restore_members: list, restore_name: str, restore_data_directory: str,
+    restore_owner: str, restore_timeout: int}
+  rotate: {rotate_timeout: int}
   security: {security_encrypt: bool, security_new_cluster: bool, security_purge_etcd: bool, security_timeout: int, security_key_source: str,
-    security_generate_key: bool, security_pod_level: str, security_pod_exempt: list, security_pod_allow_violations: bool}
-  upgrade: {upgrade_node_name: str, upgrade_speaker: str, upgrade_hosts: dict, upgrade_images: list, upgrade_sandbox_image: str,
-    upgrade_load_balancers: list, upgrade_local_etcd: bool, upgrade_cluster: str, upgrade_version: str, upgrade_os: dict,
-    upgrade_drain_policy: str stop continue, upgrade_drain_timeout: int, upgrade_empty_dir: bool, upgrade_batch: str, upgrade_allow_downtime: bool,
-    upgrade_unmanaged: bool, upgrade_ignore_preflight_errors: list, upgrade_timeouts: dict, upgrade_timeout: int, upgrade_gate_timeout: int,
-    upgrade_snapshot: bool, upgrade_snapshot_directory: path, upgrade_snapshot_keep: int, upgrade_etcd_version: str, upgrade_etcd_archive_url: str,
-    upgrade_etcd_archive_checksum: str}
+    security_generate_key: bool, security_pod_level: str, security_pod_exempt: list}
+  upgrade: {upgrade_node_name: str, upgrade_speaker: str, upgrade_images: list, upgrade_sandbox_image: str, upgrade_load_balancers: list,
+    upgrade_local_etcd: bool, upgrade_os: dict, upgrade_timeout: int, upgrade_gate_timeout: int, upgrade_snapshot_directory: path}
   worker: {worker_node_name: str, worker_node_ip: str, worker_node_ips: list, worker_clean: bool, worker_first_control_plane: str,
-    worker_endpoint: str, worker_documents: list, worker_version: str, worker_kubelet_extra_args: list, worker_ignore_preflight_errors: list,
-    worker_timeouts: dict, worker_timeout: int}
+    worker_endpoint: str, worker_documents: list, worker_timeout: int}
 modules:
   cluster_restore:
     options: {backup: path, snapshot: path, control_plane: bool, keys_since: str, cluster: str required, ca_cert_hash: str,
@@ -360,7 +294,7 @@ names:
     kube_upgrade_sources, kubeadm_certificate_key, kubeadm_certs, kubeadm_certs_timer, kubeadm_config, kubeadm_etcd_quota,
     kubeadm_etcd_version, kubeadm_info, kubeadm_init, kubeadm_join, kubeadm_repair, kubeadm_reset, kubeadm_token, kubeadm_trial,
     kubeadm_upgrade, kubelet_certificate, kubelet_checkpoint, load_balancer_failover, load_balancer_server, member_backup,
-    node_rebuild, pod_security_info, reset_plan, restore_keys, restore_kubelet, restore_nodes, restore_pod_network, sealed_files,
-    skipped_host, static_pods, support_info, unmanaged_pods, user_kubeconfig, validate_inventory]
+    node_rebuild, plan_steps, pod_security_info, reset_plan, restore_keys, restore_kubelet, restore_nodes, restore_pod_network,
+    sealed_files, skipped_host, static_pods, support_info, unmanaged_pods, user_kubeconfig, validate_inventory]
   filter: [api_server_sans, ca_cert_hash, containerd_hosts_files, etcd_initial_cluster, etcd_signing, kubeadm_documents,
     registry_logins, to_toml, upgrade_path, worker_batches]

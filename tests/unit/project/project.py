@@ -59,7 +59,7 @@ def has_single_hosts(play: dict[str, Any]) -> bool:
     """Whether a play runs on one host, or on one host at a time."""
     if "ansible_limit" in play["hosts"]:  # the validation selects one host only without --limit
         return False
-    one_host = r"^quorum_first$|groups\['quorum_(first|init)'\]|\[:1\]|^{{ __member "
+    one_host = r"^quorum_(first|init|delegating|etcd_first|change_stored|backup|backup_member)$|\[(0|:1)\]"
     return play["serial"] == 1 if "serial" in play else bool(re.search(one_host, play["hosts"]))
 
 

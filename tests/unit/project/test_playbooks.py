@@ -81,8 +81,44 @@ def test_an_inventory_without_hosts_is_an_error(playbook: Path, tmp_path: Path) 
     assert f"E0119 {tmp_path}: has no hosts" in done.stdout + done.stderr
 
 
-def test_every_group_of_a_play_has_a_definition_that_a_search_finds() -> None:
-    used = re.findall(r"groups\['(quorum_\w+)'\]", "".join(path.read_text() for path in PLAYBOOKS + STEPS))
-    sources = [*ROOT.glob("plugins/**/*.py"), *ROOT.glob("roles/*/*/*.yml")]
-    defined = re.findall(r"(?<!groups\[')\bquorum_\w+", "".join(path.read_text() for path in sources))
-    assert sorted(set(used).difference(defined)) == []
+def test_plays_name_their_hosts() -> None:
+    """An expression is for what no plan can know, such as the hosts from which the plan is made."""
+    computed = [play["name"] for path in PLAYBOOKS + STEPS for play in load(path) if "{{" in play.get("hosts", "")]
+    assert len(computed) <= 15, computed
+
+
+@playbooks
+def test_a_rollout_has_the_batches_and_safeguards_of_its_own_group(playbook: Path) -> None:
+    for play in load(playbook):
+        callers = (*play.get("roles", ()), *(task.get("vars", {}) for task in play.get("tasks", ())))
+        steps = [one["rollout_step"] for one in callers if "rollout_step" in one]
+        if steps or "batches" in str(play.get("serial")):
+            is_harmless = play["name"] in ("Transfer the bundle", "Replace nginx-proxy")  # they restart no kubelet
+            assert steps == ([] if is_harmless else [play["hosts"]]), play["name"]
+        if steps:
+            assert play["serial"] == 1 or f"'{play['hosts'].partition('{{')[0]}'" in play["serial"], play["name"]
+
+
+def test_every_included_task_file_exists() -> None:
+    """Ansible looks for it only when a host gets there."""
+    missing = []
+    for path in (*PLAYBOOKS, *STEPS, *ROOT.glob("roles/*/tasks/*.yml")):
+        entries = [role for play in load(path) for role in play.get("roles", ()) if "rollout_role" in role]
+        roles = [{"name": one["rollout_role"], "tasks_from": one["rollout_tasks"]} for one in entries]
+        files = []
+        for task in tasks_in(load(path)):
+            roles += [task[key] for key in task if key.endswith(("import_role", "include_role"))]
+            files += [path.with_name(task[key]) for key in task if key.endswith("_tasks") and "{{" not in task[key]]
+        for role in (role for role in roles if "{{" not in str(role["name"]) + role.get("tasks_from", "")):
+            files.append(
+                ROOT / "roles" / role["name"].rpartition(".")[2] / f"tasks/{role.get('tasks_from', 'main')}.yml"
+            )
+        missing += [(path.name, file.name) for file in files if not file.exists()]
+    assert missing == []
+
+
+def test_every_private_variable_that_is_read_is_also_set() -> None:
+    """Behind `default`, a missing one would silently turn its feature off."""
+    text = "".join(path.read_text() for path in (*PLAYBOOKS, *STEPS, *ROOT.glob("roles/*/[dtv]*/*.*")))
+    defined = set(re.findall(r"\b(__\w+):", text)) | set(re.findall(r"(?:register|loop_var|index_var): (__\w+)", text))
+    assert set(re.findall(r"\b__[a-z]\w*[a-z]\b", text)) - defined == {"__quorum_recovery_timeout"}  # for tests

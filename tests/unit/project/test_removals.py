@@ -359,7 +359,7 @@ IN_TASKS: dict[str, tuple[str, ...]] = {
     ),
     "The marker file of an unfinished restore.": (
         "restore/begin.yml: Begin | Record that a restore is in progress",
-        "restore/end.yml: End | Record that the restore is finished",
+        "restore/finish.yml: Finish | Allow the other playbooks again",
     ),
     "A folder of its own in the directory of backups.": (
         "restore/clean.yml: Clean | Remove the unpacked backup",

@@ -52,14 +52,24 @@ def test_a_role_has_a_readme(role: Path) -> None:
 
 
 @roles
-def test_a_role_reads_only_its_own_variables(role: Path) -> None:
-    """Cluster settings reach it through its defaults, and groups as lists of hosts."""
-    foreign = []
-    for path in [*role.glob("tasks/*.yml"), *role.glob("templates/*"), *role.glob("vars/*.yml")]:
-        content = re.sub(r"(-e|E\d{4}) kube_", "", path.read_text(encoding="utf-8"))  # a message may name one
-        foreign += [f"{path.name}: {name}" for name in VARIABLES if re.search(rf"\b{name}\b", content)]
-        foreign += [f"{path.name}: {group}" for group in re.findall(r"\bgroups(?:\[|\.).*", content)]
-    assert foreign == []
+def test_a_role_reads_no_group(role: Path) -> None:
+    """Groups reach it as lists of hosts."""
+    files = [*role.glob("tasks/*.yml"), *role.glob("templates/*"), *role.glob("vars/*.yml")]
+    assert [path.name for path in files if re.search(r"\bgroups[\[.]", path.read_text(encoding="utf-8"))] == []
+
+
+@roles
+def test_no_variable_only_copies_a_setting(role: Path) -> None:
+    """Unless another role or a playbook passes its own value."""
+    defaults = load(role / "defaults" / "main.yml") or {}
+    copies = [
+        name
+        for name, value in defaults.items()
+        if re.sub(r"^{{ | (or ''|\| default[^|]*)? ?}}$", "", str(value)) in VARIABLES
+    ]
+    callers = [path for other in ROLES if other != role for path in other.glob("tasks/*.yml")]
+    passed = {name for path in (*callers, *PLAYBOOKS) for task in tasks_in(load(path)) for name in task.get("vars", ())}
+    assert set(copies) - passed - {"etcd_token"} == set()  # etcd's own term, which defaults to the cluster's name
 
 
 @roles

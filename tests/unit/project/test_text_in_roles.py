@@ -9,6 +9,7 @@ from typing import Any
 
 import jinja2
 import pytest
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.values import may_be_null
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.variables import VARIABLES, VERSIONS
 from ansible_collections.quorum.kubernetes.tests.unit.project.project import ROLES, load
 from jinja2 import nodes
@@ -29,7 +30,7 @@ def kinds() -> dict[str, str]:
         defaults = load(role / "defaults" / "main.yml") or {}
         for point in load(role / "meta" / "argument_specs.yml")["argument_specs"].values():
             for name, option in (point.get("options") or {}).items():
-                decision = re.fullmatch(r"{{ (?:quorum_settings\.)?(kube_\w+) }}", str(defaults.get(name)))
+                decision = re.fullmatch(r"{{ (kube_\w+) }}", str(defaults.get(name)))
                 found[name] = found[decision[1]] if decision and decision[1] in found else option["type"]
                 if found[name] == "list" and not decision:
                     found[name] = "given"
@@ -45,7 +46,6 @@ def texts(content: Any, key: str = "") -> Iterator[str]:
         for inner, value in content.items() if isinstance(content, dict) else ((key, item) for item in content):
             yield from texts(value, str(inner))
     elif isinstance(content, str):
-        content = content.replace("quorum_settings.", "")  # it passes values on unchanged
         yield f"{{{{ not ({content}) }}}}" if key in CONDITIONS and "{{" not in content else content
 
 
@@ -86,12 +86,12 @@ def test_defaults_and_templates_too() -> None:
 @pytest.mark.parametrize(
     ("template", "wrong"),
     [
-        ("{{ upgrade_snapshot }}", []),
-        ("{{ 1 if upgrade_snapshot else 2 }}", ["upgrade_snapshot"]),
-        ("{{ 1 if upgrade_snapshot | bool else 2 }}", []),
-        ("{{ network_mtu > 0 }}", ["network_mtu"]),
+        ("{{ kube_upgrade_snapshot }}", []),
+        ("{{ 1 if kube_upgrade_snapshot else 2 }}", ["kube_upgrade_snapshot"]),
+        ("{{ 1 if kube_upgrade_snapshot | bool else 2 }}", []),
+        ("{{ kube_network_mtu > 0 }}", ["kube_network_mtu"]),
         ("--port={{ load_balancer_port }}", []),
-        ("{{ network_manifests + ['a'] }}", ["network_manifests"]),
+        ("{{ kube_network_manifests + ['a'] }}", ["kube_network_manifests"]),
     ],
 )
 def test_the_test_detects_violations(template: str, wrong: list[str]) -> None:
@@ -100,11 +100,29 @@ def test_the_test_detects_violations(template: str, wrong: list[str]) -> None:
 
 def test_roles_take_normalized_versions_from_the_plan() -> None:
     versions = "|".join(VERSIONS)
-    read = [text for role in ROLES for text in texts(load(role / "defaults" / "main.yml")) if re.search(versions, text)]
-    assert len(read) >= 10
+    files = [*ROOT.glob("roles/*/defaults/main.yml"), *FILES]
+    read = [text for path in files for text in texts(load(path)) if re.search(rf"{{{{[^}}]*\b({versions})\b", text)]
+    assert len(read) >= 6
     optional = r"( \| default\('', true\))?( \| trim)?"
     assert [
         text
         for text in read
         if not re.fullmatch(rf"{{{{ quorum_plan[\w.]+ \| default\(({versions})\){optional} }}}}", text)
     ] == []
+
+
+def test_a_setting_that_may_be_null_is_tested_before_it_is_used():
+    """An empty line in YAML, or a blank answer to a survey, is null."""
+    names = "|".join(name for name, variable in VARIABLES.items() if may_be_null(variable) and not variable.required)
+    tests = r"{0}( or | is | [=!]= | \| default\(([^)]*, )?true\))|if {0}\b"
+    tests += r"|{0}\b[^]]*\] \| select|{0}\) \| default\([^)]*, true"
+    files = [*ROOT.glob("roles/*/defaults/main.yml"), *FILES]
+    untested = [
+        (path.relative_to(ROOT), name)
+        for path in files
+        for text in texts(load(path))
+        for expression in re.findall(r"{{.*?}}", text, re.DOTALL)
+        for name in re.findall(rf"(?<![.\w])({names})\b", re.sub(r"'[^']*'", "", expression))
+        if not re.search(tests.format(name), expression)
+    ]
+    assert untested == []

@@ -53,7 +53,7 @@ def test_without_the_key_of_the_ca_nothing_is_backed_up(etcd1: list[str], etcd2:
     ],
 )
 def test_an_unusable_passphrase_stops_the_backup_before_its_first_change(tmp_path, passphrase, problem):
-    role = {"role": "quorum.kubernetes.backup", "backup_passphrase": passphrase}
+    role = {"role": "quorum.kubernetes.backup", "vars": {"kube_backup_passphrase": passphrase}}
     play = {"hosts": "cp1", "gather_facts": False, "roles": [role]}
     variables = {"ansible_connection": "trace", "kube_version": "1.37.3"}
     plugins = {"ANSIBLE_CONNECTION_PLUGINS": str(ROOT / "tests/unit/fakes/connection")}
@@ -67,7 +67,7 @@ def test_an_unusable_passphrase_stops_the_backup_before_its_first_change(tmp_pat
 def test_upgrade_snapshots_are_kept_apart_from_scheduled_ones() -> None:
     """The timer prunes its directory, and may take a snapshot at the same time."""
     given = {"kube_backup_directory": "/backups", "kube_version": "1.37.1"}
-    timer = render("backup", "backup_directory", **given)
+    timer = render("backup", "kube_backup_directory", **given)
     assert render("upgrade", "upgrade_snapshot_directory", **given).startswith(f"{timer}/")
 
 

@@ -36,7 +36,7 @@ def _place(name: str) -> int:
 
 def test_errors_are_fatal() -> None:
     others = [play["name"] for play in PLAYS if not (play.get("any_errors_fatal") or has_single_hosts(play))]
-    assert others == ["Report the skipped hosts"], "the plays of a wrapper playbook may follow it"
+    assert others == ["Start with empty groups", "Report the skipped hosts"]  # they have no task that can fail
 
 
 def test_plays_are_in_order() -> None:
@@ -61,12 +61,6 @@ def test_plays_are_in_order() -> None:
     assert (places[0], places[-1]) == (0, len(PLAYS) - 1)
 
 
-def test_a_control_plane_whose_old_member_is_left_joins_first():
-    hosts = PLAYS[_place("Join the other control planes")]["hosts"].strip("{} ")
-    groups = {"quorum_join_control_plane": ["cp5", "cp2", "cp3", "cp4"], "quorum_replaced": ["cp3"]}
-    assert render("control_plane", hosts, groups=groups) == ["cp3", "cp5", "cp2", "cp4"]
-
-
 def test_no_order_depends_on_set_filters():
     by_chance = re.compile(r"\| (difference|intersect|union)\((?!.*\| (sort|length))")
     assert [name for name, text in texts(".yml") if by_chance.search(text)] == []
@@ -83,7 +77,7 @@ def test_workers_join_at_once() -> None:
 
 def test_running_control_planes_change_one_by_one_and_workers_in_batches() -> None:
     assert PLAYS[_place("Reconfigure existing control planes")]["serial"] == 1
-    assert "__batches" in PLAYS[_place("Reconfigure existing workers")]["serial"]
+    assert "batches" in PLAYS[_place("Reconfigure existing workers")]["serial"]
 
 
 @joins
@@ -197,15 +191,14 @@ def test_what_must_not_run_as_root_cannot_be_overridden_by_an_inventory() -> Non
     ("action", "expected"),
     [
         ("join_control_plane", {"certificate_key": "ab", "ignore_preflight_errors": ["Swap"], "timeout": 900}),
-        ("join_worker", {"certificate_key": "", "ignore_preflight_errors": ["Mem"], "timeout": 900}),
+        ("join_worker", {"certificate_key": "", "ignore_preflight_errors": ["Swap"], "timeout": 900}),
     ],
 )
-def test_a_worker_of_a_new_cluster_keeps_its_settings_and_gets_no_key(action: str, expected: dict[str, Any]) -> None:
+def test_a_worker_of_a_new_cluster_gets_no_key(action: str, expected: dict[str, Any]) -> None:
     given = {
         "quorum_host": {"action": action},
         "control_plane_join_key": {"certificate_key": "ab"},
-        "control_plane_ignore_preflight_errors": ["Swap"],
-        "worker_ignore_preflight_errors": ["Mem"],
+        "kube_ignore_preflight_errors": ["Swap"],
     }
     settings = render("control_plane", "__control_plane_join_options", **given)
     assert settings == {**expected, "after": []}, "without a plan nobody waits for a turn"

@@ -113,7 +113,6 @@ def test_a_support_bundle_is_written_despite_errors_and_has_no_secret_of_the_inv
     for path in ROOT.glob("roles/*/meta/argument_specs.yml"):
         options = yaml.safe_load(path.read_text())["argument_specs"]["main"].get("options") or {}
         names += [name for name, option in options.items() if option.get("no_log")]
-    names.remove("control_plane_managed_files")  # the plan's copy of kube_control_plane_files
     planted += map(bundles.canary, [*names, "vault", "environment", "prompt"])
     monkeypatch.setenv("KUBE_BACKUP_PASSPHRASE", bundles.canary("environment"))
     monkeypatch.setenv("ANSIBLE_LOCAL_TEMP", str(tmp_path / "spool"))

@@ -58,12 +58,12 @@ def test_settings_do_not_depend_on_other_members() -> None:
 @pytest.mark.parametrize(
     ("given", "name", "value"),
     [
-        ({"etcd_quota_mib": 8192}, "ETCD_QUOTA_BACKEND_BYTES", "8589934592"),
+        ({"kube_etcd_quota_mib": 8192}, "ETCD_QUOTA_BACKEND_BYTES", "8589934592"),
         ({"kube_metrics": True}, "ETCD_LISTEN_METRICS_URLS", "http://0.0.0.0:2381"),
-        ({"etcd_compaction_retention": "1h"}, "ETCD_AUTO_COMPACTION_RETENTION", "1h"),
-        ({"etcd_config": {"heartbeat-interval": 200}}, "ETCD_HEARTBEAT_INTERVAL", "200"),
-        ({"etcd_config": {"logger": "zap", "log-level": "warn"}}, "ETCD_LOG_LEVEL", "warn"),
-        ({"etcd_config": {"quota-backend-bytes": "1"}}, "ETCD_QUOTA_BACKEND_BYTES", "1"),
+        ({"kube_etcd_compaction_retention": "1h"}, "ETCD_AUTO_COMPACTION_RETENTION", "1h"),
+        ({"kube_etcd_config": {"heartbeat-interval": 200}}, "ETCD_HEARTBEAT_INTERVAL", "200"),
+        ({"kube_etcd_config": {"logger": "zap", "log-level": "warn"}}, "ETCD_LOG_LEVEL", "warn"),
+        ({"kube_etcd_config": {"quota-backend-bytes": "1"}}, "ETCD_QUOTA_BACKEND_BYTES", "1"),
     ],
 )
 def test_the_users_settings_win(given: dict[str, Any], name: str, value: str) -> None:
@@ -71,7 +71,7 @@ def test_the_users_settings_win(given: dict[str, Any], name: str, value: str) ->
 
 
 def test_the_unit_waits_for_peers_and_can_write_only_its_data() -> None:
-    unit = _template("etcd.service.j2", etcd_data_directory="/data/etcd").splitlines()
+    unit = _template("etcd.service.j2", kube_etcd_data_directory="/data/etcd").splitlines()
     for line in (
         "Type=notify",
         "User=etcd",
@@ -92,7 +92,7 @@ def test_the_unit_waits_for_peers_and_can_write_only_its_data() -> None:
 def test_the_unit_starts_only_a_new_member_without_data(
     tmp_path: Path, data: bool, bootstrap: bool, starts: bool
 ) -> None:
-    unit = _template("etcd.service.j2", etcd_data_directory=str(tmp_path)).replace("\\\n", " ")
+    unit = _template("etcd.service.j2", kube_etcd_data_directory=str(tmp_path)).replace("\\\n", " ")
     (command,) = [line.partition("=")[2] for line in unit.splitlines() if line.startswith("ExecStartPre=")]
     command = command.replace("/etc/etcd/bootstrap.env", str(tmp_path / "bootstrap.env"))
     (tmp_path / "member/wal").mkdir(parents=True)
@@ -126,10 +126,10 @@ def test_a_skipped_host_may_have_data() -> None:
 @pytest.mark.parametrize("name", ["k8s etcd", "it's", "100%n", "$HOME", "${x}", "a;b", "(a)", "[a]", "`a`"])
 def test_the_data_directory_is_one_word_for_systemd_and_the_shell(tmp_path: Path, name: str) -> None:
     directory = tmp_path / name
-    unit = _template("etcd.service.j2", etcd_data_directory=str(directory))
+    unit = _template("etcd.service.j2", kube_etcd_data_directory=str(directory))
     assert words(unit, "RequiresMountsFor") == words(unit, "ReadWritePaths") == [str(directory)]
     command = [word.replace("/etc/etcd/", f"{tmp_path}/") for word in words(unit, "ExecStartPre")]
-    environment = {"ETCD_DATA_DIR": settings(etcd_data_directory=str(directory))["ETCD_DATA_DIR"]}
+    environment = {"ETCD_DATA_DIR": settings(kube_etcd_data_directory=str(directory))["ETCD_DATA_DIR"]}
     start = partial(subprocess.run, command, env=environment, capture_output=True, text=True, check=False)
     assert f"no data in {directory}:" in start().stdout
     (directory / "member/wal").mkdir(parents=True)
@@ -138,6 +138,6 @@ def test_the_data_directory_is_one_word_for_systemd_and_the_shell(tmp_path: Path
 
 
 def test_an_ordinary_data_directory_is_not_quoted_because_a_changed_unit_restarts_etcd() -> None:
-    unit = _template("etcd.service.j2", etcd_data_directory="/données/etcd-3.6_a")
+    unit = _template("etcd.service.j2", kube_etcd_data_directory="/données/etcd-3.6_a")
     assert "'ls /données/etcd-3.6_a/member/wal/*.wal " in unit
     assert '"no data in /données/etcd-3.6_a: ' in unit

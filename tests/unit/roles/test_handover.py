@@ -29,7 +29,7 @@ def test_the_kubeconfig_is_fetched_before_the_wait() -> None:
 
 @pytest.mark.parametrize(("configuration", "waits"), [({}, True), ({"dns": {"disabled": True}}, False)])
 def test_coredns_is_waited_for_unless_it_is_turned_off(configuration: dict[str, Any], waits: bool) -> None:
-    given = {"kube_cluster_configuration": configuration, "kube_version": "1.37.1", "handover_kubeconfig_path": "/k"}
+    given = {"kube_cluster_configuration": configuration, "kube_version": "1.37.1", "kube_kubeconfig_path": "/k"}
     assert option("coredns", **given) is waits
     assert len(render("handover", "__handover_summary.next", **given)) == (1 if waits else 2)
 

@@ -71,17 +71,17 @@ def test_networkd_keeps_the_routing_rules_of_the_cni_plugin_without_a_restart() 
 
 
 def test_ipvs_brings_its_modules() -> None:
-    assert render("node", "__node_modules", node_proxy_mode="ipvs")[:3] == ["overlay", "br_netfilter", "ip_vs"]
+    assert render("node", "__node_modules", kube_proxy_mode="ipvs")[:3] == ["overlay", "br_netfilter", "ip_vs"]
 
 
 def test_ipv6_is_forwarded_only_where_pods_have_it() -> None:
     name = "net.ipv6.conf.all.forwarding"
     assert name not in render("node", "__node_all_sysctls")
-    assert render("node", "__node_all_sysctls", node_pod_subnet="10.244.0.0/16,fd00::/56")[name] == 1
+    assert render("node", "__node_all_sysctls", kube_pod_subnet="10.244.0.0/16,fd00::/56")[name] == 1
 
 
 def test_a_host_that_forwards_ipv6_keeps_the_routes_that_it_learned() -> None:
-    given = {"node_pod_subnet": "10.244.0.0/16,fd00::/56", "node_router_interfaces": ["eth0", "eth1.7"]}
+    given = {"kube_pod_subnet": "10.244.0.0/16,fd00::/56", "node_router_interfaces": ["eth0", "eth1.7"]}
     sysctls = render("node", "__node_settings.sysctls", **given)
     learned = ["net/ipv6/conf/eth0/accept_ra", "net/ipv6/conf/eth1.7/accept_ra"]
     assert list(sysctls)[:2] == learned, "the kernel forgets the routes when forwarding begins"
@@ -115,7 +115,7 @@ def test_containerd_uses_systemd_and_the_pause_image_of_kubeadm() -> None:
 
 def test_the_users_containerd_settings_are_merged() -> None:
     mine = {"plugins": {"io.containerd.cri.v1.runtime": {"restrict_oom_score_adj": True}}}
-    config = render("container_runtime", "__container_runtime_config", container_runtime_config=mine)
+    config = render("container_runtime", "__container_runtime_config", kube_containerd_config=mine)
     runtime = config["plugins"]["io.containerd.cri.v1.runtime"]
     assert runtime["restrict_oom_score_adj"] is True
     assert runtime["containerd"]["default_runtime_name"] == "runc"
@@ -215,7 +215,7 @@ def test_the_end_of_a_run_names_the_nodes_that_an_upgrade_left(versions: dict[st
         "handover",
         "__handover_summary.next",
         kube_version="1.37.1",
-        handover_kubeconfig_path="/k",
+        kube_kubeconfig_path="/k",
         handover_nodes=[{"name": name} for name in ("cp1", "w1", "w2")],
         __handover_health={"nodes": [{"name": name, "version": version} for name, version in versions.items()]},
     )
@@ -227,7 +227,7 @@ def test_users_without_the_timeline_read_the_summary_too(
     callback: str, said: bool, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("ANSIBLE_STDOUT_CALLBACK", callback)
-    given = {"kube_version": "1.37.1", "handover_kubeconfig_path": "/k", "handover_endpoint": "10.0.0.10:6443"}
+    given = {"kube_version": "1.37.1", "kube_kubeconfig_path": "/k", "handover_endpoint": "10.0.0.10:6443"}
     task = load(ROOT / "roles/handover/tasks/main.yml")[-1]
     assert render("handover", task["when"][-1], **given) == said
     lines = render("handover", task["ansible.builtin.debug"]["msg"].strip("{} "), **given)
@@ -240,7 +240,7 @@ def test_the_cni_bypass_of_a_killed_reset_is_removed() -> None:
 
 
 def test_the_kubectl_command_at_the_end_of_a_run_can_be_pasted() -> None:
-    steps = render("handover", "__handover_summary.next", kube_version="1.37.1", handover_kubeconfig_path="/my site/k")
+    steps = render("handover", "__handover_summary.next", kube_version="1.37.1", kube_kubeconfig_path="/my site/k")
     assert steps[-1] == "kubectl --kubeconfig '/my site/k' get nodes"
 
 

@@ -38,7 +38,7 @@ FAILED = ["kubelet_checkpoint failed", END[1]]
 def upgrade(tmp_path):
     """Upgrade two nodes. Returns the calls from the first package on, and the errors."""
     collection = tmp_path / "ansible_collections/quorum/kubernetes"
-    for role in ("decisions", "hooks", "kube_packages", "upgrade"):
+    for role in ("decisions", "hooks", "kube_packages", "rollout", "upgrade"):
         shutil.copytree(ROOT / "roles" / role, collection / "roles" / role)
     kubelet = "roles/upgrade/tasks/kubelet.yml"
     files = {
@@ -68,6 +68,8 @@ def upgrade(tmp_path):
             "bad": bad,
             "saved": {"previous_kubelet": "1.36.3"},
         }
+        hosts = {name: {"is_node": True, "node_name": name} for name in steps}
+        variables["quorum_plan"] = {"hosts": hosts, "first_control_plane": "a"} | more.pop("quorum_plan", {})
         inventory = {"all": {"hosts": dict.fromkeys(steps), "vars": variables | more}}
         plays = [{**play, "tasks": [{"ansible.builtin.import_role": role}]}]
         done = run_plays(plays, inventory, tmp_path, ANSIBLE_COLLECTIONS_PATH=str(tmp_path))

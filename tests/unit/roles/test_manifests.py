@@ -24,7 +24,9 @@ def test_runtime_classes_labels_and_taints_precede_the_manifests(tmp_path):
         (collection / f"plugins/action/{module}.py").write_text(ACTION)
     plan = world().set("kube_runtimes", {"crun": {}}).plan()
     variables = {"quorum_plan": plan, "log": str(log), "fails": "", "ansible_connection": "local"}
-    plays = load(ROOT / "playbooks/steps/manifests.yml")
+    plays = [
+        one for one in load(ROOT / "playbooks/steps/cluster_configure.yml") if one.get("hosts") == "quorum_manifests"
+    ]
     done = run_plays(
         plays, {"quorum_manifests": {"hosts": {"cp1": variables}}}, tmp_path, ANSIBLE_COLLECTIONS_PATH=str(tmp_path)
     )

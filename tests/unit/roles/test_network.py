@@ -62,7 +62,7 @@ def _pod(**given: Any) -> dict[str, Any]:
     ids=["IPv4", "MTU", "dual stack", "IPv6"],
 )
 def test_the_cidrs_are_those_of_the_cluster(pod_subnet: str, mtu: int, expected: dict[str, Any]) -> None:
-    data = _objects(network_pod_subnet=pod_subnet, network_mtu=mtu)["ConfigMap"]["data"]
+    data = _objects(kube_pod_subnet=pod_subnet, kube_network_mtu=mtu)["ConfigMap"]["data"]
     assert json.loads(data["net-conf.json"]) == expected
 
 
@@ -72,7 +72,7 @@ def test_all_of_its_objects_are_there() -> None:
 
 
 def test_the_images_are_the_prepulled_ones() -> None:
-    pod = _pod(network_flannel_version="1.2.3")
+    pod = _pod(kube_flannel_version="1.2.3")
     images = [container["image"] for container in pod["initContainers"] + pod["containers"]]
     flannel = "ghcr.io/flannel-io/flannel:v1.2.3"
     assert images == ["ghcr.io/flannel-io/flannel-cni-plugin:v1.10.0-flannel1", flannel, KUBE_ROUTER, flannel]
@@ -149,7 +149,7 @@ def test_the_role_applies_the_planned_rollouts_or_keeps_the_mode(given: dict[str
 
 def test_a_new_configuration_restarts_the_pods() -> None:
     def annotation(subnet: str) -> dict[str, str]:
-        template = _objects(network_pod_subnet=subnet)["DaemonSet"]["spec"]["template"]
+        template = _objects(kube_pod_subnet=subnet)["DaemonSet"]["spec"]["template"]
         annotations: dict[str, str] = template["metadata"]["annotations"]
         return annotations
 
@@ -158,7 +158,7 @@ def test_a_new_configuration_restarts_the_pods() -> None:
 
 
 def test_flannel_gets_the_selected_interface() -> None:
-    chosen = _pod(network_flannel_interface="eth1")["containers"][0]["args"]
+    chosen = _pod(kube_flannel_interface="eth1")["containers"][0]["args"]
     assert chosen == [*_pod()["containers"][0]["args"], "--iface=eth1"]
 
 

@@ -69,6 +69,8 @@ WORK: dict[str, tuple[str, str, dict[str, Any], list[str]]] = {
         "control_plane",
         {
             "upgrade_load_balancers": BALANCERS,
+            "quorum_host": {"node_name": "cp1"},
+            "quorum_plan": {"hosts": {"cp1": {"is_node": True, "node_name": "cp1"}}},
             "__upgrade_plan": {"hosts": {"cp1": {"drain": True}}, "disabled_addons": []},
         },
         ["kubeadm_upgrade", "new_kubelet", "kube_health"],
@@ -88,7 +90,7 @@ def collections(tmp_path_factory: pytest.TempPathFactory) -> str:
     """A collections path with the real roles and fake modules."""
     root = tmp_path_factory.mktemp("collections")
     collection = root / "ansible_collections/quorum/kubernetes"
-    for role in ("control_plane", "decisions", "hooks", "renew_certs", "upgrade"):
+    for role in ("control_plane", "decisions", "hooks", "renew_certs", "rollout", "upgrade"):
         shutil.copytree(ROOT / "roles" / role, collection / "roles" / role)
     (collection / "roles/upgrade/tasks/kubelet.yml").write_text("- quorum.kubernetes.new_kubelet:\n")
     (collection / "plugins" / "action").mkdir(parents=True)

@@ -47,14 +47,22 @@ def collections(tmp_path_factory: pytest.TempPathFactory) -> str:
     """A collections path with the real roles and fake modules."""
     root = tmp_path_factory.mktemp("collections")
     collection = root / "ansible_collections/quorum/kubernetes"
-    for role in ("control_plane", "decisions", "hooks", "kube_packages", "maintenance", "patch"):
+    for role in ("control_plane", "decisions", "hooks", "kube_packages", "patch", "rollout", "worker"):
         shutil.copytree(ROOT / "roles" / role, collection / "roles" / role)
     reboot = collection / "roles/patch/tasks/reboot.yml"
     reboot.write_text(reboot.read_text().replace("quorum.kubernetes.builtin_reboot", "quorum.kubernetes.reboot"))
     (collection / "plugins/action").mkdir(parents=True)
-    for directory in ("filter", "module_utils", "plugin_utils"):
+    for directory in ("filter", "lookup", "module_utils", "plugin_utils"):
         (collection / "plugins" / directory).symlink_to(ROOT / "plugins" / directory)
-    for module in (*MODULES.split(), "kube_drain_plan", "load_balancer_server", "reboot", "unmanaged_pods"):
+    shutil.copy(ROOT / "plugins/action/plan_steps.py", collection / "plugins/action")
+    for module in (
+        *MODULES.split(),
+        "kube_drain_plan",
+        "kubeadm_config",
+        "load_balancer_server",
+        "reboot",
+        "unmanaged_pods",
+    ):
         (collection / f"plugins/action/{module}.py").write_text(ACTION)
     return str(root)
 
@@ -142,6 +150,43 @@ def test_only_the_nodes_that_break_a_rule_leave_their_batch(run: Run) -> None:
     assert (sorted(updated[:2]), updated[2:]) == (["w2", "w4"], ["w1", "w3", "w5"])
 
 
+@pytest.mark.parametrize(("limit", "remaining"), [("cp1,w1,w2", "cp1, w1, w2"), ("w1,w2", "w1, w2")])
+def test_no_host_is_started_after_the_deadline(run, limit, remaining):
+    cluster = deployed()
+    calls, output = run(
+        cluster,
+        limit,
+        fails="nothing",
+        quorum_plan=cluster.plan() | {"stop": {"applies": True, "epoch": 0, "time": ""}},
+    )
+    assert f"Remaining: {remaining}." in output
+    assert not [call for call, _args in calls if "update" in call or "drained" in call]
+
+
+def test_old_kubelets_restart_behind_the_workload_gate_and_apart_from_their_peers(tmp_path, collections):
+    cluster = deployed(world(1, 3)).set("kube_upgrade_batch", "2")
+    plan, log = cluster.plan() | {"kubelet_canary": []}, tmp_path / "calls"
+    for host in ("w1", "w2", "w3"):
+        plan["hosts"][host]["groups"] += [f"quorum_{name}" for name in ("change_worker", "change_disturbs_pods")]
+        plan["hosts"][host]["groups"] += ["quorum_restart_disturbs_pods"]
+    variables = {"quorum_plan": plan, "log": str(log), "fails": "", "recheck": {"apart": [["w1", "w2"]]}}
+    hosts = {name: {"quorum_host": one, "ansible_connection": "local"} for name, one in plan["hosts"].items()}
+    inventory = {"quorum_planned": {"hosts": hosts, "vars": variables}, "quorum_change_plan": {"hosts": {"cp1": {}}}}
+    plays = load(ROOT / "playbooks/steps/cluster_reconfigure.yml")
+    plays = [play for play in plays if play.get("hosts") in ("quorum_change_plan", "quorum_change_worker")]
+    done = run_plays(plays, inventory, tmp_path, ANSIBLE_COLLECTIONS_PATH=collections)
+    calls = [json.loads(line) for line in log.read_text().splitlines()]
+    gates = [(args["state"], args["batch"]) for call, args in calls if "kube_drain " in call]
+    batches = [["w1", "w3"], ["w2"]]
+    assert gates == [(state, batch) for batch in batches for state in ("recorded", "recovered")], done.stdout
+    assert [call.split()[1] for call, _args in calls[-4:]] == [
+        "kube_drain",
+        "kubeadm_config",
+        "kube_health",
+        "kube_drain",
+    ]
+
+
 def test_nothing_follows_a_failure_in_a_split_batch(run: Run) -> None:
     cluster = deployed(world(1, 4)).set("kube_upgrade_batch", "auto")
     more = {"batches": [["w1", "w2", "w3"], ["w4"]], "recheck": {"obstacle": "web", "alone": ["w1", "w3"]}}
@@ -171,6 +216,10 @@ def test_an_incomplete_repository_setting_does_not_stop_the_plan(run: Run) -> No
 
 def test_the_versions_that_cluster_yml_requires_reach_the_plan(run: Run) -> None:
     more = [{"name": "haproxy", "version": "2.6.12-1"}, {"name": "jq"}]
-    variables = {"kube_packages_more": more, "kube_packages_containerd_version": "2.3.7*"}
-    calls, _output = run(deployed(), "w1", fails="w1 host_patch plan", **variables)
+    variables = {
+        "kube_packages_more": more,
+    }
+    calls, _output = run(
+        deployed().set("kube_containerd_version", "2.3.7*"), "w1", fails="w1 host_patch plan", **variables
+    )
     assert (calls[0][1]["containerd_version"], calls[0][1]["pins"]) == ("2.3.7*", {"haproxy": "2.6.12-1"})

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""The order of certificate renewals, as Ansible evaluates it."""
+"""The order of certificate renewals."""
 
 from __future__ import annotations
 
@@ -9,6 +9,9 @@ import re
 from pathlib import Path
 
 import pytest
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._plan import operation_steps
+from ansible_collections.quorum.kubernetes.tests.unit.checks.world import deployed
+from ansible_collections.quorum.kubernetes.tests.unit.plan.test_steps import run_of
 from ansible_collections.quorum.kubernetes.tests.unit.project.project import load
 from ansible_collections.quorum.kubernetes.tests.unit.roles.playing import run_plays
 
@@ -37,42 +40,18 @@ OTHERS = {"expired_kubelet_certificate": "", "certificates": []}
     ],
     ids=["due", "all have ended", "some have ended", "interrupted", "one has ended", "a kubelet's has ended"],
 )
-def test_hosts_with_expired_certificates_are_renewed_first(
-    reports: dict[str, dict[str, list[str]]], order: list[str], tmp_path: Path
-) -> None:
-    grouping = [
-        task for task in load(ROOT / "roles/renew_certs/tasks/report.yml") if "ansible.builtin.group_by" in task
-    ]
-    (renewal,) = [play for play in load(ROOT / "playbooks/renew_certs.yml") if play["name"] == "Renew the certificates"]
-    plays = [
-        {
-            "hosts": "all",
-            "gather_facts": False,
-            "vars": load(ROOT / "roles/renew_certs/vars/main.yml"),
-            "tasks": grouping,
-        },
-        {
-            "hosts": renewal["hosts"],
-            "gather_facts": False,
-            "serial": renewal["serial"],
-            "vars": renewal["vars"],
-            "tasks": [{"ansible.builtin.debug": {"msg": "renewed {{ inventory_hostname }}"}}],
-        },
-    ]
-    plan = {"restart_order": list(reports)}
-    hosts = {name: {"__renew_certs_report": report | OTHERS, "quorum_plan": plan} for name, report in reports.items()}
-    done = run_plays(plays, {"quorum_planned": {"hosts": hosts}}, tmp_path)
-    assert done.returncode == 0, done.stdout + done.stderr
-    assert re.findall(r"renewed (\w+)", done.stdout) == order
+def test_hosts_with_expired_certificates_are_renewed_first(reports, order):
+    results = {host: {"__renew_certs_report": report | OTHERS} for host, report in reports.items()}
+    assert operation_steps.renewal(run_of(deployed(), list(reports), results))["quorum_renew_control_plane"] == order
 
 
 def test_cluster_yml_renews_the_planned_hosts_with_the_planned_lifetime(tmp_path: Path) -> None:
-    play = load(ROOT / "playbooks/steps/renewal.yml")[-1]
+    plays = load(ROOT / "playbooks/steps/cluster_configure.yml")
+    [play] = [one for one in plays if one.get("hosts") == "quorum_renew_planned"]
     play["vars_files"] = [str(ROOT / f"roles/renew_certs/{name}/main.yml") for name in ("defaults", "vars")]
     message = "renewed {{ inventory_hostname }} {{ renew_certs_documents[0].certificateValidityPeriod }}"
     play |= {"become": False, "tasks": [{"ansible.builtin.debug": {"msg": message}}]}
-    plan = {"restart_order": ["cp3", "cp2", "cp1"], "renewal": {"validity": "48h", "algorithm": "RSA-2048"}}
-    hosts = {name: {"quorum_plan": plan} for name in ("cp1", "cp3")}
-    first = {"hosts": "localhost", "gather_facts": False}  # the first play cannot select hosts with hostvars
-    done = run_plays([first, play], {"quorum_renew_planned": {"hosts": hosts}}, tmp_path)
+    plan = {"renewal": {"validity": "48h", "algorithm": "RSA-2048"}}
+    hosts = {name: {"quorum_plan": plan} for name in ("cp3", "cp1")}
+    done = run_plays([play], {"quorum_renew_planned": {"hosts": hosts}}, tmp_path)
     assert re.findall(r"renewed (\w+) 48h", done.stdout) == ["cp3", "cp1"], done.stdout + done.stderr

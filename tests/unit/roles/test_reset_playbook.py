@@ -107,7 +107,7 @@ def test_only_the_clusters_own_kubeconfig_is_deleted(reset, made, tmp_path, text
 def test_backup_yml_fails_after_a_backup_that_is_not_kept(reset, directory, status):
     # Only the validation sees the directory, because the simulation cannot transfer files.
     fetch = f"{{{{ '' if quorum_plan is defined else '{directory}' }}}}"
-    variables = json.dumps({"backup_fetch_directory": fetch, "kube_backup_passphrase": "twelve-letters"})
+    variables = json.dumps({"kube_backup_fetch_directory": fetch, "kube_backup_passphrase": "twelve-letters"})
     answers = {"etcd_release": {"changed": False}, "cluster_backup": {"path": "/b.tar"}}
     found, _wiped, output = reset(f"--extra-vars={variables}", playbook="backup", cp1=answers)
     assert (found, "Backup: " in output, "E2398" in output) == (status, True, bool(status))

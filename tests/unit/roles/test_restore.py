@@ -33,7 +33,9 @@ def told(play: str, tasks_from: str) -> dict[str, Any]:
 @pytest.mark.parametrize("given", [{}, {"kube_etcd_data_directory": "/data/etcd"}])
 def test_external_etcd_is_restored_to_its_data_directory(given: dict[str, str]) -> None:
     expression = told("Restore the data of external etcd", "data")["restore_data_directory"]
-    assert render("restore", expression.strip("{} "), **given) == render("etcd", "etcd_data_directory", **given)
+    assert render("restore", expression.strip("{} "), group_names=["etcd"], **given) == render(
+        "etcd", "__etcd_data_directory", **given
+    )
 
 
 def test_revision_and_token_are_shared_by_all_members_and_unique_per_restore() -> None:
@@ -67,16 +69,16 @@ def test_the_ca_of_external_etcd_is_lost_when_no_host_has_its_key(holders: tuple
 
 @pytest.mark.parametrize(("rotated", "is_kept"), [(["ca"], True), (["encryption-key"], False)])
 def test_snapshot_from_before_a_rotation_gets_the_backups_encryption_key(rotated: list[str], is_kept: bool) -> None:
-    given = {"restore_snapshot": "a.snapshot.tar", "__restore_keys": {"rotated": rotated}}
+    given = {"kube_restore_snapshot": "a.snapshot.tar", "__restore_keys": {"rotated": rotated}}
     assert render("restore", "__restore_data_may_be_newer", **given) is is_kept
 
 
 def test_a_missing_file_is_named(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(tmp_path)
     (tmp_path / "a.tar").write_text("")
-    given = {"restore_backup": "a.tar", "restore_snapshot": "backups/b.tar"}
+    given = {"kube_restore_backup": "a.tar", "kube_restore_snapshot": "backups/b.tar"}
     assert render("restore", "__restore_missing", **given) == ["backups/b.tar"]
-    assert render("restore", "__restore_missing", restore_backup=str(tmp_path / "a.tar")) == []
+    assert render("restore", "__restore_missing", kube_restore_backup=str(tmp_path / "a.tar")) == []
 
 
 def test_a_backup_path_is_relative_to_the_working_directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -117,7 +119,7 @@ def test_a_snapshot_is_selected_among_all_hosts(given: str, selected: list[str])
     def saved(*times: str) -> dict[str, Any]:
         return {"snapshots": [{"created": time, "name": f"{time}.snapshot.tar"} for time in times]}
 
-    scope = {**on_hosts(cp1=saved("1", "3"), cp2=saved(), cp3=saved("2")), "restore_snapshot": given}
+    scope = {**on_hosts(cp1=saved("1", "3"), cp2=saved(), cp3=saved("2")), "kube_restore_snapshot": given}
     assert [one["created"] for one in render("restore", "__restore_selected", **scope)] == selected
     assert render("restore", "__restore_is_on_hosts", **scope) is bool(given)
 

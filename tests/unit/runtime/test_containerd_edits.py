@@ -30,7 +30,7 @@ imports = ['/opt/gpu/*.toml']
 
 def written(config):
     """The file as the role writes it. `render` does not have the filter to_toml."""
-    settings = toml.dump(render("container_runtime", "__container_runtime_config", container_runtime_config=config))
+    settings = toml.dump(render("container_runtime", "__container_runtime_config", kube_containerd_config=config))
     variables = load(ROOT / "roles/container_runtime/vars/main.yml")
     templar = Templar(variables={"__container_runtime_header": "#", "__container_runtime_toml": settings})
     return templar.template(trust_as_template(variables["__container_runtime_files"][0]["content"]))

@@ -61,8 +61,6 @@ def result(tmp_path_factory: pytest.TempPathFactory) -> dict[str, Any]:
         "kube_node_labels": {"from": "{{ inventory_hostname }}"},
         "kube_kubeconfig_path": "{{ inventory_dir }}/new/{{ kube_dns_domain }}",
         "kube_kubeconfig_endpoint": "127.0.0.1:16443",
-        "kube_own_variables": ["kube_calico_vxlan"],
-        "kube_calico_vxlan": True,
     }
     issue = {
         "import_playbook": "quorum.kubernetes.kubeconfig",
@@ -88,7 +86,7 @@ def test_the_vars_of_an_import_reach_the_plan_and_the_roles(result: dict[str, An
     plan = result["plan"]
     labels = {node["name"]: node["labels"]["from"] for node in plan["nodes"]}
     assert (labels["cp1"], labels["w1"], labels["w2"]) == ("cp1", "w1", "fact")
-    assert (plan["upgrade_batch"], plan["own_variables"]) == ("50%", ["kube_calico_vxlan"])
+    assert plan["upgrade_batch"] == "50%"
     for name in ("cluster.local", "alice@north-production.kubeconfig"):
         assert "server: https://127.0.0.1:16443" in (result["directory"] / name).read_text()
     assert result["directory"].stat().st_mode & 0o777 == 0o700

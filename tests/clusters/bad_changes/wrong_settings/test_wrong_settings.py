@@ -10,7 +10,14 @@ from typing import Any
 
 import pytest
 
-from tests.support.failures.bad_changes import CRI, MISSING_RUNTIME, BadChange, apply, arguments
+from tests.support.failures.bad_changes import (
+    CRI,
+    MISSING_RUNTIME,
+    UNCHECKED_CONTAINERD_CONFIG,
+    BadChange,
+    apply,
+    arguments,
+)
 from tests.support.figures import Figure
 from tests.support.hosts import remote
 from tests.support.hosts.inventory import Inventory, node_ip
@@ -28,7 +35,7 @@ NO_RUNC = {"containerd": {"runtimes": {"runc": {"options": {"BinaryName": "/opt/
 NO_CIPHER = [{"name": "cipher-suites", "value": "TLS_NO_SUCH_CIPHER"}]
 CHANGES = (
     MISSING_RUNTIME,
-    BadChange("containerd-cannot-parse-its-file", "E2404", {"container_runtime_config": {"oom_score": "high"}}),
+    BadChange("containerd-cannot-parse-its-file", "E2404", {UNCHECKED_CONTAINERD_CONFIG: {"oom_score": "high"}}),
     BadChange("runc-does-not-exist", "E2440", {"kube_containerd_config": {"plugins": {CRI: NO_RUNC}}}),
     BadChange("sandbox-image-cannot-be-pulled", "E2440", {"container_runtime_sandbox_image": "localhost:9/pause:1"}),
     BadChange("kernel-refuses-a-sysctl", "E2405", {"node_sysctls": {"net.ipv4.tcp_keepalive_time": "never"}}),
@@ -92,7 +99,7 @@ def test_a_cni_whose_pod_is_ready_on_the_wrong_interface_is_rolled_back(site: Si
         interface = f"ip link add unplugged up type bridge && ip address add 198.18.0.{number}/32 dev unplugged"
         remote.output(host, f"ip route add blackhole 198.18.0.0/24 && {interface}")
     try:
-        damage = apply(site, lab, BadChange("wrong-interface", "E2763", {"network_flannel_interface": "unplugged"}))
+        damage = apply(site, lab, BadChange("wrong-interface", "E2763", {"__network_flannel_interface": "unplugged"}))
     finally:
         remote.on_all(nodes, "ip link delete unplugged; ip route delete 198.18.0.0/24")
     figure(f"flannel-has-the-wrong-interface: {damage}")
@@ -105,7 +112,7 @@ def test_valid_changes_pass_the_canaries(site: Site) -> None:
     change = {
         "kube_kubelet_config": {"maxPods": 100},
         "kube_proxy_config": {"iptables": {"minSyncPeriod": "2s"}},
-        "network_flannel_interface": "eth0",
+        "__network_flannel_interface": "eth0",
     }
     site.succeed("cluster.yml", *arguments(site, change))
     assert site.succeed("cluster.yml", *arguments(site, change)).changed == {}

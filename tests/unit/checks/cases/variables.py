@@ -262,7 +262,20 @@ WRONG = [
         "w1 ansible_hosts",
         "did you mean ansible_host?",
     ),
-    Case("W0947", value("worker_version", "1.36.4"), "worker_version", "ignored", fix=unset("worker_version")),
+    Case(
+        "E0907",
+        value("worker_version", "1.36.4"),
+        "kube_version",
+        "but worker_version is set",
+        fix=unset("worker_version"),
+    ),
+    Case(
+        "E0948",
+        lambda w: w.set("kube_tools", ["helm"]).set("kube_own_variables", ["kube_tools"]),
+        "kube_tools",
+        "kube_own_variables lists it",
+        fix=unset("kube_tools"),
+    ),
     *(
         Case("E0902", value("kube_network_plugin", text), "kube_network_plugin", "change it to 'flannel'")
         for text in ("FLANNEL", "\uff46\uff4c\uff41\uff4e\uff4e\uff45\uff4c")

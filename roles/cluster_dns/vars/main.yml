@@ -1,0 +1,2 @@
+---
+__cluster_dns_budget: "{{ quorum_plan.dns.budget | default(kube_dns_disruption_budget) }}"

@@ -1,0 +1,2 @@
+---
+__manifests_files: "{{ quorum_plan.manifests | default(kube_manifests) }}"
