@@ -21,7 +21,7 @@ from ..plugin_utils._sources.ansible_types import TaskVars
 
 class LookupModule(LookupBase):
     def run(self, terms: list[str], variables: TaskVars | None = None, **_options: object) -> list[str]:
-        terms = self._flatten(terms)
+        terms = list(self._flatten(terms))
         if not (inventory := groups.inventory_of(variables)):
             return terms
         hosts = [host.name for host in inventory.get_hosts(terms)]

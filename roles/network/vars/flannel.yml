@@ -104,7 +104,8 @@ __network_flannel_objects:
     kind: ConfigMap
     metadata: >-
       {{ {'name': 'kube-flannel-cfg', 'namespace': 'kube-flannel', 'labels': __network_flannel_labels}
-         | combine({'annotations': {'quorum.kubernetes/pod-mtu': kube_network_mtu | int | string}} if __network_flannel_adds_headers else {}) }}
+         | combine({'annotations': {'quorum.kubernetes/pod-mtu': kube_network_mtu | int | string}}
+                   if __network_flannel_adds_headers else {}) }}
     data:
       cni-conf.json: "{{ __network_flannel_cni | to_json(sort_keys=true) }}"
       net-conf.json: "{{ __network_flannel_config | to_json(sort_keys=true) }}"

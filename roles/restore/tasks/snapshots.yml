@@ -10,6 +10,7 @@
   ansible.builtin.debug:
     msg: "{{ [__restore_heading] + (__restore_selected | map(attribute='location') | list or ['none']) }}"
   vars:
-    __restore_heading: "{{ 'Selected snapshot' if kube_restore_snapshot else 'Snapshots' }} of the cluster {{ kube_cluster_name }} on its hosts:"
+    __restore_heading: >-
+      {{ 'Selected snapshot' if kube_restore_snapshot else 'Snapshots' }} of the cluster {{ kube_cluster_name }} on its hosts:
   run_once: true
   when: __restore_is_on_hosts or kube_restore_snapshot is falsy

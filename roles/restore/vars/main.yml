@@ -1,8 +1,10 @@
 ---
 # The restore works in its own subdirectory, which can be deleted afterwards without touching the backups.
 __restore_work_directory: "{{ kube_backup_directory }}/.quorum-restore"
-__restore_file: "{{ __restore_work_directory }}/{{ 'download.tar' if kube_restore_from_repository else (kube_restore_backup or '') | basename }}"
-__restore_passphrase: "{{ (quorum_backup_repository | from_json).password if kube_restore_from_repository else __quorum_backup_passphrase }}"
+__restore_file: >-
+  {{ __restore_work_directory }}/{{ 'download.tar' if kube_restore_from_repository else (kube_restore_backup or '') | basename }}
+__restore_passphrase: >-
+  {{ (quorum_backup_repository | from_json).password if kube_restore_from_repository else __quorum_backup_passphrase }}
 __restore_has_backup: "{{ kube_restore_backup is truthy or kube_restore_from_repository is truthy }}"
 __restore_missing: >-
   {{ [kube_restore_backup, '' if __restore_is_on_hosts else kube_restore_snapshot] | select
@@ -18,7 +20,8 @@ __restore_selected: >-
   {{ __restore_snapshots[-1:] if kube_restore_snapshot == 'latest'
      else (__restore_snapshots | selectattr('name', 'eq', kube_restore_snapshot | basename) | list)[:1] if kube_restore_snapshot
      else __restore_snapshots }}
-__restore_snapshot_source: "{{ __restore_transit.path ~ '/' ~ __restore_selected[0].name if __restore_is_on_hosts else (kube_restore_snapshot or '') }}"
+__restore_snapshot_source: >-
+  {{ __restore_transit.path ~ '/' ~ __restore_selected[0].name if __restore_is_on_hosts else (kube_restore_snapshot or '') }}
 __restore_snapshot_file: "{{ __restore_work_directory ~ '/' ~ (__restore_snapshot_source | basename) if kube_restore_snapshot else '' }}"
 # Without a backup, the control planes that serve the restored data need their keys. The others join afterwards.
 __restore_servers: "{{ __restore_plan.phases.start | default([inventory_hostname]) }}"

@@ -9,7 +9,8 @@
   quorum.kubernetes.kube_upgrade_sources:
     steps: "{{ __upgrade_route.sources[inventory_hostname] }}"
     repositories: "{{ __kube_packages_node_repositories }}"
-    etcd_archive: "{{ {'url': kube_etcd_archive_url, 'checksum': (kube_etcd_archive_checksum or '')} if kube_upgrade_snapshot | bool else {} }}"
+    etcd_archive: >-
+      {{ {'url': kube_etcd_archive_url, 'checksum': kube_etcd_archive_checksum or ''} if kube_upgrade_snapshot | bool else {} }}
     proxy: "{{ quorum_proxy }}"
   vars:
     __kube_packages_minor: "{minor}"

@@ -4,14 +4,22 @@ kube_addon_images: [addons_images]
 kube_addons: [addons_names]
 kube_addons_mirror: [addons_mirror]
 kube_allow_pod_security_violations: [security_pod_allow_violations]
-kube_allow_workload_downtime: [maintenance_allow_downtime, patch_allow_downtime, remove_node_allow_downtime, rotate_allow_downtime,
-  upgrade_allow_downtime]
+kube_allow_workload_downtime:
+  - maintenance_allow_downtime
+  - patch_allow_downtime
+  - remove_node_allow_downtime
+  - rotate_allow_downtime
+  - upgrade_allow_downtime
 kube_api_port: [control_plane_api_port]
 kube_api_vip: [reset_vip]
 kube_api_vip_router_id: [load_balancer_vip_router_id]
 kube_apiserver_extra_args: [control_plane_apiserver_extra_args]
-kube_backup_directory: [backup_directory, check_backup_directory, remove_node_snapshot_directory, reset_snapshot_directory,
-  restore_directory]
+kube_backup_directory:
+  - backup_directory
+  - check_backup_directory
+  - remove_node_snapshot_directory
+  - reset_snapshot_directory
+  - restore_directory
 kube_backup_keep: [backup_keep]
 kube_backup_passphrase: [backup_passphrase, restore_passphrase]
 kube_bundle: [bundle_path]
@@ -34,8 +42,17 @@ kube_cilium_hubble: [network_cilium_hubble]
 kube_cilium_values: [network_cilium_values]
 kube_cilium_version: [network_cilium_version]
 kube_cluster_configuration: [control_plane_cluster_configuration]
-kube_cluster_name: [backup_cluster, check_cluster, control_plane_cluster_name, handover_cluster_name, kubeconfig_cluster_name,
-  remove_node_cluster_name, reset_cluster_name, restore_cluster, rotate_cluster_name, upgrade_cluster]
+kube_cluster_name:
+  - backup_cluster
+  - check_cluster
+  - control_plane_cluster_name
+  - handover_cluster_name
+  - kubeconfig_cluster_name
+  - remove_node_cluster_name
+  - reset_cluster_name
+  - restore_cluster
+  - rotate_cluster_name
+  - upgrade_cluster
 kube_confirm_powered_off: [maintenance_powered_off]
 kube_confirm_restore: [restore_confirm]
 kube_confirm_rotate: [rotate_confirm]
@@ -53,9 +70,18 @@ kube_drain_empty_dir: [maintenance_empty_dir, patch_empty_dir, remove_node_empty
 kube_drain_policy: [upgrade_drain_policy]
 kube_drain_timeout: [maintenance_timeout, patch_drain_timeout, remove_node_drain_timeout, rotate_pod_timeout, upgrade_drain_timeout]
 kube_drain_unmanaged: [maintenance_unmanaged, patch_unmanaged, remove_node_unmanaged, upgrade_unmanaged]
-kube_etcd_archive_checksum: [addons_etcd_archive_checksum, backup_etcd_archive_checksum, etcd_archive_checksum, restore_etcd_archive_checksum,
-  upgrade_etcd_archive_checksum]
-kube_etcd_archive_url: [addons_etcd_archive_url, backup_etcd_archive_url, etcd_archive_url, restore_etcd_archive_url, upgrade_etcd_archive_url]
+kube_etcd_archive_checksum:
+  - addons_etcd_archive_checksum
+  - backup_etcd_archive_checksum
+  - etcd_archive_checksum
+  - restore_etcd_archive_checksum
+  - upgrade_etcd_archive_checksum
+kube_etcd_archive_url:
+  - addons_etcd_archive_url
+  - backup_etcd_archive_url
+  - etcd_archive_url
+  - restore_etcd_archive_url
+  - upgrade_etcd_archive_url
 kube_etcd_compaction_retention: [etcd_compaction_retention]
 kube_etcd_config: [etcd_config]
 kube_etcd_data_directory: [etcd_data_directory]
@@ -71,7 +97,10 @@ kube_helm_archive_checksum: [addons_helm_archive_checksum, network_helm_archive_
 kube_helm_archive_url: [addons_helm_archive_url, network_helm_archive_url]
 kube_helm_version: [addons_helm_version, network_helm_version]
 kube_hooks: [hooks_files]
-kube_ignore_preflight_errors: [control_plane_ignore_preflight_errors, upgrade_ignore_preflight_errors, worker_ignore_preflight_errors]
+kube_ignore_preflight_errors:
+  - control_plane_ignore_preflight_errors
+  - upgrade_ignore_preflight_errors
+  - worker_ignore_preflight_errors
 kube_image_repository: [adopt_image_repository, control_plane_image_repository]
 kube_kompose_checksum: [addons_kompose_checksum]
 kube_kompose_url: [addons_kompose_url]
@@ -98,7 +127,11 @@ kube_network_policies_image: [network_policies_image]
 kube_network_port: [network_tunnel_port]
 kube_node_cidr_mask: [control_plane_node_cidr_mask]
 kube_node_cidr_mask_ipv6: [control_plane_node_cidr_mask_ipv6]
-kube_overwrite_manual_changes: [cluster_dns_overwrite, control_plane_overwrite_manual_changes, manifests_overwrite, network_overwrite_manual_changes]
+kube_overwrite_manual_changes:
+  - cluster_dns_overwrite
+  - control_plane_overwrite_manual_changes
+  - manifests_overwrite
+  - network_overwrite_manual_changes
 kube_package_key_fingerprint: [kube_packages_key_fingerprint]
 kube_package_key_url: [kube_packages_key_url]
 kube_package_repository: [kube_packages_repository]
