@@ -14,7 +14,7 @@
   vars:
     __purpose: maintain
     # In a network partition, only workers or load balancers may still reach the other members.
-    __probes_peers: "{{ kube_backup_from_member | default('') is truthy }}"
+    __probes_peers: "{{ kube_backup_from_member | default('', true) is truthy }}"
     __queried_hosts: "~^(kube_control_plane|etcd{{ '|kube_node|load_balancer' if __probes_peers else '' }})$"
 
 - name: Transfer the bundle
@@ -38,4 +38,4 @@
 - name: Report the skipped hosts
   ansible.builtin.import_playbook: steps/exit_status.yml
   vars:
-    __expected_down: "{{ groups['all'] if kube_backup_from_member | default('') else [] }}"
+    __expected_down: "{{ groups['all'] if kube_backup_from_member | default('', true) else [] }}"

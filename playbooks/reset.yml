@@ -21,7 +21,7 @@
     __is_node: "{{ inventory_hostname in __control_planes + (groups['kube_node'] | default([])) }}"
     __api_on_localhost: "{{ kube_api_on_localhost | default(false) }}"
     __has_local_haproxy: >-
-      {{ not __balancers and not kube_api_endpoint | default('')
+      {{ not __balancers and not kube_api_endpoint | default('', true)
          and (__control_planes | length > 1 or __api_on_localhost | bool) }}
   tasks:
     - name: Identify the cluster

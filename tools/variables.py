@@ -52,7 +52,7 @@ ROLES_HEAD = """# Variables of the roles
 
 The playbooks set most of these variables. You need them to use a role in [your own playbook](own-playbook.md).
 A default such as `kube_version` or `inventory_hostname` is the value of that variable. The roles also read the
-[`kube_*` variables](variables.md). If one of those is a default here, only a caller may pass another value, not the inventory.
+[`kube_*` variables](variables.md). Where one is a default here, only a caller may pass another value.
 
 A role starts at `main`, or at the entry point that `tasks_from` names. Entry points that are not listed here are
 [internal](support.md#stable-interface).

@@ -12,6 +12,7 @@ from ...module_utils._core.versions import DEFAULT
 from ...module_utils._kubeadm.host_state import COMPLETE, NONE
 from .._inventory.codes import ERROR
 from .._inventory.model import ALWAYS, IF_CLUSTER_IS_NEW, UNLESS_CLUSTER_EXISTS, Inventory
+from .._inventory.role_variables import setting_of
 from .._inventory.spelling import is_about_kubernetes
 from .._inventory.variables import HOST, VARIABLES
 from .._plan.runtime_ownership import is_handed_over
@@ -54,7 +55,7 @@ class Scope:
 
     def concerns(self, finding: Finding, inventory: Inventory) -> bool:
         """Whether the error is about something that the operation depends on."""
-        host, name = finding.host, finding.subject
+        host, name = finding.host, setting_of(finding.subject) or finding.subject
         if self.codes is None:
             return not name.startswith(self.ignored_prefixes)
         if host in self.hosts or (finding.code, name) in self.findings:
@@ -254,7 +255,7 @@ def downgrade_errors(findings: Iterable[Finding], scope: Scope, inventory: Inven
 
 def _blocks(finding: Finding) -> str:
     """When the finding stops a run. E0907 is less strict without the kube_ prefix: the variable may be unrelated."""
-    if finding.code != "E0907" or finding.subject.startswith("kube_"):
+    if finding.code != "E0907" or finding.subject.startswith("kube_") or setting_of(finding.subject):
         return finding.blocks
     return UNLESS_CLUSTER_EXISTS if is_about_kubernetes(finding.subject) else IF_CLUSTER_IS_NEW
 

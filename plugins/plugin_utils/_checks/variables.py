@@ -166,10 +166,7 @@ def check_broken_values(raw: RawInventory) -> Iterator[Finding]:
 
 
 def check_second_names(raw: RawInventory) -> Iterator[Finding]:
-    """Refuse a role's name for a setting, unless the setting has the same value.
-
-    The setting is the subject, so that the playbooks that read it are stopped.
-    """
+    """Refuse a role's name for a setting, unless the setting has the same value."""
     user_defined = own_variables(raw)
     for host, files in raw.origins.items():
         values = raw.plain.get(host, {}) | raw.values[host]
@@ -177,8 +174,7 @@ def check_second_names(raw: RawInventory) -> Iterator[Finding]:
             setting = "" if name in user_defined else role_variables.setting_of(name)
             if setting and (name not in values or values[name] != values.get(setting, default_of(setting))):
                 fix = f"rename it to {setting}; if it has another purpose, list it in kube_own_variables"
-                problem = f"is the only name of this setting, but {name} is set"
-                yield Finding("E0907", setting, "", problem, fix, host, file)
+                yield Finding("E0907", name, "", f"is another name for {setting}", fix, host, file)
 
 
 def check_own_variables(raw: RawInventory) -> Iterator[Finding]:
@@ -187,7 +183,7 @@ def check_own_variables(raw: RawInventory) -> Iterator[Finding]:
     for host, values in raw.values.items():
         for name in filter(values.__contains__, listed):
             problem = "is a setting of this collection, but kube_own_variables lists it"
-            fix = "rename your own variable; or, if you mean the setting, remove it from kube_own_variables"
+            fix = "rename your own variable; or, if you mean the setting, delete its name from that list"
             yield Finding("E0948", name, "", problem, fix, host, raw.origins.get(host, {}).get(name, ""))
 
 

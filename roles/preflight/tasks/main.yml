@@ -46,3 +46,4 @@
     __preflight_lock_hosts: >-
       {{ __preflight_control_planes | map(attribute='key') | difference(ansible_play_hosts_all) | union(__preflight_lock_required) | sort }}
     __preflight_lock_required: "{{ __preflight_control_planes | rejectattr('value.state', 'eq', 'unknown') | map(attribute='key') }}"
+  when: not quorum_plan.restore_only  # restore.yml has the lock, and nothing follows

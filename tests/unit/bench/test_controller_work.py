@@ -35,7 +35,8 @@ def test_optional_steps_load_no_role_in_advance() -> None:
     loading = {
         play["name"]
         for play in plays(ROOT / "playbooks" / "cluster.yml")
-        if "roles" in play or any("ansible.builtin.import_role" in task for task in tasks_in([play]))
+        if any("rollout_step" not in role for role in play.get("roles", ()))  # that small role includes the other
+        or any("ansible.builtin.import_role" in task for task in tasks_in([play]))
     }
     assert loading == {
         "Validate the inventory",

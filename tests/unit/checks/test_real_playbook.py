@@ -271,7 +271,9 @@ def test_a_roles_name_for_a_setting_is_refused(site: Site) -> None:
     site.write("group_vars/kube_node.yml", 'worker_timeouts: "{{ ansible_facts.own }}"\n')
     assert site.run("-e", "kube_packages_key_url=https://example.com/key") == 2
     assert [line.split()[0] for line in site.lines] == ["E0907"] * 3
-    renamed = {re.search(r"but (\w+) is set.*rename it to (\w+)", line).groups() for line in site.lines}
+    renamed = {
+        re.search(r"(\w+)(?: \(.*\))?: is another name.*rename it to (\w+)", line).groups() for line in site.lines
+    }
     assert renamed == {
         ("control_plane_cluster_configuration", "kube_cluster_configuration"),
         ("worker_timeouts", "kube_timeouts"),

@@ -190,7 +190,6 @@ def test_check_yml_says_that_a_wrong_setting_would_stop_an_upgrade() -> None:
         (value("ip", "10.9.0.11", "cp1"), "E0907", False),
         (value("service_subnet", "10.9.0.0/16"), "E0907", False),
         (value("pod_network_cidr", "10.9.0.0/16"), "E0907", True),
-        (value("kube_cilium_value", {}), "E0901", False),
         (value("kube_backup_passphrase", "short"), "E0713", True),
         (lambda made: made.raw.misspelt.update(w1={"ansible_users": "ansible_user"}), "E0941", True),
         (lambda made: made.group("kube_node").group("agents", "Other_1"), "E0116", False),

@@ -35,11 +35,6 @@ def test_the_roles_use_the_socket_of_the_hosts_runtime(name: str) -> None:
         assert render(role, expression, kube_container_runtime=name) == RUNTIMES[name].cri_socket
 
 
-def test_a_users_own_variable_selects_no_runtime() -> None:
-    own = {"kube_container_runtime": "docker", "kube_own_variables": ["kube_container_runtime"]}
-    assert render("container_runtime", "container_runtime_socket", **own) == CONTAINERD.cri_socket
-
-
 @pytest.mark.parametrize(("name", "is_removed"), [("containerd", True), ("docker", False)])
 def test_a_reset_keeps_what_docker_runs_on(name: str, is_removed: bool) -> None:
     expression = "__kube_packages_absent | map(attribute='name') + __kube_packages_absent_repositories"

@@ -8,6 +8,7 @@ from pathlib import Path
 import pytest
 import yaml
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.role_variables import setting_of
+from ansible_collections.quorum.kubernetes.tests.unit.checks.test_scope import errors
 from ansible_collections.quorum.kubernetes.tests.unit.checks.world import deployed, world
 from ansible_collections.quorum.kubernetes.tests.unit.project.project import ROLES, load
 
@@ -40,7 +41,12 @@ def test_only_a_caller_may_pass_a_role_another_value_for_a_setting():
 
 def test_a_running_cluster_does_not_lose_the_value():
     [finding] = deployed().set("container_runtime_config", {"oom_score": -999}).check().errors
-    assert (finding.code, finding.subject) == ("E0907", "kube_containerd_config")
+    assert (finding.code, finding.subject) == ("E0907", "container_runtime_config")
+
+
+@pytest.mark.parametrize(("name", "codes"), [("backup_directory", ["E0907"]), ("network_mtu", [])])
+def test_it_stops_only_the_playbooks_that_read_its_setting(name, codes):
+    assert errors(deployed().set(name, "/srv"), "backup") == codes
 
 
 def test_a_name_with_the_value_of_its_setting_loses_nothing():

@@ -40,7 +40,7 @@ def test_the_promised_interface_still_exists(kind: str) -> None:
 
 def test_the_public_plugins_are_those_that_the_guides_use() -> None:
     """Mark a new one with "(internal)" at the end of its short description, or show it in docs/own-playbook.md."""
-    guides = [path for path in ROOT.glob("docs/*.md") if path.name not in variables.MADE]
+    guides = [path for path in ROOT.glob("docs/*.md") if path.name not in (*variables.MADE, "architecture.md")]
     text = "\n".join(path.read_text(encoding="utf-8") for path in guides)
     used = set(re.findall(r"(?<!role: )(?<!name: )quorum\.kubernetes\.(\w+)", text))
     for directory in ("modules", "filter", "lookup"):

@@ -47,7 +47,7 @@ def named(pattern: str) -> set[str]:
 
 
 def test_every_role_is_named() -> None:
-    assert table(ROOT / "docs/architecture.md", "Roles") == {role.name for role in ROLES}
+    assert table(ROOT / "docs/architecture.md", "Roles") == {path.parent.name for path in ROOT.glob("roles/*/tasks")}
 
 
 def test_every_playbook_is_named() -> None:

@@ -68,7 +68,7 @@ def upgrade(tmp_path):
             "bad": bad,
             "saved": {"previous_kubelet": "1.36.3"},
         }
-        hosts = {name: {"is_node": True, "node_name": name} for name in steps}
+        hosts = {name: {"is_node": True, "node_name": name, "kubeadm_version": ""} for name in steps}
         variables["quorum_plan"] = {"hosts": hosts, "first_control_plane": "a"} | more.pop("quorum_plan", {})
         inventory = {"all": {"hosts": dict.fromkeys(steps), "vars": variables | more}}
         plays = [{**play, "tasks": [{"ansible.builtin.import_role": role}]}]

@@ -204,7 +204,7 @@ def plan(**addresses: str) -> dict[str, Any]:
     }
     hosts["cp9"] = {"roles": ["control_plane"], "state": "none", "node_ip": "10.0.0.19"}
     hosts["w1"] = {"roles": ["worker"], "state": "complete", "node_ip": "10.0.0.21"}
-    return {"hosts": hosts}
+    return {"hosts": {name: {**one, "is_node": True, "node_name": name} for name, one in hosts.items()}}
 
 
 @work

@@ -216,9 +216,7 @@ def test_an_incomplete_repository_setting_does_not_stop_the_plan(run: Run) -> No
 
 def test_the_versions_that_cluster_yml_requires_reach_the_plan(run: Run) -> None:
     more = [{"name": "haproxy", "version": "2.6.12-1"}, {"name": "jq"}]
-    variables = {
-        "kube_packages_more": more,
-    }
+    variables = {"kube_packages_more": more, "kube_containerd_version": "2.3.7*"}
     calls, _output = run(
         deployed().set("kube_containerd_version", "2.3.7*"), "w1", fails="w1 host_patch plan", **variables
     )

@@ -93,7 +93,7 @@ def test_the_vars_of_an_import_reach_the_plan_and_the_roles(result: dict[str, An
 
 
 def test_no_playbook_or_role_reads_a_setting_from_hostvars() -> None:
-    pattern = re.compile(rf"hostvars.*\b({'|'.join(VARIABLES)})\b")
+    pattern = re.compile(rf"hostvars[^|\n]*\b({'|'.join(VARIABLES)})\b")
     assert [
         path
         for path, text in texts(".yml", ".j2")

@@ -100,7 +100,7 @@ def test_variables_above_the_inventory_that_are_for_others(tmp_path: Path) -> No
         ({"group_vars/all.yml": RANGE, "inv/group_vars/all.yml": "kube_pod_subnet: 10.2.0.0/16"}, True),
         ({"group_vars/all.yml": RANGE, "inv/group_vars/all.yml": RANGE}, False),
         ({"group_vars/kube_node.yml": RANGE, "inv/host_vars/w1.yml": "kube_pod_subnet: 10.2.0.0/16"}, False),
-        ({"group_vars/all.yml": "kube_audit: 1\nkube_own_variables: [kube_audit]\nkube_of_mine: 1"}, False),
+        ({"group_vars/all.yml": "kube_own_variables: [kube_of_mine]\nkube_of_mine: 1"}, False),
         ({"group_vars/web.yml": RANGE}, False),
         ({"group_vars/all.yml": "$ANSIBLE_VAULT;1.1;AES256\n00"}, False),
     ],

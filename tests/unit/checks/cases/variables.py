@@ -265,8 +265,8 @@ WRONG = [
     Case(
         "E0907",
         value("worker_version", "1.36.4"),
-        "kube_version",
-        "but worker_version is set",
+        "worker_version",
+        "is another name for kube_version",
         fix=unset("worker_version"),
     ),
     Case(
