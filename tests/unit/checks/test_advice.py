@@ -108,6 +108,7 @@ def rename(made: World, wrong: str, right: str) -> None:
         for values in (made.raw.values[host], made.raw.plain[host]):
             if wrong in values:
                 made.set(right, values.pop(wrong), host)
+                made.raw.origins[host].pop(wrong, None)
 
 
 @pytest.mark.parametrize("case", CASES, ids=lambda case: case.name)

@@ -479,7 +479,7 @@ def test_a_kubeconfig_only_replaces_one_of_the_same_cluster(site: Site) -> None:
 PLAN = [
     {"quorum.kubernetes.cluster_plan": {}, "register": "planned", "run_once": True},
     {"ansible.builtin.set_fact": {"quorum_plan": "{{ planned.plan }}"}, "run_once": True},
-    {"ansible.builtin.add_host": {"name": "cp1", "groups": "{{ quorum_plan.hosts.cp1.groups }}"}},
+    {"quorum.kubernetes.plan_steps": {"phase": "build"}},
 ]
 
 
@@ -512,8 +512,9 @@ def test_the_plan_has_the_name_that_a_node_joined_with(tmp_path: Path) -> None:
 
 def test_the_end_of_a_restore_changes_no_host_if_a_setting_is_wrong(tmp_path: Path) -> None:
     [end] = [play for play in load(ROOT / "playbooks/restore.yml") if play.get(IMPORT) == "cluster.yml"]
-    end = {**end, IMPORT: str(ROOT / "playbooks/cluster.yml")}
+    _validate, _plan, *phases = load(ROOT / "playbooks/cluster.yml")
+    rest = [{**one, IMPORT: str(ROOT / "playbooks" / one[IMPORT]), "vars": end["vars"]} for one in phases]
     wrong = "kube_pod_subnet: ten\nkube_api_endpoint: https://api\n"
-    site = site_of(deployed(world(1, 0)), tmp_path, end["vars"]["__operation"], wrong, end)
+    site = site_of(deployed(world(1, 0)), tmp_path, end["vars"]["__operation"], wrong, *rest)
     assert site.run() == 0, site.output
     assert not site.trace.exists()

@@ -75,6 +75,7 @@ class World:
         for host in hosts or tuple(self.raw.values):
             self.raw.values[host].pop(name, None)
             self.raw.plain[host].pop(name, None)
+            self.raw.origins.get(host, {}).pop(name, None)
         return self
 
     def group(self, name: str, *hosts: str) -> World:
