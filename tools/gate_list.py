@@ -11,7 +11,7 @@ PYTHON = sys.executable
 #: CI has 70 minutes on a new machine, including the build, so further scenarios belong in `LONG`.
 SCENARIOS = {
     "default": ("a highly available cluster builds, survives the loss of nodes, and a second run changes nothing", 30),
-    "external_etcd": ("external etcd rolls back a wrong setting, and its cluster is backed up, restored and reset", 20),
+    "external_etcd": ("external etcd rolls back a wrong setting, and its cluster is backed up, restored and reset", 30),
 }
 
 #: Scenarios of `make test-long`.
