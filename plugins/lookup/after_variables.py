@@ -26,11 +26,12 @@ from datetime import date
 from ansible import context
 from ansible.plugins.lookup import LookupBase
 
-from ..plugin_utils._actions import command_line, workers
+from ..plugin_utils._actions import command_line, groups, workers
 from ..plugin_utils._checks import report
 from ..plugin_utils._inventory.model import RawInventory
 from ..plugin_utils._output import output
 from ..plugin_utils._output.layout import Layout
+from ..plugin_utils._plan import steps
 from ..plugin_utils._sources import broken_variables, limits
 from ..plugin_utils._sources.ansible_types import TaskVars
 
@@ -40,6 +41,7 @@ class LookupModule(LookupBase):
         """Print the errors and return the terms. Ansible aborts by itself when it loads an invalid file."""
         command_line.require_supported(self._loader)
         workers.tune()  # called here because every playbook runs this lookup before its first task
+        groups.accept_missing(steps.GROUPS)
         errors = tuple(broken_variables.find(variables or {}, self._loader))
         if errors:
             Layout.current = Layout.of_terminal("", context.CLIARGS)  # no callback has started yet

@@ -6,7 +6,9 @@ No task can remove a host from a group.
 """
 
 from collections.abc import Collection
+from functools import cache
 
+from ansible import context
 from ansible.inventory.manager import InventoryManager
 
 from .._sources.ansible_types import TaskVars
@@ -34,3 +36,11 @@ def forget(inventory: InventoryManager, names: Collection[str]) -> None:
         (host, added) for host, added in inventory._cached_dynamic_grouping if added.group_name not in names
     ]
     inventory.reconcile_inventory()
+
+
+@cache
+def accept_missing(names: tuple[str, ...]) -> None:
+    """If plays are only listed or checked, nothing creates these groups. Keep Ansible from warning about each."""
+    if any(map(context.CLIARGS.get, ("syntax", "listhosts", "listtasks", "listtags"))):
+        matches = InventoryManager._enumerate_matches
+        InventoryManager._enumerate_matches = lambda self, pattern: [] if pattern in names else matches(self, pattern)

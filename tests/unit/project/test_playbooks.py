@@ -122,3 +122,11 @@ def test_every_private_variable_that_is_read_is_also_set() -> None:
     text = "".join(path.read_text() for path in (*PLAYBOOKS, *STEPS, *ROOT.glob("roles/*/[dtv]*/*.*")))
     defined = set(re.findall(r"\b(__\w+):", text)) | set(re.findall(r"(?:register|loop_var|index_var): (__\w+)", text))
     assert set(re.findall(r"\b__[a-z]\w*[a-z]\b", text)) - defined == {"__quorum_recovery_timeout"}  # for tests
+
+
+@pytest.mark.parametrize("option", ["--syntax-check", "--list-hosts"])
+def test_only_the_users_missing_groups_are_reported_if_no_play_runs(option, tmp_path):
+    wrapper = tmp_path / "site.yml"
+    wrapper.write_text(f"- import_playbook: {ROOT}/playbooks/defrag.yml\n- hosts: mistake\n")
+    done = ansible_playbook(tmp_path, "-i", ROOT / "inventory/sample/inventory.ini", option, wrapper)
+    assert (done.returncode, re.findall(r"ignoring: (\w+)", done.stderr)) == (0, ["mistake"])
