@@ -80,7 +80,7 @@ def _run(task_vars: TaskVars, is_new_plan: bool, is_check: bool) -> Run:
         return cast("Json", task_vars["hostvars"].raw_get(host).get(name) or {})
 
     groups = {**task_vars["groups"], **({"quorum_planned": []} if is_new_plan else {})}
-    return Run(cast("Plan", task_vars.get("quorum_plan")), task_vars["ansible_play_hosts"], groups, is_check, result)
+    return Run(cast(Plan, task_vars.get("quorum_plan")), task_vars["ansible_play_hosts"], groups, is_check, result)
 
 
 def _groups(run: Run, steps: Steps, apart: Sequence[Sequence[str]]) -> Iterator[Group]:
