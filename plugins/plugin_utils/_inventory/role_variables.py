@@ -78,6 +78,7 @@ def _settings_in(text: str) -> list[str]:
     return sorted(VARIABLES.keys() & {*names, *re.findall(r"\w+", str(shared))})
 
 
+@cache
 def _source(role: str) -> str:
     files = (file for part in ("tasks", "templates", "vars") for file in _DIRECTORY.glob(f"{role}/{part}/*.*"))
     text = "\n".join(file.read_text(encoding="utf-8") for file in files)

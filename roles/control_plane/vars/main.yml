@@ -31,7 +31,7 @@ __control_plane_join_options_by_type:
   worker:
     certificate_key: ""
     after: []
-    ignore_preflight_errors: "{{ kube_ignore_preflight_errors | default(kube_ignore_preflight_errors) }}"
+    ignore_preflight_errors: "{{ kube_ignore_preflight_errors }}"
     timeout: "{{ worker_timeout | default(control_plane_timeout) }}"
   control_plane:
     certificate_key: "{{ control_plane_join_key.certificate_key | default('') }}"
