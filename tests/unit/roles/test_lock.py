@@ -45,6 +45,7 @@ def fail(collections: Path, directory: Path, tasks: list[dict[str, Any]], *optio
     hosts = {name: {"ansible_python_interpreter": sys.executable} for name in STATES}
     hosts |= {"cp0": {"ansible_python_interpreter": "false"}, "w1": {}}
     plan = {"hosts": {name: {"state": state, "roles": ["control_plane"]} for name, state in STATES.items()}}
+    plan["restore_only"] = False
     variables = {"ansible_connection": "local", "quorum_plan": plan, "kube_break_lock": OTHER.name}
     lock = {"import_role": {"name": "quorum.kubernetes.preflight", "rolespec_validate": False}}
     plays = [
