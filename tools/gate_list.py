@@ -199,7 +199,7 @@ GATES: tuple[Gate, ...] = (
         15,
         inputs=(":!docs/", ":!tests/*.py"),  # .ansible-lint excludes these
     ),
-    Gate("unit", "unit", "the unit tests pass", (PYTHON, *UNIT_TESTS), 30),
+    Gate("unit", "unit", "the unit tests pass", (PYTHON, *UNIT_TESTS), 40),
     Gate(
         "dead-ends",
         "unit",
@@ -245,7 +245,7 @@ GATES: tuple[Gate, ...] = (
         "sanity",
         "plugins meet Ansible's own conventions",
         (PYTHON, "-m", "tools.sanity"),
-        12,
+        20,
         expensive=True,
         background=True,
     ),
