@@ -8,4 +8,4 @@
 - name: Plan | Keep the members of an application in separate batches
   ansible.builtin.include_tasks: apart.yml
   run_once: true
-  when: __rollout_plan.nodes | length > 0
+  when: __rollout_plan.nodes | default([]) | length > 0  # undefined after --start-at-task, which a later task refuses
