@@ -114,6 +114,8 @@ releases:
           ``br_netfilter`` is not loaded on a node.'
         - '``check.yml`` reports an error after a restore has brought back rotated
           keys. Rotate them again with ``rotate.yml``.'
+        - '``check.yml`` with ``kube_check_strict`` also fails on known risks, such
+          as a missing backup. Resolve them, or list them in ``kube_check_accept``.'
         - '``cluster.yml`` renews the certificates that are due, and restarts one
           control plane at a time for that. ``--check`` shows it.'
         - '``cluster.yml``, ``upgrade.yml``, ``renew_certs.yml`` and ``rotate.yml``
@@ -234,12 +236,17 @@ releases:
           verified by its digest and its number of keys.
         - Your own playbooks - A new guide shows the roles, join tokens, ``kube_apply``,
           ``kube_drain`` and ``etcd_snapshot`` at work.
+        - '``check.yml`` reports versions, the last backups, what is due within 90
+          days, known risks and the last runs.'
         - '``check.yml`` warns before a disk reaches the kubelet''s eviction threshold.'
         - '``node_sysctls`` and ``node_kernel_modules`` are validated (E1175, W1176),
           and a kubelet size below 1 MiB gets a warning (W1177).'
         - '``restore.yml --tags list`` lists the snapshots on the hosts, and ``kube_restore_snapshot``
           accepts one of their names or ``latest``. A backup is needed only if the
           hosts no longer have the snapshot''s keys.'
+        - '``restore.yml -e kube_restore_namespaces=NAME`` creates the missing objects
+          of a namespace from a snapshot or backup, and ``restore.yml --tags rehearse``
+          opens a backup and reads every object. The cluster keeps running.'
         - '``restore.yml`` names the rotated keys that a backup brings back before
           it asks for the confirmation.'
       release_summary: Not released yet. To update from 1.2.0, follow the breaking
@@ -275,6 +282,7 @@ releases:
       - leak.yml
       - node.yml
       - one-name.yml
+      - open-backup.yml
       - pod-traffic.yml
       - public-interface.yml
       - snapshots.yml

@@ -1865,6 +1865,30 @@ Snapshots, backups and restores:
     title: No etcd snapshot could be taken
     explanation: >-
       The run continues without it. The timer tries again at its next time, and a removed host keeps its own snapshots.
+  E2380:
+    title: The private etcd or API server does not start
+    explanation: >-
+      `restore.yml` serves a backup with them to [restore a namespace or to rehearse](restore-namespace.md). The cluster is not affected.
+  E2381:
+    title: Objects in the backup cannot be read
+    explanation: They are corrupt, or encrypted with a key that has since been rotated. Nothing was changed.
+  E2382:
+    title: Not enough memory to open the backup
+    explanation: The private etcd and API server must leave enough for the cluster's own.
+  E2383:
+    title: The snapshot or backup does not have the namespace
+    explanation: Check the name. The snapshot may be from before the namespace was created, or from after its deletion.
+  E2384:
+    title: The namespace or a claim is still terminating
+    explanation: A finalizer keeps it. Nothing was changed.
+  E2385:
+    title: A claim would lack its data
+    explanation: >-
+      A snapshot has no volume data, so the application would start on an empty volume. Nothing was changed.
+      See [volumes](restore-namespace.md#volumes).
+  E2386:
+    title: Some objects were not restored
+    explanation: The report has the cause for each. The other objects stay, and the next run creates only what is still missing.
   E2398:
     title: The fetched backup will not be kept
     explanation: >-

@@ -3,16 +3,19 @@
 # lost. Every host verifies the whole backup before anything changes. Workers keep running.
 #   ansible-playbook quorum.kubernetes.restore -e kube_restore_backup=FILE -e kube_confirm_restore=NAME
 #   ansible-playbook quorum.kubernetes.restore -e kube_restore_snapshot=latest -e kube_confirm_restore=NAME
+#   ansible-playbook quorum.kubernetes.restore -e kube_restore_namespaces=shop     only creates what is missing in that namespace
 #   ansible-playbook quorum.kubernetes.restore --tags list     only lists the snapshots, and the backups in kube_backup_repository
+#   ansible-playbook quorum.kubernetes.restore --tags rehearse     only opens the newest backup, and reads every object
 #
-# plugin_utils/_plan/restore.py selects the hosts of each phase.
+# plugin_utils/_plan/restore.py selects the hosts of each phase. With __opens_backup, only steps/open_backup.yml gets any.
 
 - name: Validate the inventory
   ansible.builtin.import_playbook: steps/inventory.yml
   vars:
-    __operation: restore
-    __confirmations: [kube_confirm_restore, kube_confirm_lost]
-  tags: [list]
+    __opens_backup: &opens_backup "{{ 'rehearse' in ansible_run_tags or kube_restore_namespaces | default('', true) is truthy }}"
+    __operation: "{{ 'open_backup' if __opens_backup else 'restore' }}"
+    __confirmations: [kube_confirm_restore, kube_confirm_lost, kube_restore_namespaces, kube_confirm_empty_claims]
+  tags: [list, rehearse]
 
 - name: List the snapshots and backups
   hosts: "{{ groups['kube_control_plane'] + groups['etcd'] | default([]) if 'list' in ansible_run_tags else [] }}"
@@ -38,6 +41,7 @@
   ansible.builtin.import_playbook: steps/hosts.yml
   vars:
     __purpose: restore
+    __has_no_hosts: *opens_backup
 
 - name: Keep the plan of the restore
   hosts: quorum_planned
@@ -221,8 +225,9 @@
   ansible.builtin.import_playbook: cluster.yml
   vars:
     __is_restored: true
-    __operation: after_restore
+    __operation: "{{ 'open_backup' if __has_no_hosts else 'after_restore' }}"
     __required_group: quorum_planned
+    __has_no_hosts: *opens_backup
 
 - name: Verify the cluster if the settings were not applied
   hosts: quorum_restore_verify
@@ -234,7 +239,14 @@
         name: quorum.kubernetes.restore
         tasks_from: verify
 
+- name: Restore only namespaces, or rehearse
+  ansible.builtin.import_playbook: steps/open_backup.yml
+  vars:
+    __opens_backup: *opens_backup
+  tags: [rehearse]
+
 - name: Release the lock, and report the skipped hosts
   ansible.builtin.import_playbook: steps/finish.yml
   vars:
     __expected_down: "{{ hostvars[groups['quorum_planned'][0]].__restore_plan.lost | default([]) }}"
+  tags: [rehearse]

@@ -7,6 +7,7 @@ from tools.collection_link import ROOT, ensure_link
 sys.path.insert(0, str(ensure_link()))
 
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._conditions.diagnosis import CONDITIONS
+from ansible_collections.quorum.kubernetes.plugins.plugin_utils._conditions.risks import RISKS
 
 TARGET = ROOT / "docs" / "check.md"
 HEAD = """# Check a cluster's health
@@ -16,7 +17,8 @@ HEAD = """# Check a cluster's health
     ansible-playbook -i inventory.ini quorum.kubernetes.check
 
 It queries every host once, changes nothing in the cluster, and needs no lock, so it can run at any time. For a healthy
-cluster it prints one line. Otherwise the first line names the root cause and its worst effect:
+cluster it prints one line, and then its [status](#status). Otherwise the first line names
+the root cause and its worst effect:
 
 ```text
 error    HostsAnswer  cp2, cp3: unreachable: timed out. Impact: etcd has no quorum: 1 of 3 members respond, ...
@@ -36,12 +38,28 @@ there is an error, and otherwise 0, so that cron and monitoring notice.
 | `-e kube_check_metrics=cluster.prom` | writes [Prometheus metrics](monitoring.md#alert-on-health-checks) |
 | `-e kube_support_bundle=support.tar.gz` | writes a [support bundle](#support-bundle) for a bug report |
 | `-e kube_version=1.37.1` | also shows what an upgrade to this version would do, and what blocks it |
-| `-e kube_check_strict=true` | fails on warnings too |
-| `-e kube_check_accept=SwapIsOff,NodesTakePods` | does not report these conditions |
+| `-e kube_check_strict=true` | fails on warnings and [risks](#risks) too |
+| `-e kube_check_accept=SwapIsOff,NodesTakePods` | does not report these conditions or risks |
 | `--skip-tags probe` | skips the probes from a temporary pod network namespace on each node |
 
 When another playbook stops because a host does not become healthy, its message ends with the cause that this check
 finds there.
+
+## Status
+
+```text
+Healthy: 7 hosts, 5 nodes, 3 etcd members (leader cp1), the first certificate expires in 61 days.
+versions  Kubernetes 1.37.3, etcd 3.7.5, containerd 2.4.4 (w2: 2.3.8)
+last      snapshot 3 hours ago, backup 12 days ago, upload none, rehearsal 12 days ago
+due       2027-01-20: the kubeconfig of ann expires. Fix: run kubeconfig.yml -e kube_user=ann -e kube_user_role=view.
+risk      ApiIsAudited: cp1: the API server writes no audit log. Fix: set kube_audit: true, then run cluster.yml.
+run       2027-01-03 09:12 UTC upgrade.yml succeeded (bob@bastion, 2.0.0, git 4f2a9c1)
+```
+
+`due` has what expires within 90 days: certificates, CAs, personal kubeconfigs and the version of Kubernetes.
+`run` has the user, the collection's version and the inventory's commit. The control planes record the last 100 runs
+that took the [cluster lock](safety.md#cluster-lock), which excludes `--check`, `check.yml`, `kubeconfig.yml` and runs
+that the preflight checks stopped. Root can edit that file, so it is no audit log.
 
 ## JSON report
 
@@ -52,6 +70,7 @@ finds there.
 | `conditions` | the state of each [condition](#conditions) by name; `accepted` for those in `kube_check_accept` |
 | `troubles` | a list of the root causes, the worst first |
 | `trial` | the [upgrade trial](upgrade.md#try-a-minor-version), or `{}` |
+| `status` | the [status](#status) |
 
 | key of a root cause | value |
 |---|---|
@@ -61,6 +80,14 @@ finds there.
 | `why`, `fix` | why it matters, and what to do |
 | `effects` | a list of the faults that it causes, each with the first five keys |
 | `errors` | a list of further errors that components report |
+
+| key of the status | value |
+|---|---|
+| `versions` | for Kubernetes, etcd and containerd, the hosts of each version |
+| `last` | the time of the last snapshot, backup, upload and rehearsal in epoch seconds, or 0 |
+| `due` | a list with the date, the subject and the fix, by date |
+| `risks` | a list with the name, what was seen and the fix |
+| `runs` | the last 20, newest first. The result is succeeded, skipped hosts, failed, interrupted or running. |
 
 | key of the trial | value |
 |---|---|
@@ -108,6 +135,15 @@ any case. A timeout explains nothing, and a missing mount that Kubernetes does n
 | condition | why it matters | what to do |
 |---|---|---|
 """
+RISKS_HEAD = """
+## Risks
+
+A risk does not change the verdict. Any backup from `backup.yml` counts as off-site, because that playbook fails without
+a copy outside the cluster.
+
+| risk | what to do |
+|---|---|
+"""
 
 
 def main() -> int:
@@ -119,7 +155,8 @@ def main() -> int:
 
 def render() -> str:
     """Return the whole page."""
-    return HEAD + "".join(f"| `{one.name}` | {one.why} | {one.fix} |\n" for one in CONDITIONS)
+    conditions = "".join(f"| `{one.name}` | {one.why} | {one.fix} |\n" for one in CONDITIONS)
+    return HEAD + conditions + RISKS_HEAD + "".join(f"| `{one.name}` | {one.fix} |\n" for one in RISKS)
 
 
 if __name__ == "__main__":

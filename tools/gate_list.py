@@ -16,7 +16,7 @@ SCENARIOS = {
 
 #: Scenarios of `make test-long`.
 LONG = {
-    "single_node": ("one machine becomes a cluster, recovers from expired certificates, and is hardened", 20),
+    "single_node": ("one machine restores a namespace, renews expired certificates, and is hardened", 30),
     "check_mode": ("check mode predicts what the real run changes, and changes nothing itself", 20),
     "local_load_balancer": ("three control planes without load balancer hosts survive the loss of one", 30),
     "compact": (
@@ -48,7 +48,7 @@ LONG = {
         "external etcd is upgraded, loses and replaces members, and is restored from a backup",
         60,
     ),
-    "etcd_removal": ("the documented commands remove external etcd members, also the one that signs", 30),
+    "etcd_removal": ("a namespace is restored, and the documented commands remove external etcd members", 40),
     "neglect": (
         "certificates are renewed without a playbook, and the cluster returns after they expired while it was off",
         45,
@@ -199,7 +199,7 @@ GATES: tuple[Gate, ...] = (
         15,
         inputs=(":!docs/", ":!tests/*.py"),  # .ansible-lint excludes these
     ),
-    Gate("unit", "unit", "the unit tests pass", (PYTHON, *UNIT_TESTS), 40),
+    Gate("unit", "unit", "the unit tests pass", (PYTHON, *UNIT_TESTS), 55),
     Gate(
         "dead-ends",
         "unit",
@@ -261,9 +261,9 @@ GATES: tuple[Gate, ...] = (
     Gate(
         "control-plane",
         "long",
-        "personal kubeconfigs and scheduled renewals work with real control plane binaries",
+        "personal kubeconfigs, scheduled renewals and restores of namespaces work with real control plane binaries",
         (PYTHON, "-m", "pytest", "tests/control_plane", "-q"),
-        10,
+        15,
         expensive=True,
     ),
     Gate(

@@ -15,6 +15,7 @@ TARGETS = {
     "patch-plan": (3, EMPTY),
     "backup": (12, TENTH),
     "restore": (12, TENTH),
+    "namespace": (12, TENTH),
     "encryption": (12, TENTH),
     "rotation": (12, TENTH),
 }
@@ -46,7 +47,7 @@ def judge(step: str, size: str, by_size: Mapping[str, Figure]) -> tuple[str, lis
     """Return the line for a step at one size, and the targets that it misses."""
     figure, (factor, base_size) = by_size[size], TARGETS[step]
     missed, duration = figure.faults, f"{figure.seconds:.1f} s"
-    if not 0 < figure.mib <= MAX_MIB:
+    if not figure.mib or (figure.mib > MAX_MIB and step != "namespace"):  # it runs an etcd and an API server
         missed.append(f"at most {MAX_MIB} MiB" if figure.mib else "no process was sampled")
     if size == FULL:
         base = by_size.get(base_size)

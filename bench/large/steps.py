@@ -25,6 +25,7 @@ from tests.support.sites.restoring import passphrase
 from tools.collection_link import link_in
 
 SAMPLE_SECONDS = 0.1
+NAMESPACE_OBJECTS = 100
 CHANGING = ("restore", "encryption", "rotation")
 
 
@@ -82,10 +83,24 @@ class Step:
     def _backup(self) -> None:
         self._play_with_writes("backup")
 
+    def _namespace(self) -> None:
+        """Restore 100 deleted objects. The backup is taken first, and is not timed."""
+        api, folder = self.cluster.api, f"/api/v1/namespaces/{self.cluster.make_namespace('shop')}/secrets"
+        for number in range(NAMESPACE_OBJECTS):
+            api.apply(f"{folder}/s{number}", {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": f"s{number}"}})
+        self._play("backup")
+        api.delete(folder)
+        self.figure.seconds, self.figure.kib, self.figure.anonymous_kib = 0, {}, 0
+        self._play_with_writes("restore", kube_restore_backup=self._newest_backup(), kube_restore_namespaces="shop")
+        self.figure.counts["missing objects"] = NAMESPACE_OBJECTS - len(api.items(folder))
+        api.delete(folder)
+
+    def _newest_backup(self) -> str:
+        return str(max((self.cluster.inventory.path.parent / "backups").iterdir(), key=os.path.getmtime))
+
     def _restore(self) -> None:
         """Restore what the backup step has just saved."""
-        backup = max((self.cluster.inventory.path.parent / "backups").iterdir(), key=os.path.getmtime)
-        self._play("restore", kube_restore_backup=str(backup), kube_confirm_restore="kubernetes")
+        self._play("restore", kube_restore_backup=self._newest_backup(), kube_confirm_restore="kubernetes")
 
     def _encryption(self) -> None:
         self._play_with_writes("cluster", kube_encrypt_secrets=True)

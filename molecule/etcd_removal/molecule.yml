@@ -8,5 +8,6 @@ scenario:
     - destroy
     - create
     - converge
+    - verify ../../tests/clusters/open_backup
     - verify ../../tests/clusters/etcd_removal
     - destroy

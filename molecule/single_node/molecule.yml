@@ -15,6 +15,7 @@ scenario:
     - side_effect
     - idempotence
     - verify
+    - verify ../../tests/clusters/open_backup
     - verify ../../tests/clusters/certificates
     - verify ../../tests/clusters/hardened/enable
     - verify ../../tests/clusters/support_bundle

@@ -2,11 +2,11 @@
 # Sets `quorum_plan` (what this run will do), `quorum_host` (one host's part of it) and the groups that later plays name
 # (plugin_utils/_plan/steps.py). The importing playbook sets `__purpose`: build, upgrade, maintain or restore.
 
-# With --tags inventory this play gets no hosts, because Ansible spends time on each host even if all tasks are skipped.
+# With --tags inventory or `__has_no_hosts` this play gets no hosts, because Ansible spends time on each even if it skips all tasks.
 # The groups then stay empty, so the later plays have no hosts either.
 - name: Gather facts and plan
   hosts: >-
-    {{ [] if 'inventory' in ansible_run_tags
+    {{ [] if 'inventory' in ansible_run_tags or __has_no_hosts | default(false)
        else query('quorum.kubernetes.hosts_to_plan', __queried_hosts | default('~^(kube_control_plane|kube_node|load_balancer|etcd)$')) }}
   gather_facts: false
   become: true

@@ -20,7 +20,7 @@ from ..module_utils._core.module import Result
 from ..module_utils._kubeadm.drift import CONFIG_MAP_KEYS, Configuration
 from ..plugin_utils._actions.controller_action import ControllerAction, read_inventory
 from ..plugin_utils._checks.report import postponed
-from ..plugin_utils._conditions import diagnosis, kubespray, model, prometheus, report, settings
+from ..plugin_utils._conditions import diagnosis, kubespray, model, prometheus, report, risks, settings, status
 from ..plugin_utils._inventory.model import Inventory
 from ..plugin_utils._output import check_page, output, support_bundle
 from ..plugin_utils._sources import inventory_secrets
@@ -79,9 +79,12 @@ class ActionModule(ControllerAction):
         try:
             validate_names(accepted)
             problems = diagnosis.diagnose(cluster, accepted)
-            for state, line in report.lines(cluster, problems):
-                output.show(line, COLORS.get(state), stderr=False)
             document, name = report.document(cluster, problems, accepted), inventory.text("kube_cluster_name")
+            rows = [
+                (state, f"{label:<8}  {text}") for state, label, text in status.rows(document["status"], cluster.now)
+            ]
+            for state, line in (*report.lines(cluster, problems), *rows):
+                output.show(line, COLORS.get(state), stderr=False)
             result = {"report": document, "older": cluster.objects.needs_upgrade and not cluster.kubespray}
             if self.arguments["json"]:
                 output.write(self.arguments["json"], json.dumps(result["report"], indent=2) + "\n")
@@ -92,9 +95,10 @@ class ActionModule(ControllerAction):
         except QuorumError as error:
             return {**result, "failed": True, "msg": str(error), "code": error.code}
         fatal = [problem for problem in problems if problem.fault.state == model.ERROR or self.arguments["strict"]]
-        if fatal:
-            result["msg"] = f"{report.tally(fatal)}, printed above; nothing was changed."
-        return {**result, "changed": False, "failed": bool(fatal)}
+        known = document["status"]["risks"] if self.arguments["strict"] else []
+        if tally := ", ".join(filter(None, (report.tally(fatal), report.count(known, "risk") if known else ""))):
+            result["msg"] = f"{tally}, printed above; nothing was changed."
+        return {**result, "changed": False, "failed": bool(tally)}
 
 
 def parse_stored(texts: Mapping[str, str]) -> Configuration:
@@ -108,7 +112,6 @@ def parse_stored(texts: Mapping[str, str]) -> Configuration:
 
 def validate_names(names: Collection[str]) -> None:
     """Reject unknown condition names. A misspelt name would otherwise go unnoticed."""
-    if unknown := [name for name in names if name not in diagnosis.ORDER]:
-        raise QuorumError(
-            "E2700", f"unknown condition {', '.join(unknown)}", f"use one of {', '.join(diagnosis.ORDER)}"
-        )
+    known = (*diagnosis.ORDER, *risks.NAMES)
+    if unknown := [name for name in names if name not in known]:
+        raise QuorumError("E2700", f"unknown condition {', '.join(unknown)}", f"use one of {', '.join(known)}")

@@ -120,9 +120,8 @@ def _with_bundle(
     is_restored = context.operation == scope.AFTER_RESTORE
     # Other playbooks run although a manifest file is missing.
     manifests = [] if context.maintains or is_restored else manifest_files.contents(context.inventory)
-    demand = needs.Demand(
-        context.inventory, context.facts, plan, context.playbook, hosts, manifests, is_restored, recorded
-    )
+    playbook = "backup" if context.operation == scope.OPEN_BACKUP else context.playbook  # both need only etcd's tools
+    demand = needs.Demand(context.inventory, context.facts, plan, playbook, hosts, manifests, is_restored, recorded)
     found, warnings = demand.check(later_steps)
     for host in found:
         plan["hosts"][host]["groups"].append(needs.GROUP)

@@ -4,6 +4,7 @@
 """Action plugin of quorum.kubernetes.kube_lock: holds the cluster lock for as long as the run lives."""
 
 import atexit
+import signal
 import time
 
 from ansible.errors import AnsibleError
@@ -13,22 +14,28 @@ from ansible.utils.vars import load_extra_vars
 
 from ..module_utils._core import run_lock
 from ..module_utils._core.module import Json, Result
-from ..plugin_utils._actions import forks, remote_action, run_identity
+from ..module_utils._host.run_history import FAILED, INTERRUPTED, PARTIAL, SUCCEEDED
+from ..plugin_utils._actions import command_line, forks, remote_action, run_identity
 from ..plugin_utils._actions.lock_keepers import Keepers
 from ..plugin_utils._sources.ansible_types import TaskVars
 
 MODULE = "quorum.kubernetes.kube_lock"
 
 
-def release(keepers: Keepers) -> None:
-    if hosts := keepers.stop():
+def release(keepers: Keepers, result: str) -> None:
+    if hosts := keepers.stop(result):
         minutes = run_lock.KEEP_ALIVE_SECONDS // 60
         Display().warning(f"Could not release the cluster lock on {', '.join(hosts)}. It expires in {minutes} minutes.")
 
 
 # ansible-playbook imports this file before it forks the task's worker, and workers run no exit handlers. It must wait
 # for the keepers, because in a container they are killed when it exits.
-atexit.register(lambda: release(remote_action.keepers()))
+# Ansible restores the default handler of a signal that interrupts it.
+atexit.register(
+    lambda: release(
+        remote_action.keepers(), INTERRUPTED if signal.getsignal(signal.SIGINT) == signal.SIG_DFL else FAILED
+    )
+)
 
 
 class ActionModule(remote_action.RemoteAction):
@@ -46,17 +53,22 @@ class ActionModule(remote_action.RemoteAction):
         }
         if arguments.get("state") == "absent":
             if kept:
-                release(keepers)
+                has_failed = len(task_vars["ansible_play_hosts"]) < len(task_vars["ansible_play_hosts_all"])
+                has_skipped = task_vars["groups"].get("quorum_unreachable")
+                release(keepers, FAILED if has_failed else PARTIAL if has_skipped else SUCCEEDED)
             with self.watched(task_vars):
                 return {"changed": False} if host in kept else self._call(arguments, task_vars)
 
         def call_from_keeper(state: str) -> Result:
             forks.mute()
-            return self._call({**arguments, "state": state, "wait": False, "break_lock": ""}, task_vars)
+            own = {"state": state, "wait": False, "break_lock": "", "result": keepers.result() or INTERRUPTED}
+            return self._call(arguments | own, task_vars)
 
         sent = time.time()
         acquire = self._acquire if boolean(arguments.get("required", True)) else self._acquire_if_reachable
-        result = acquire(arguments, task_vars)
+        is_first = boolean(arguments["keep_alive"]) and host not in kept
+        record = {"record": command_line.describe(self._loader, task_vars)} if is_first else {}
+        result = acquire(arguments | record, task_vars)
         if result is None:
             return {"changed": False, "msg": f"{host} is unavailable, and was not locked"}
         if boolean(arguments["keep_alive"]) and not (result.get("failed") or self._task.check_mode):

@@ -5,6 +5,8 @@ import time
 from datetime import date
 from typing import ClassVar
 
+from ansible.utils.vars import load_extra_vars
+
 from ..module_utils._core.module import Result
 from ..plugin_utils._actions import output_paths, run_record, upgrade_route
 from ..plugin_utils._actions.controller_action import ControllerAction
@@ -59,6 +61,7 @@ class ActionModule(ControllerAction):
     def _check_options(self, raw: RawInventory, task_vars: TaskVars) -> None:
         operation, limit = self.arguments["operation"], task_vars.get("ansible_limit")
         options.check_strategy(operation, self._task.get_play().strategy)
+        options.check_namespaces(operation, load_extra_vars(self._loader))
         if limit is not None:  # the play then has all hosts that it selects
             selected = set(task_vars["ansible_play_hosts_all"])
             options.check_limit(operation, inventory_of(raw, date.today()), limit, selected)

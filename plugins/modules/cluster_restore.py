@@ -159,117 +159,19 @@ written:
 """
 
 import os
-import re
 import tempfile
 import time
 from collections.abc import Sequence
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils._backup import (
-    backup_file,
-    backup_keys,
-    backup_secrets,
-    backups,
-    encryption,
-    sealed,
-    snapshot_content,
-)
+from ..module_utils._backup import backup_file, backup_secrets, backups, encryption, sealed, verification
 from ..module_utils._core import versions
-from ..module_utils._core.advice import Route, Run, SetVariable, advise
-from ..module_utils._core.disk import Disk
 from ..module_utils._core.errors import QuorumError
-from ..module_utils._core.module import Result, finish, require
+from ..module_utils._core.module import Result, finish
 from ..module_utils._core.paths import RETIRED_AUTHORITIES
 from ..module_utils._core.runner import Runner, SubprocessRunner
-from ..module_utils._distro import kubespray
-from ..module_utils._encryption import secret_encryption
-from ..module_utils._etcd import release as etcd_release
 from ..module_utils._etcd import snapshots
-from ..module_utils._host import files as host_files
-from ..module_utils._pki import x509
-
-# The file from the option `snapshot` is unpacked under this name, next to the backup's own snapshot.
-NEWER_SNAPSHOT = "later.db"
-
-
-def open_backup(module: AnsibleModule, directory: str, runner: Runner) -> tuple[backups.Manifest, bytes]:
-    """Unpack and verify a backup. Return the manifest and the decrypted secrets."""
-    params = module.params
-    if not params["backup"]:
-        require(params, "snapshot")
-        return {}, sealed.pack([])
-    backup = backup_file.read(runner, params["backup"], directory, params["cluster"], params["passphrase"])
-    manifest, archive = backup.manifest, backup.secrets
-    backups.require_same_cluster(archive, params["ca_cert_hash"], params["related_ca_hashes"])
-    kubespray.refuse_backup_from_before_adoption(Disk(), backup_file.read_part(directory, backups.CONFIGURATION))
-    running_ca = host_files.read(params["etcd_ca"]).content if params["etcd_ca"] else None
-    if running_ca:
-        backups.require_same_etcd_ca("the running etcd", x509.ca_cert_hash(running_ca), etcd_ca_certificates(archive))
-    if not params["snapshot"]:  # first, because an outdated kube_version also selects an etcdutl that is too old
-        refuse_downgrade(manifest.get("versions", {}).get("kubernetes", ""), params["kubernetes_version"])
-    verify_snapshot(module, os.path.join(directory, backups.SNAPSHOT), manifest["snapshot"], runner)
-    return manifest, archive
-
-
-def open_snapshot(module: AnsibleModule, directory: str, archive: bytes, runner: Runner) -> backups.Manifest:
-    """Unpack and verify a snapshot file. Return its manifest."""
-    with tempfile.TemporaryDirectory(dir=directory) as scratch:
-        backups.unbundle(module.params["snapshot"], scratch, backups.SNAPSHOT_PARTS)
-        text = backup_file.read_part(scratch, backups.MANIFEST)
-        manifest = backups.parse_manifest(text, module.params["cluster"], backups.SNAPSHOT_FORMAT)
-        related, database = module.params["related_ca_hashes"], os.path.join(scratch, backups.SNAPSHOT)
-        if module.params["backup"]:
-            known = [*etcd_ca_certificates(archive), *backups.related_cas(archive)]
-            backups.require_same_etcd_ca("the snapshot", manifest.get("etcd_ca"), known)
-        verify_snapshot(module, database, manifest["snapshot"], runner)
-        if module.params["backup"]:
-            lacks_key = module.params["control_plane"] and not Disk().has_content(secret_encryption.PATH)
-            backup_keys.require_keys_of_snapshot(database, archive, related, is_complete=lacks_key)
-        elif module.params["keys_since"]:
-            backup_keys.require_keys_on_host(Disk(), database, manifest, related, module.params["keys_since"])
-        os.replace(database, os.path.join(directory, NEWER_SNAPSHOT))
-    return manifest
-
-
-def etcd_ca_certificates(archive: bytes) -> list[str]:
-    """The etcd CA certificates among the secrets of a backup."""
-    return [pem for pem in (sealed.read_text(archive, name) for name in backups.ETCD_CA_CERTIFICATES) if pem]
-
-
-def verify_snapshot(module: AnsibleModule, path: str, info: snapshots.SnapshotInfo, runner: Runner) -> None:
-    """Raise QuorumError if the snapshot does not match its metadata, or cannot be restored here."""
-    params = module.params
-    etcdutl = snapshots.EtcdUtl(runner, params["etcdutl"])
-    etcdutl_version = etcd_release.installed_version(runner, params["etcdutl"])
-    snapshots.verify(etcdutl, path, snapshots.expected_values(info), etcdutl_version)
-    if params["data_directory"]:
-        refuse_mounts_below(Disk(), params["data_directory"])
-        size = os.path.getsize(path)
-        operation = f"restoring {size // snapshots.MIB} MiB of etcd data"
-        snapshots.require_free_space(operation, params["data_directory"], snapshots.space_needed(size, copies=1))
-
-
-def stored_version(snapshot: str) -> str:
-    """The Kubernetes version in the snapshot's kubeadm-config, "" if that is missing or encrypted."""
-    key = b"/registry/configmaps/kube-system/kubeadm-config"
-    match = re.search(rb"\nkubernetesVersion: (v[\d.]+)", snapshot_content.values(snapshot, key).get(key, b""))
-    return match[1].decode() if match else ""
-
-
-def refuse_downgrade(of_data: str, of_hosts: str) -> None:
-    """Raise QuorumError if the data is of a newer minor version, whose objects an older API server may not decode."""
-    saved, serving = versions.parse(of_data), versions.parse(of_hosts)
-    if saved and serving and saved[:2] > serving[:2]:
-        version = SetVariable("kube_version", str(saved))
-        fix = advise(
-            Route(version, when="on new control planes"),
-            Route(version, Run("upgrade"), when="if the cluster is running"),
-            Route(
-                Run("reset", {"kube_reset_keep_snapshots": "true"}), version, when="if it is down and you have a backup"
-            ),
-        )
-        raise QuorumError("E2987", f"the data is from Kubernetes {saved}, but the hosts would run {serving}", fix)
 
 
 def upgrade_warnings(of_data: str, of_hosts: str) -> list[str]:
@@ -281,17 +183,6 @@ def upgrade_warnings(of_data: str, of_hosts: str) -> list[str]:
         f"the data is from Kubernetes {saved}, and will be served by {serving}, with no rollback. "
         f"To stay at {saved}, restore onto new control planes with that kube_version"
     ]
-
-
-def refuse_mounts_below(disk: Disk, directory: str) -> None:
-    """Raise QuorumError if there is a mount point inside the data directory."""
-    mounted = disk.mounted_below(directory)
-    if mounted:
-        raise QuorumError(
-            "E2358",
-            f"{mounted[0]} is mounted inside the etcd data directory and would hide the restored data after a reboot",
-            f"unmount it, remove it from /etc/fstab, and run again; a mount at {directory} itself is supported",
-        )
 
 
 def secrets_of_other_host(paths: Sequence[str], passphrase: str, archive: bytes, runner: Runner) -> bytes:
@@ -344,15 +235,8 @@ def run(module: AnsibleModule, runner: Runner) -> Result:
     if parent:
         os.makedirs(parent, mode=0o700, exist_ok=True)
     with tempfile.TemporaryDirectory(prefix=".open-", dir=parent) as directory:
-        manifest, archive = open_backup(module, directory, runner)
-        snapshot = backups.SNAPSHOT
-        if params["snapshot"]:
-            newer, snapshot = open_snapshot(module, directory, archive, runner), NEWER_SNAPSHOT
-            manifest["created"], manifest["snapshot"] = newer["created"], newer["snapshot"]
+        manifest, archive, snapshot = verification.unpack(params, directory, runner)
         data_version = manifest.get("versions", {}).get("kubernetes", "")
-        if params["snapshot"] and params["kubernetes_version"]:
-            data_version = stored_version(os.path.join(directory, snapshot)) or data_version
-            refuse_downgrade(data_version, params["kubernetes_version"])
         encryption_paths = encryption.in_backup(manifest, archive)
         warnings = encryption_config_warnings(directory, encryption_paths)
         warnings += upgrade_warnings(data_version, params["kubernetes_version"])

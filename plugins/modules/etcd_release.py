@@ -64,7 +64,6 @@ EXAMPLES = r"""
 import os
 import platform
 import pwd
-import tempfile
 
 from ansible.module_utils.basic import AnsibleModule
 
@@ -72,11 +71,10 @@ from ..module_utils._core.disk import Disk
 from ..module_utils._core.errors import QuorumError
 from ..module_utils._core.module import Result, changed, finish
 from ..module_utils._core.runner import Runner, SubprocessRunner, run_checked
-from ..module_utils._etcd import data_directory, data_guard
+from ..module_utils._etcd import data_directory, data_guard, release_download
 from ..module_utils._etcd import release as etcd_release
 from ..module_utils._host import files as host_files
 from ..module_utils._host import proxy
-from ..module_utils._host.download import fetch_verified
 from ..module_utils._kubeadm import disk_facts
 
 USER = "etcd"
@@ -106,15 +104,9 @@ def install(module: AnsibleModule) -> list[str]:
     """Download the archive and extract the binaries. Return the changes."""
     params = module.params
     version, directory = params["version"], params["directory"]
-    arch = etcd_release.architecture(platform.machine())
-    digest = etcd_release.expected_digest(params["checksum"], version, arch)
+    etcd_release.expected_digest(params["checksum"], version, etcd_release.architecture(platform.machine()))
     if not module.check_mode:
-        host_files.make_directory(directory)
-        with tempfile.TemporaryDirectory(dir=directory) as scratch:
-            archive = os.path.join(scratch, "etcd.tar.gz")
-            url = etcd_release.archive_url(params["url"], version, arch)
-            fetch_verified(url, digest, archive, **etcd_release.DOWNLOAD_ERRORS)
-            etcd_release.unpack(archive, params["programs"], directory)
+        release_download.install(version, params["url"], params["checksum"], params["programs"], directory)
     return [f"install etcd {version} in {directory}"]
 
 

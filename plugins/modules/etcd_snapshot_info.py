@@ -23,6 +23,15 @@ options:
     description: The value of C(kube_backup_directory).
     type: path
     required: true
+  versions:
+    description: Whether to read the Kubernetes version of each snapshot.
+    type: bool
+    default: false
+  namespaces:
+    description: Report which of these each snapshot has, back to the newest one that has them all complete.
+    type: list
+    elements: str
+    default: []
 attributes:
   check_mode:
     support: full
@@ -38,41 +47,56 @@ EXAMPLES = r"""
 
 # Returns:
 # - snapshots: the `name`, `path`, `location` and time (`created`) of each snapshot, and its `host`. Oldest first.
+#   `namespaces` is as in `snapshot_content.summary`.
 # - etcd_cas: hashes of the current and retired CAs that identify them.
 # - keys_since: when the service account key was last written, as in `created`. Empty without that key or the CA.
 # - has_etcd_ca_key: whether the host has the key of external etcd's CA.
 
 import os
-import time
+import tarfile
+from collections.abc import Iterator, Sequence
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils._backup import backups
-from ..module_utils._core import paths
+from ..module_utils._backup import backup_keys, backups, snapshot_content
+from ..module_utils._core import progress
 from ..module_utils._core.disk import Disk
-from ..module_utils._core.module import Result, finish
+from ..module_utils._core.module import Json, Result, finish
 from ..module_utils._pki import authorities
 
 
-def run(host: str, cluster: str, directory: str, disk: Disk) -> Result:
+def describe(host: str, found: Sequence[tuple[str, str]], versions: bool, wanted: Sequence[str]) -> Iterator[Json]:
+    """Newest first."""
+    for created, path in reversed(found):
+        version, namespaces = summary(path) if versions or wanted else ("", {})
+        location = f"{host}:{path}" + (f"  Kubernetes {version or 'unknown'}" if versions else "")
+        own = {name: namespaces[name] for name in wanted if name in namespaces}
+        name = os.path.basename(path)
+        yield {"name": name, "path": path, "location": location, "created": created, "host": host, "namespaces": own}
+        if all(own.get(name) == "" for name in wanted):
+            wanted = ()
+
+
+def summary(path: str) -> tuple[str, dict[str, str]]:
+    progress.report(f"Reading {path}")
+    try:
+        with tarfile.open(path, mode="r:") as archive:
+            return snapshot_content.summary(path, archive.getmember(backups.SNAPSHOT).offset_data)
+    except (tarfile.TarError, EOFError, *snapshot_content.READ_ERRORS):
+        return "", {}
+
+
+def run(
+    host: str, cluster: str, directory: str, disk: Disk, versions: bool = False, namespaces: Sequence[str] = ()
+) -> Result:
     own = authorities.state(disk)
     etcd_cas = [*own.etcd, *own.related] if own.etcd else []
-    has_keys = disk.has_content(paths.CA_CERTIFICATE) and disk.has_content(f"{paths.PKI}/sa.key")
-    written = time.gmtime(disk.modified(f"{paths.PKI}/sa.pub"))  # the last file that a rotation changes
+    found = backups.own_snapshots(directory, cluster, etcd_cas)
     return {
         "changed": False,
-        "snapshots": [
-            {
-                "name": os.path.basename(path),
-                "path": path,
-                "location": f"{host}:{path}",
-                "created": created,
-                "host": host,
-            }
-            for created, path in backups.own_snapshots(directory, cluster, etcd_cas)
-        ],
+        "snapshots": list(describe(host, found, versions, namespaces))[::-1],
         "etcd_cas": etcd_cas,
-        "keys_since": time.strftime(backups.TIME_FORMAT, written) if has_keys else "",
+        "keys_since": backup_keys.keys_since(disk),
         "has_etcd_ca_key": disk.has_content(f"{authorities.EXTERNAL_ETCD_BASE}.key"),
     }
 
@@ -83,6 +107,8 @@ def main() -> None:
             "host": {"type": "str", "required": True},
             "cluster": {"type": "str", "required": True},
             "directory": {"type": "path", "required": True},
+            "versions": {"type": "bool", "default": False},
+            "namespaces": {"type": "list", "elements": "str", "default": []},
         },
         supports_check_mode=True,
     )

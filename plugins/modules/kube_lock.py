@@ -59,6 +59,13 @@ options:
     description: The ID of a run that has ended. Set by the action plugin.
     type: str
     default: ''
+  record:
+    description: What the history of runs records about this one. Set by the action plugin.
+    type: dict
+  result:
+    description: The result for that history, when the lock is released. Set by the action plugin.
+    type: str
+    default: ''
 attributes:
   check_mode:
     support: full
@@ -79,6 +86,7 @@ import contextlib
 import time
 from collections.abc import Callable
 from dataclasses import asdict
+from typing import cast
 
 from ansible.module_utils.basic import AnsibleModule
 
@@ -89,6 +97,7 @@ from ..module_utils._core.errors import QuorumError
 from ..module_utils._core.module import Result, finish
 from ..module_utils._core.runner import SubprocessRunner
 from ..module_utils._core.waiter import wait_until
+from ..module_utils._host import run_history
 
 TIMER_IS_BUSY = "E2544"
 
@@ -102,6 +111,8 @@ def acquire_or_release(module: AnsibleModule, lock_file: run_lock.LockFile, now:
     if lock:
         result["holder"] = asdict(lock)
     if params["state"] == "absent":
+        if params.get("result") and not module.check_mode:  # also if a reboot has removed the lock
+            run_history.end(lock_file.history, run_lock.Lock(params["run_id"], "", 0, 0).name, params["result"])
         if held_by_this_run and not module.check_mode:
             lock_file.release(params["run_id"])
         return result
@@ -116,6 +127,9 @@ def acquire_or_release(module: AnsibleModule, lock_file: run_lock.LockFile, now:
         return dict(result, failed=True, msg=str(error), code=error.code)
     if not module.check_mode:
         lock_file.take(desired, lock)
+        if params.get("record"):
+            entry = {"id": desired.name, "started": since, "who": desired.who, **params["record"], "result": ""}
+            run_history.begin(lock_file.history, cast("run_history.Run", entry))
     return result
 
 
@@ -181,6 +195,8 @@ def main() -> None:
             "run_id": {"type": "str"},
             "who": {"type": "str", "default": "somebody"},
             "dead_run": {"type": "str", "default": ""},
+            "record": {"type": "dict"},
+            "result": {"type": "str", "default": ""},
         },
         supports_check_mode=True,
     )

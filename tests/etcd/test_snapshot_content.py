@@ -6,8 +6,11 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from ansible_collections.quorum.kubernetes.plugins.module_utils._backup.snapshot_content import peer_urls, values
-from ansible_collections.quorum.kubernetes.plugins.modules.cluster_restore import stored_version
+from ansible_collections.quorum.kubernetes.plugins.module_utils._backup.snapshot_content import (
+    peer_urls,
+    summary,
+    values,
+)
 
 from tests.etcd.cluster import RealEtcd
 from tests.etcd.test_members import PUT, coded
@@ -38,4 +41,4 @@ def test_the_members_and_the_kubernetes_version_are_read(etcd: RealEtcd, tmp_pat
     save(etcd, path)
     members = etcd.gateway.call(etcd.endpoints[0], "/v3/cluster/member/list", {})["members"]
     assert peer_urls(str(path)) == {member["peerURLs"][0]: member["name"] for member in members}
-    assert stored_version(str(path)) == "v1.37.3"
+    assert summary(str(path))[0] == "v1.37.3"

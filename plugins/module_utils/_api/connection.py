@@ -23,7 +23,7 @@ TIMEOUT_SECONDS = 2.0
 #: KeyError: unknown resource. ValueError: unexpected kubeconfig or response. AttributeError: no os.memfd_create.
 FALLBACK_ERRORS = (AttributeError, KeyError, ValueError, OSError, http.client.HTTPException)
 
-_METADATA_ONLY = "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1,application/json"
+METADATA_ONLY = "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1,application/json"
 _SETTING = re.compile(r"^[ -]*([\w-]+): *(.*)$", re.MULTILINE)
 _CONNECTION_KEYS = ("server", "certificate-authority-data", "client-certificate-data", "client-key-data")
 _STRUCTURE_KEYS = "apiVersion kind name preferences clusters cluster contexts context current-context users user"
@@ -65,7 +65,7 @@ class Connection:
         with self._open() as (https, prefix):
             https.connect()
             https.sock.settimeout(self._request_timeout)  # the server is up, and may have many objects to filter
-            accept = _METADATA_ONLY if metadata_only else "application/json"
+            accept = METADATA_ONLY if metadata_only else "application/json"
             with _get(https, prefix + path, accept, [http.client.GONE]) as response:
                 body = response.read(max_bytes + 1)
         return body if len(body) <= max_bytes else None

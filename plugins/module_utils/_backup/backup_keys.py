@@ -11,6 +11,7 @@ from __future__ import annotations
 import hashlib
 import os
 import re
+import time
 from collections.abc import Callable, Collection, Sequence
 from typing import NamedTuple
 
@@ -185,18 +186,29 @@ def require_keys_of_snapshot(snapshot: str, secrets: bytes, related: Collection[
         raise QuorumError("E2901", problem, "use a backup and a snapshot with no new key between them")
 
 
+def require_own_snapshot(disk: Disk, manifest: backups.Manifest, related: Collection[str]) -> None:
+    own = authorities.state(disk)
+    if manifest.get("etcd_ca") not in {*own.etcd, *own.related, *related}:
+        problem = "the snapshot belongs to another cluster with the same name: this host does not know its etcd CA"
+        raise QuorumError("E2354", problem, "use a snapshot that restore.yml --tags list shows")
+
+
+def keys_since(disk: Disk) -> str:
+    """When the service account key was last written, in the format of a manifest. "" without that key or the CA."""
+    has_keys = disk.has_content(CA.public) and disk.has_content(SERVICE_ACCOUNT.private)
+    written = time.gmtime(disk.modified(SERVICE_ACCOUNT.public))  # the last file that a rotation changes
+    return time.strftime(backups.TIME_FORMAT, written) if has_keys else ""
+
+
 def require_keys_on_host(
-    disk: Disk, snapshot: str, manifest: backups.Manifest, related: Collection[str], keys_since: str
+    disk: Disk, snapshot: str, manifest: backups.Manifest, related: Collection[str], since: str
 ) -> None:
     """Raise QuorumError unless this control plane has the snapshot's keys.
 
     Nothing readable in etcd identifies the service account key, so the time at which it was written has to do.
     """
-    own = authorities.state(disk)
-    related = {*own.related, *related}
-    if manifest.get("etcd_ca") not in {*own.etcd, *related}:
-        problem = "the snapshot belongs to another cluster with the same name: this host does not know its etcd CA"
-        raise QuorumError("E2354", problem, "use a snapshot that restore.yml --tags list shows")
+    require_own_snapshot(disk, manifest, related)
+    related = {*authorities.state(disk).related, *related}
     texts = {path.lstrip("/"): disk.read(path) for path in (CA.public, secret_encryption.PATH)}
     if disk.exists(paths.ROTATION):
         problem = "a key rotation is unfinished"
@@ -204,8 +216,8 @@ def require_keys_on_host(
         problem = "the unfinished restore may have replaced the keys on only some hosts"
     elif missing := missing_keys(snapshot, sealed.pack([], texts), related, is_complete=True):
         problem = f"this host does not use its {' and '.join(missing)}"
-    elif manifest["created"] < keys_since:
-        problem = f"it is older than sa.pub, which was written at {keys_since}"
+    elif manifest["created"] < since:
+        problem = f"it is older than sa.pub, which was written at {since}"
     else:
         return
     fix = "add a backup with the same keys as -e kube_restore_backup=FILE; rotate.yml takes one at its start"

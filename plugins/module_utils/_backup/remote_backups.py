@@ -25,7 +25,7 @@ MANUAL, SCHEDULED = "backup", "scheduled"
 LATEST = "latest"
 SKEW_SECONDS = 60  # between hosts that upload at the same time
 
-_CREATED = re.compile(r"-(\d{8}T\d{6}Z)\.tar$")
+_CREATED = re.compile(r"(?:-(?P<version>v?\d+\.\d+\.\d+))?-(?P<created>\d{8}T\d{6}Z)\.tar$")
 
 
 class _Snapshot(TypedDict):
@@ -44,17 +44,21 @@ class Entry(NamedTuple):
     host: str
     path: str
     ca: str = ""  # see `_ca_tag`
+    version: str = ""  # of Kubernetes
 
     def describe(self, now: float) -> str:
         created = time.strftime("%Y-%m-%d %H:%M:%S UTC", time.gmtime(self.created))
         age = f"{(now - self.created) / 3600:.1f} h old"
-        return f"{self.id[:8]}  {created}  {age}  {self.kind} from {self.host}  {self.ca}".rstrip()
+        version = f"Kubernetes {self.version or 'unknown'}"
+        return f"{self.id[:8]}  {created}  {age}  {version}  {self.kind} from {self.host}  {self.ca}".rstrip()
 
 
 def upload(client: Restic, backup: backup_file.Backup, kind: str) -> None:
     """Upload a backup whose snapshot is in a scratch directory."""
     cluster, created = backup.manifest["cluster"], backup.manifest["created"]
-    path = os.path.join(os.path.dirname(backup.snapshot), f"{cluster}-{created}.tar")
+    # The version is not a tag, because retention is applied per set of tags.
+    version = backup.manifest.get("versions", {}).get("kubernetes", "")
+    path = os.path.join(os.path.dirname(backup.snapshot), f"{cluster}-{f'{version}-' if version else ''}{created}.tar")
     backup_file.write(client.runner, backup, path, client.repository.password, backups.FORMAT_1)
     client.write(["backup", "--force", f"--tag={_tags(cluster)},{kind},{_ca_tag(client, backup)}", path], "E2368")
 
@@ -83,10 +87,11 @@ def entries(client: Restic, cluster: str, timeout: float = restic.QUERY_SECONDS)
     found = []
     for one in _snapshots(client, cluster, timeout):
         if match := _CREATED.search(one["paths"][0]):
-            created = calendar.timegm(time.strptime(match[1], "%Y%m%dT%H%M%SZ"))
+            created = calendar.timegm(time.strptime(match["created"], "%Y%m%dT%H%M%SZ"))
             kind = SCHEDULED if SCHEDULED in one["tags"] else MANUAL
             ca = next((tag for tag in one["tags"] if tag.startswith("ca=")), "")
-            found.append(Entry(created, one["id"], kind, one.get("hostname", ""), one["paths"][0], ca))
+            host, version = one.get("hostname", ""), match["version"] or ""
+            found.append(Entry(created, one["id"], kind, host, one["paths"][0], ca, version))
     return sorted(found)
 
 

@@ -18,7 +18,7 @@ from .._core.runner import Runner, SubprocessRunner
 from .._etcd import client as etcd_client
 from .._etcd import release, snapshots
 from .._unmanaged import transfer
-from . import backup_file, backup_secrets, backups, remote_backups, snapshot_job
+from . import backup_file, backup_secrets, backups, remote_backups, snapshot_content, snapshot_job
 from .restic import Repository, Restic
 from .snapshot_job import REQUEST_TIMEOUT, Job
 
@@ -88,6 +88,7 @@ def _upload(client: Restic, job: Job, path: str, etcd_ca: str) -> tuple[list[str
         manifest = backups.parse_manifest(text, job.cluster, backups.SNAPSHOT_FORMAT)
         manifest["encryption_config"] = encryption_config
         backup = backup_file.Backup(manifest, os.path.join(scratch, backups.SNAPSHOT), secrets)
+        manifest["versions"] = {"kubernetes": snapshot_content.summary(backup.snapshot)[0]}
         remote_backups.upload(client, backup, remote_backups.SCHEDULED)
     return backups.related_hashes(secrets), warnings
 

@@ -10,12 +10,17 @@ from __future__ import annotations
 
 import json
 import mmap
+import re
 import struct
 from collections.abc import Iterator
 
 #: What reading a missing or corrupt database can raise.
 READ_ERRORS = (OSError, ValueError, LookupError, OverflowError, RecursionError, struct.error)
 
+#: The field manager of the objects that restore.yml has not finished, followed by the time of their backup.
+RESTORE_MANAGER = "quorum-restore-"
+
+_KUBEADM_CONFIG, _NAMESPACES = b"/registry/configmaps/kube-system/kubeadm-config", b"/registry/namespaces/"
 _PAGE = struct.Struct("<8xHH4x")  # flags, number of elements
 _META = struct.Struct("<I4xI4xQ24xQ")  # magic, page size, root page, transaction
 _BRANCH = struct.Struct("<8xQ")  # child page
@@ -27,16 +32,34 @@ _KEY_FIELD, _VALUE_FIELD, _LENGTH_DELIMITED = 1, 5, 2
 _REGION_BYTES, _MAX_REGIONS = 2 << 20, 8
 
 
-def values(path: str, prefix: bytes, length: int | None = None) -> dict[bytes, bytes]:
-    """The first `length` bytes of the current value of each key with this prefix, in a verified snapshot."""
+def values(
+    path: str, prefix: bytes | tuple[bytes, ...], length: int | None = None, offset: int = 0
+) -> dict[bytes, bytes]:
+    """The first `length` bytes of the current value of each key with this prefix. `offset` is that in an archive."""
     found = {}
     with open(path, "rb") as file, mmap.mmap(file.fileno(), 0, access=mmap.ACCESS_READ) as data:
-        for start, end in _bucket(data, b"key"):
+        for start, end in _bucket(data, b"key", offset):
             fields = _fields(data, start, end)
             # A restore raises the revision with an empty message.
             if _KEY_FIELD in fields and (key := data[fields[_KEY_FIELD]]).startswith(prefix):
                 found[key] = data[fields.get(_VALUE_FIELD, slice(0))][:length]
     return {key: value for key, value in found.items() if value}
+
+
+def summary(path: str, offset: int = 0) -> tuple[str, dict[str, str]]:
+    """The Kubernetes version, "" if it is encrypted, and the namespaces that are not terminating.
+
+    Each namespace has the time of the backup from which it was still being restored, or "".
+    """
+    found = values(path, (_KUBEADM_CONFIG, _NAMESPACES), offset=offset)
+    version = re.search(rb"\nkubernetesVersion: (v[\d.]+)", found.get(_KUBEADM_CONFIG, b""))
+    namespaces = {}
+    for key, value in found.items():
+        is_terminating = value.startswith(b"k8s\0") and field(value[4:], 2, 1, 9)  # metadata.deletionTimestamp
+        if key.startswith(_NAMESPACES) and not is_terminating:
+            origin = re.search(RESTORE_MANAGER.encode() + rb"(\d{8}T\d{6}Z)", value)
+            namespaces[key[len(_NAMESPACES) :].decode()] = origin[1].decode() if origin else ""
+    return version[1].decode() if version else "", namespaces
 
 
 def count_keys(path: str) -> int:
@@ -58,15 +81,16 @@ def peer_urls(path: str) -> dict[str, str]:
     return {url: member.get("name", "") for member in members for url in member["peerURLs"]}
 
 
-def _bucket(data: mmap.mmap, wanted: bytes) -> Iterator[tuple[int, int]]:
-    magic, page_size, _root, _transaction = _META.unpack_from(data, _PAGE.size)
+def _bucket(data: mmap.mmap, wanted: bytes, offset: int = 0) -> Iterator[tuple[int, int]]:
+    magic, page_size, _root, _transaction = _META.unpack_from(data, offset + _PAGE.size)
     if magic != _MAGIC:
         return
-    newest = max((_META.unpack_from(data, page + _PAGE.size) for page in (0, page_size)), key=lambda meta: meta[3])
-    for name, bucket, _end in _entries(data, newest[2] * page_size, page_size):
+    pages = range(offset, len(data), page_size)
+    newest = max((_META.unpack_from(data, page + _PAGE.size) for page in pages[:2]), key=lambda meta: meta[3])
+    for name, bucket, _end in _entries(data, pages[newest[2]], pages):
         if name == wanted:
-            page = _BUCKET.unpack_from(data, bucket)[0] * page_size or bucket + _BUCKET.size
-            yield from _unmapping(data, _entries(data, page, page_size))
+            root = _BUCKET.unpack_from(data, bucket)[0]
+            yield from _unmapping(data, _entries(data, pages[root] if root else bucket + _BUCKET.size, pages))
 
 
 def _unmapping(data: mmap.mmap, entries: Iterator[tuple[bytes, int, int]]) -> Iterator[tuple[int, int]]:
@@ -80,13 +104,13 @@ def _unmapping(data: mmap.mmap, entries: Iterator[tuple[bytes, int, int]]) -> It
             regions = set()
 
 
-def _entries(data: mmap.mmap, page: int, page_size: int) -> Iterator[tuple[bytes, int, int]]:
+def _entries(data: mmap.mmap, page: int, pages: range) -> Iterator[tuple[bytes, int, int]]:
     """Each key in the B+ tree at this offset, with the start and end of its value."""
     flags, count = _PAGE.unpack_from(data, page)
     for index in range(count):
         element = page + _PAGE.size + index * _LEAF.size
         if flags & _IS_BRANCH:
-            yield from _entries(data, _BRANCH.unpack_from(data, element)[0] * page_size, page_size)
+            yield from _entries(data, pages[_BRANCH.unpack_from(data, element)[0]], pages)
         else:
             offset, key_size, value_size = _LEAF.unpack_from(data, element)
             value = element + offset + key_size

@@ -20,7 +20,7 @@ from dataclasses import asdict, dataclass
 from .disk import Disk
 from .errors import QuorumError
 from .long_command import RUN_DIRECTORY, remove_files, write_private
-from .paths import REVOKED_LOCKS
+from .paths import REVOKED_LOCKS, RUN_HISTORY
 
 FILE = "lock.json"
 #: The run ID of a timer is this prefix and its node name. Its lock expires after TIMER_SECONDS.
@@ -100,6 +100,7 @@ class LockFile:
         self._path = os.path.join(directory, FILE)
         self._revoked = self._path + ".revoked"
         self._durable = durable or (REVOKED_LOCKS if directory == RUN_DIRECTORY else self._revoked)
+        self.history = RUN_HISTORY if directory == RUN_DIRECTORY else os.path.join(directory, "runs.json")
 
     def held(self) -> Lock | None:
         """The current lock, or None."""

@@ -15,7 +15,7 @@ from functools import lru_cache, partial
 from typing import NamedTuple, TypeVar
 from urllib.parse import urlsplit
 
-from .._api import pods, service_path
+from .._api import pods, service_path, users
 from .._api.direct import DirectKubectl
 from .._backup import backup_keys, monitoring
 from .._components import crashes, kubelet
@@ -23,11 +23,13 @@ from .._core import log_lines, paths
 from .._core.addresses import server_url
 from .._core.disk import Disk
 from .._core.errors import QuorumError
+from .._core.long_command import RUN_DIRECTORY
+from .._core.run_lock import LockFile
 from .._core.runner import Runner, run_checked
 from .._distro import kubespray, os_family, package_backends, system, updates
 from .._etcd import data_directory, data_guard
 from .._etcd.service import Service
-from .._host import apparmor, dns, network, services
+from .._host import apparmor, dns, network, run_history, services
 from .._host.kernel import KernelView
 from .._host.runtime import CONTAINERD, Runtime
 from .._kubeadm import (
@@ -172,6 +174,13 @@ def collect(runner: Runner, disk: Disk, options: Options) -> HealthFacts:
             cluster=cluster() if cluster else NOT_REPORTED,
             configuration=control_plane_probe("configuration", lambda: gather.configuration(runner, disk)),
             signing_key=control_plane_probe("signing_key", lambda: signing_key_digest(disk)),
+            renews=disk.exists(paths.RENEWAL_TIMER) if on_disk.api else NOT_REPORTED,
+            runs=control_plane_probe(
+                "runs",
+                lambda: run_history.read(
+                    disk.path(paths.RUN_HISTORY), LockFile(disk.path(RUN_DIRECTORY)).held(), started
+                ),
+            ),
             backup=control_plane_probe("backup", lambda: monitoring.newest_backup(disk, options.backups)),
             upload=repository_probe(
                 "upload",
@@ -219,6 +228,8 @@ def cluster_probes(
         unmanaged_cni=cluster_probe("unmanaged_cni", when_ready(lambda: pod_network.unmanaged_cni(kubectl))),
         only_ping=cluster_probe("only_ping", when_ready(lambda: health_api.only_ping(kubectl, runner))),
         unenforced_policy=flannel_probe("unenforced", when_ready(lambda: pod_network.unenforced_policy(kubectl))),
+        users=cluster_probe("users", when_ready(lambda: users.grants(kubectl))),
+        ingress_nginx=cluster_probe("ingress_nginx", when_ready(lambda: health_api.ingress_nginx(kubectl))),
         service=service_probe(
             "service", when_ready(lambda: service_path.examine(kubectl, options.service, *name_server))
         ),

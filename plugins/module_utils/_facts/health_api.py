@@ -11,7 +11,7 @@ from collections.abc import Callable, Mapping, Sequence
 from functools import partial
 from itertools import chain
 
-from .._api import admission, health, nodes, pods, removed_apis
+from .._api import admission, health, lists, nodes, pods, removed_apis
 from .._api.kubectl import Kubectl, is_connection_error, kubectl_error
 from .._api.schema import (
     ConfigMap,
@@ -105,6 +105,17 @@ def pod_problems(kubectl: Kubectl) -> list[pods.PodProblem]:
         *pods.waiting(kubectl, pending, warnings, now),
         *pods.rejected_pods(kubectl, warnings, now),
         *pods.not_ready(kubectl, [*warnings, *kubectl.events(fields=f"reason={pods.SANDBOX_CHANGED}")], now),
+    ]
+
+
+def ingress_nginx(kubectl: Kubectl) -> list[str]:
+    """The workloads that run the retired controller. Others use the name of its IngressClass too."""
+    selector = "app.kubernetes.io/name=ingress-nginx"
+    found = (one for kind in ("deployments", "daemonsets") for one in kubectl.each(lists.path_of(kind), selector))
+    return [
+        f"{one['metadata']['namespace']}/{one['metadata']['name']}"
+        for one in found
+        if "/nginx-ingress-controller" in one["spec"]["template"]["spec"]["containers"][0].get("args", ())
     ]
 
 

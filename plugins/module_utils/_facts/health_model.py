@@ -15,12 +15,14 @@ from typing import TypedDict
 from .._api.nodes import NodeSummary
 from .._api.pods import PodProblem
 from .._api.service_path import Diagnosis
+from .._api.users import Grant
 from .._backup.monitoring import BackupStatus
 from .._components.crashes import Containers
 from .._distro.system import DiskSpace, Machine
 from .._distro.updates import RuntimeVersions
 from .._etcd.members import ClusterStatus
 from .._host.apparmor import Exposure
+from .._host.run_history import Run
 from .._kubeadm.drift import Running
 from .._kubeadm.trial import Trial
 from .._network import overlay
@@ -159,6 +161,8 @@ class ClusterHealth:
     unenforced_policy: str | Unknown = field(default=NOT_REPORTED, metadata=json_format("unenforced"))
     unmanaged_cni: UnmanagedCni | Unknown | None = field(default=NOT_REPORTED, metadata=json_format(empty={}))
     service: Diagnosis | Unknown = NOT_REPORTED
+    users: Sequence[Grant] | Unknown = NOT_REPORTED  # the personal kubeconfigs
+    ingress_nginx: Sequence[str] | Unknown = NOT_REPORTED  # its workloads
 
 
 @dataclass(frozen=True)
@@ -210,6 +214,8 @@ class HealthFacts:
     cluster: ClusterHealth | Unknown = NOT_REPORTED
     configuration: Running | Unknown | None = NOT_REPORTED
     signing_key: str | Unknown = NOT_REPORTED  # SHA-256 of the service account public key
+    renews: bool | Unknown = NOT_REPORTED  # whether it has the certificate renewal timer
+    runs: Sequence[Run] | Unknown = NOT_REPORTED
     backup: BackupStatus | Unknown = NOT_REPORTED
     upload: BackupStatus | Unknown = NOT_REPORTED  # only with a backup repository
 

@@ -74,6 +74,7 @@ FILES = (
     core_paths.ADOPTION_UNFINISHED,
     core_paths.RESTORE_UNFINISHED,
     core_paths.REVOKED_LOCKS,
+    core_paths.RUN_HISTORY,
     *_SAVED,
 )
 CNI_DIRECTORY = sandboxes.CNI_DIRECTORY

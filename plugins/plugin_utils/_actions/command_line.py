@@ -2,6 +2,8 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Checks --tags, --skip-tags and --start-at-task while the playbook is parsed, because they can skip any task."""
 
+import contextlib
+import subprocess
 import sys
 from pathlib import Path
 
@@ -9,9 +11,11 @@ from ansible import constants, context
 from ansible.parsing.dataloader import DataLoader
 from ansible.utils.display import Display
 
+from ...module_utils._api.collection_version import CURRENT
 from ...module_utils._core.errors import QuorumError
 from .._checks import options
 from .._output.layout import Layout
+from .._sources.ansible_types import TaskVars
 from .run_record import PLAYBOOKS
 
 _COLLECTION = "quorum.kubernetes."
@@ -35,6 +39,28 @@ def require_supported(loader: DataLoader) -> None:
     except QuorumError as error:
         Display().display(Layout.of_terminal(name, given).format(str(error)), color=constants.COLOR_ERROR, stderr=True)
         sys.exit(2)
+
+
+def describe(loader: DataLoader, task_vars: TaskVars) -> dict[str, str]:
+    """This run, for the history. Other extra variables are left out, because they may be secrets."""
+    given, name = context.CLIARGS, own_playbook(loader)
+    words = [f"{name}.yml"] if name else [Path(one).name for one in given.get("args") or ()]
+    if tags := sorted(set(given.get("tags") or ()) - {"all"}):
+        words += ["--tags", ",".join(tags)]
+    narrowing = [f"--limit {given['subset']}"] if given.get("subset") else []
+    if namespaces := task_vars.get("kube_restore_namespaces"):
+        narrowing.append(f"-e kube_restore_namespaces={namespaces}")
+    commit = ""
+    if directory := task_vars.get("inventory_dir"):
+        with contextlib.suppress(OSError, subprocess.SubprocessError):
+            argv = ["git", "-C", str(directory), "describe", "--always", "--dirty", "--exclude=*"]
+            commit = subprocess.run(argv, capture_output=True, text=True, timeout=10, check=True).stdout.strip()
+    return {
+        "playbook": " ".join(words),
+        "options": " ".join(narrowing)[:200],
+        "collection": str(CURRENT),
+        "commit": commit,
+    }
 
 
 def _own_name(playbook: str) -> str:

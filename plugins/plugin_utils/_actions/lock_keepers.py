@@ -12,6 +12,7 @@ The processes of a run communicate through files in a private directory:
     HOST.keeper   flocked while the keeper lives; removing it tells the keeper to stop
     HOST.status   the outcome of the last renewal that the host answered; removed when the lock is released
     lost          why the run has lost the lock, which is final
+    result        how the run has ended, for the history on the hosts
 """
 
 import contextlib
@@ -75,9 +76,11 @@ class Keepers:
             if _try_flock(marker):
                 fork(lambda: self._keep(host, call, marker, sent))
 
-    def stop(self) -> list[str]:
+    def stop(self, result: str = "") -> list[str]:
         """Release the lock on all hosts, and return those on which that failed."""
         markers, deadline = {}, time.monotonic() + self.timing.release
+        if self.hosts():
+            _write(self.directory / "result", result)
         with contextlib.ExitStack() as files:
             for host in self.hosts():
                 with contextlib.suppress(FileNotFoundError):  # another worker is stopping it
@@ -86,6 +89,10 @@ class Keepers:
             while not all(_try_flock(one, fcntl.LOCK_SH) for one in markers.values()) and time.monotonic() < deadline:
                 time.sleep(POLL_SECONDS)
         return [host for host in markers if self._path(host, "status").exists()]
+
+    def result(self) -> str:
+        """What `stop` was given. "" if the run was killed."""
+        return _read(self.directory / "result") if run_identity.is_running(self.pid) else ""
 
     def confirm(self) -> None:
         """Wait until this run is known to hold the lock, or raise QuorumError. Does nothing in a run without keepers.

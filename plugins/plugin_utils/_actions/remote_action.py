@@ -79,9 +79,9 @@ class RemoteAction(normal.ActionModule):  # type: ignore[misc]  # its base is un
         return dict(action.run(task_vars=task_vars))
 
     @contextlib.contextmanager
-    def watched(self, task_vars: TaskVars) -> Iterator[None]:
+    def watched(self, task_vars: TaskVars, *, is_transfer: bool = False) -> Iterator[None]:
         """Show the progress of the block's calls, and raise AnsibleConnectionFailure if they make none."""
-        seconds = self._silence_limit()
+        seconds = UNOBSERVED_SECONDS if is_transfer else self._silence_limit()
         has_deadline = run_record.applies_to(self._task) and not self._task.timeout  # which needs the same signal
         try:
             with (

@@ -56,7 +56,8 @@ class Context:
     @property
     def playbook(self) -> str:
         """The name of the running playbook, without .yml."""
-        return {BUILD: "cluster", UPGRADE: "upgrade", RESTORE: "restore"}.get(self.purpose, self.operation)
+        operation = RESTORE if self.operation == "open_backup" else self.operation
+        return {BUILD: "cluster", UPGRADE: "upgrade", RESTORE: "restore"}.get(self.purpose, operation)
 
     @property
     def maintains(self) -> bool:

@@ -35,6 +35,7 @@ def check_api_available(context: Context) -> Iterator[Finding]:
     is_ready = any(context.facts[host].api_ready for host in existing)
     rolls_back = context.purpose == BUILD and any(context.facts[host].running_config.unverified for host in existing)
     needs_etcd = context.playbook in ("backup", "remove_node") and not context.inventory.text(FROM_MEMBER)
+    needs_etcd = needs_etcd or context.operation == "open_backup"
     is_blocked = (needs_etcd and not lost_quorum.has_quorum(context)) or not (context.maintains or context.moved())
     rebuilds = context.purpose == BUILD and not cluster.rebuilt_hosts(context.inventory).isdisjoint(existing)
     if existing and is_blocked and not (is_ready or rolls_back or rebuilds):

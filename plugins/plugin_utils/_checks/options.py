@@ -11,7 +11,7 @@ from .._inventory.model import Inventory, split_list
 _TAGS: Mapping[str, Sequence[str]] = {
     "cluster": ["inventory"],
     "upgrade": ["plan"],
-    "restore": ["list"],
+    "restore": ["list", "rehearse"],
     "maintenance": ["begin", "end"],
 }
 #: The variable that names the hosts on which an operation acts.
@@ -22,7 +22,7 @@ _TARGETS = {
     "remove_node": "kube_remove_hosts",
 }
 _WITHOUT_HOSTS = ("inventory", "downloads", "bundle", "kubeconfig")  # --limit does not affect them
-_NEED_CONTROL_PLANE = ("adopt", "backup", "restore")  # they may otherwise end before there is a plan
+_NEED_CONTROL_PLANE = ("adopt", "backup", "restore", "open_backup")  # they may otherwise end before there is a plan
 
 
 def check_selection(playbook: str, tags: Collection[str], skipped: Collection[str], start_at_task: str) -> None:
@@ -49,6 +49,13 @@ def check_strategy(operation: str, strategy: str) -> None:
         raise _refusal(f"the strategy {strategy} is not supported", "run with ANSIBLE_STRATEGY=linear")
 
 
+def check_namespaces(operation: str, extra_vars: Mapping[str, object]) -> None:
+    """An unset shell variable must not turn the restore of a namespace into that of the cluster."""
+    names = extra_vars.get("kube_restore_namespaces")
+    if operation in ("restore", "open_backup") and isinstance(names, str) and not any(split_list(names)):
+        raise _refusal("kube_restore_namespaces names no namespace", "name one, or omit it to restore the cluster")
+
+
 def check_limit(operation: str, inventory: Inventory, limit: str, selected: Collection[str]) -> None:
     """`selected` are the hosts that the pattern `limit` matches."""
     if operation in _WITHOUT_HOSTS:
@@ -62,7 +69,7 @@ def check_limit(operation: str, inventory: Inventory, limit: str, selected: Coll
         problem = f"--limit excludes {', '.join(excluded)}, which {_TARGETS[operation]} names"
         raise _refusal(problem, "omit --limit; hosts that are down need not be excluded")
     if operation in _NEED_CONTROL_PLANE and not any(host in selected for host in inventory.control_planes):
-        raise _refusal(f"--limit excludes all control planes, and {operation}.yml needs one", "include one, or omit it")
+        raise _refusal("--limit excludes all control planes, and this playbook needs one", "include one, or omit it")
 
 
 def _refusal(problem: str, fix: str) -> QuorumError:

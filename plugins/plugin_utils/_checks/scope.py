@@ -27,6 +27,9 @@ FIRST_BUILD = "first_build"
 AFTER_RESTORE = "after_restore"
 """cluster.yml as the last part of restore.yml."""
 
+OPEN_BACKUP = "open_backup"
+"""restore.yml with kube_restore_namespaces or --tags rehearse."""
+
 _UNDEFINED_VALUE_ERRORS = ("E0904", "E0905")
 _EXTERNAL_ETCD_VARIABLES = frozenset(
     f"kube_etcd_{name}" for name in ("version", "data_directory", "quota_mib", "compaction_retention", "config")
@@ -105,6 +108,7 @@ _RESTORE = Scope(
     | _variables("restore_from_repository confirm_lost")
     | _EXTERNAL_ETCD_VARIABLES,
     _variables(_FACT_VARIABLES, _ARCHIVE_VARIABLES, "backup_passphrase"),
+    used_prefixes=("kube_restore_name",),  # a misspelt kube_restore_namespaces must not roll back the cluster
     only_servers=True,
 )
 _OTHER_PLAYBOOK_PREFIXES = (
@@ -142,6 +146,14 @@ SCOPES: dict[str, Scope] = {
         only_servers=True,
     ),
     RESTORE: _RESTORE,
+    OPEN_BACKUP: Scope(
+        MAINTAIN,
+        _codes(_GROUP_ERRORS, "E0603 E1007 E1013 E1031"),
+        _variables("cluster_name backup_directory confirm_empty_claims"),
+        _variables(_FACT_VARIABLES, _ARCHIVE_VARIABLES, "backup_passphrase"),
+        used_prefixes=("kube_restore_",),
+        only_servers=True,
+    ),
     AFTER_RESTORE: Scope(BUILD, _codes(_MEMBERSHIP_ERRORS, "E1012 E1013 E1014 E1015 E1080"), only_servers=True),
     ROTATE: Scope(
         MAINTAIN,

@@ -211,7 +211,7 @@ def expiring_certificates(cluster: Cluster) -> Iterator[Fault]:
                 fix = str(rebuild_node()) if "kubelet-" in one["error"] else fix
                 yield Fault("a certificate cannot be read", (host,), detail=one["error"], fix=fix)
             elif state := states[one["name"]]:
-                fix = next((fix for prefix, fix in _RENEWAL_FIXES.items() if one["name"].startswith(prefix)), "")
+                fix = renewal_fix(one["name"])
                 if state == NOT_YET_VALID:
                     fix = _early_fix(early)
                 elif one["name"].startswith("kubelet-") and states.get("kubelet-client") == EXPIRED:
@@ -228,6 +228,11 @@ def expiring_certificates(cluster: Cluster) -> Iterator[Fault]:
                 problem = f"{'are' if len(group) > 1 else 'is'} {state}"
             users = [name for one in group for name in dependents.of_certificate(one["name"])]
             yield Fault(f"{names} {problem}", (host,), fix=fix, harmless=not users, can_cause=only(users))
+
+
+def renewal_fix(certificate: str) -> str:
+    """Empty for a certificate that renew_certs.yml renews."""
+    return next((fix for prefix, fix in _RENEWAL_FIXES.items() if certificate.startswith(prefix)), "")
 
 
 def _early_fix(early: list[Certificate]) -> str:

@@ -6,6 +6,7 @@
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
+from datetime import UTC, date, datetime
 from functools import cached_property
 from typing import TypedDict
 from urllib.parse import urlsplit
@@ -60,6 +61,10 @@ class Cluster:
     def hosts(self) -> tuple[str, ...]:
         """All hosts, including unreachable ones."""
         return tuple(dict.fromkeys((*self.control_planes, *self.nodes, *self.load_balancers, *self.etcd_hosts)))
+
+    @property
+    def today(self) -> date:
+        return datetime.fromtimestamp(self.now, UTC).date()
 
     @cached_property
     def views(self) -> dict[str, ClusterHealth]:

@@ -9,12 +9,13 @@ from collections.abc import Collection, Sequence
 from typing import TypedDict
 
 from ...module_utils._distro.kubespray import MANAGED
-from . import kubespray, trial
+from . import kubespray, status, trial
 from .control_plane import voting_members
 from .diagnosis import CONDITIONS, Problem
 from .machines import DAY
 from .model import ERROR, Cluster, abridged
 from .network import service_diagnosis
+from .status import Status
 
 _MAX_EFFECTS_SHOWN = 4
 _MAX_PROBLEMS_SHOWN = 10  # of each condition
@@ -44,6 +45,7 @@ class Report(TypedDict):
     conditions: dict[str, str]
     troubles: list[_RootCause]  # the root causes, the worst first
     trial: dict[str, object]
+    status: Status
 
 
 def state(problems: Sequence[Problem]) -> str:
@@ -144,6 +146,7 @@ def document(cluster: Cluster, problems: Sequence[Problem], accepted: Collection
         "state": state(problems),
         "conditions": {**states, **failing},
         "trial": trial.record(cluster),
+        "status": status.of(cluster, accepted),
         "troubles": [
             {
                 **_entry(one),

@@ -37,12 +37,14 @@ _PROBE_SUBJECTS = {
     "external_dns": "external name resolution",
     "forwarding": "IP forwarding",
     "haproxy_servers": "HAProxy's backend servers",
+    "ingress_nginx": "whether ingress-nginx runs",
     "kubelet": "the kubelet",
     "machine": "swap and the machine ID",
     "manifests": "the static pod manifests",
     "overlay": "the flannel network",
     "pod": "pod connectivity",
     "reboot_reason": "whether a reboot is pending",
+    "runs": "the history of runs",
     "runtime_versions": "the available containerd versions",
     "services": "the systemd services",
     "signing_key": "the service account signing key",
@@ -52,6 +54,7 @@ _PROBE_SUBJECTS = {
     "unmanaged_cni": "how the CNI plugin was installed",
     "unmounted": "the mounted file systems",
     "upload": "the backup repository",
+    "users": "the personal kubeconfigs",
 }
 _FIX_FORBIDDEN = f"run cluster.yml, which restores the {cluster_objects.ADMIN_BINDING} if it was deleted"
 
@@ -73,7 +76,8 @@ def failed_probes(cluster: Cluster) -> Iterator[Fault]:
             state = WARNING if failed_everywhere.isdisjoint(queries) else ERROR
             yield Fault(message, (host,), state, facts.failed[queries[0]], fix=fix)
         for name, reason in facts.failed.items():
-            if name not in QUERIES and name not in facts.timed_out:
+            needs_api = name in ("ingress_nginx", "users") and facts.cluster and (facts.cluster.api_error or queries)
+            if name not in QUERIES and name not in facts.timed_out and not needs_api:
                 yield Fault(f"could not check {_PROBE_SUBJECTS.get(name, name)}", (host,), WARNING, reason)
     for host, view in views.items():
         etcd = view.etcd

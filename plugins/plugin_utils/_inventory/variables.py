@@ -906,8 +906,10 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "When a timer renews the certificates that are due, as a systemd `OnCalendar` value. `''` turns it off.",
             needed_by="control_planes",
         ),
-        Variable("kube_check_accept", "str", "", "Comma-separated conditions that check.yml does not report."),
-        Variable("kube_check_strict", "bool", False, "Make check.yml fail on warnings too."),
+        Variable(
+            "kube_check_accept", "str", "", "Comma-separated conditions and risks that check.yml does not report."
+        ),
+        Variable("kube_check_strict", "bool", False, "Make check.yml fail on warnings and known risks too."),
         Variable("kube_check_timeout", "int", 25, "Seconds that check.yml waits for each host.", HOST, minimum=25),
         Variable("kube_check_json", "str", "", "File on the controller for the JSON report of check.yml."),
         Variable("kube_check_service", "str", "", "Service that check.yml diagnoses, as NAMESPACE/NAME."),
@@ -1056,6 +1058,20 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             needed_by=None,
         ),
         Variable(
+            "kube_restore_namespaces",
+            "str",
+            "",
+            "Comma-separated namespaces. restore.yml then only creates their missing objects. Pass it with `-e`.",
+            needed_by=None,
+        ),
+        Variable(
+            "kube_confirm_empty_claims",
+            "str",
+            "",
+            "Comma-separated NAMESPACE/NAME of claims that restore.yml may create without data. Pass it with `-e`.",
+            needed_by=None,
+        ),
+        Variable(
             "kube_restore_keep_etcd",
             "bool",
             False,
@@ -1146,7 +1162,7 @@ CIDR_VARIABLES: tuple[str, ...] = ("kube_pod_subnet", "kube_service_subnet")
 
 CONFIRMATIONS: tuple[str, ...] = (
     *("kube_confirm_endpoint", "kube_confirm_rejoin", "kube_confirm_reset", "kube_confirm_restore"),
-    *("kube_rebuild_hosts", "kube_confirm_powered_off"),
+    *("kube_rebuild_hosts", "kube_confirm_powered_off", "kube_restore_namespaces", "kube_confirm_empty_claims"),
     *("kube_rotate", "kube_confirm_rotate", "kube_rotate_abandon"),
     *("kube_confirm_lost", "kube_confirm_stranded_data", "kube_confirm_upgrade", "reset_confirm", OVERWRITE),
 )

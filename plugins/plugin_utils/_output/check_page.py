@@ -8,7 +8,7 @@ from collections.abc import Collection, Iterator, Sequence
 from html import escape
 
 from ...module_utils._etcd.quorum import majority
-from .._conditions import diagnosis, report, trial
+from .._conditions import diagnosis, report, status, trial
 from .._conditions.control_plane import responds, voting_members
 from .._conditions.diagnosis import Problem
 from .._conditions.machines import CERTIFICATE_DAYS, DAY
@@ -39,6 +39,9 @@ p, ul { margin: .25rem 0 }
 details { border: 1px solid var(--line); border-left: 4px solid currentColor; border-radius: 6px; margin: .4rem 0;
   background: var(--card) }
 details > * { color: var(--text); margin: .4rem .8rem }
+dl { display: grid; grid-template-columns: auto 1fr; gap: .3rem .8rem }
+dt { overflow-wrap: normal }
+dd { margin: 0 }
 summary { cursor: pointer }
 .time { display: grid; grid-template-columns: 2fr 3fr 6rem; gap: .3rem .8rem; align-items: center; font-size: .9rem }
 .time > * { margin: 0 }
@@ -66,6 +69,12 @@ def render(cluster: Cluster, problems: Sequence[Problem], accepted: Collection[s
         f'<p class="soft">Checked on {checked_at}. {fault_tolerance(cluster)}</p>',
         *([f"<p>{escape(trial_note)}</p>"] if trial_note else []),
         *(_problem_html(cluster, problem) for problem in problems),
+        "<h2>Status</h2>\n<dl>",
+        *(
+            f'<dt class="{row_state or "soft"}">{label}</dt><dd>{escape(text)}</dd>'
+            for row_state, label, text in status.rows(status.of(cluster, accepted), cluster.now)
+        ),
+        "</dl>",
         "<h2>Cluster topology</h2>",
         *_topology_html(cluster, problems),
         "<h2>Certificate expiry</h2>",
@@ -122,10 +131,10 @@ def _topology_html(cluster: Cluster, problems: Sequence[Problem]) -> Iterator[st
         cards = []
         for host in hosts:
             state = states.get(host, WARNING if host in affected else "ok")
-            status = states.get(host, "affected" if host in affected else "ok")
+            label = states.get(host, "affected" if host in affected else "ok")
             badges = [cluster.vip] * (host in vip_hosts) + ["etcd leader"] * (host in leader)
             spans = "".join(f"<span>{escape(badge)}</span>" for badge in badges)
-            cards.append(f'<li class="{state}"><b>{escape(host)}</b><small>{role}</small>{spans}<i>{status}</i></li>')
+            cards.append(f'<li class="{state}"><b>{escape(host)}</b><small>{role}</small>{spans}<i>{label}</i></li>')
         if cards:
             rows.append(f'<ul class="tier">{"".join(cards)}</ul>')
     yield '\n<div class="link"></div>\n'.join(rows)

@@ -608,6 +608,7 @@ class _Planner:
             "quorum_replaced": self.is_build and host in self.replaced,
             "quorum_join_together": self.is_build and self._joins_in_parallel(action),
             "quorum_join_hooks": self.is_build and self._has_pending_join_hooks(host, action),
+            "quorum_open_backup": self.inventory.deferred.get("operation") == "open_backup",
             "quorum_rebuild": host in self.rebuilding,
             "quorum_repair": self.needs_repair and host_facts is not None,
             **(self._security_groups(host, action) if self.is_build and self.inventory.is_control_plane(host) else {}),

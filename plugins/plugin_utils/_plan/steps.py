@@ -47,6 +47,7 @@ OF_PLAYBOOK = (
     *("quorum_remove_control_plane", "quorum_restore_servers", "quorum_restore_kept_etcd"),
     *("quorum_restore_control_planes", "quorum_restore_stacked", "quorum_restore_external", "quorum_restore_start"),
     *("quorum_restored", "quorum_restore_finish", "quorum_restore_finish_after_init", "quorum_restore_verify"),
+    "quorum_open_backup",
     *("quorum_adopt_checked", "quorum_adopt_hosts", "quorum_adopt_unfinished", "quorum_adopt_backup"),
     *("quorum_adopt_nodes", "quorum_adopt_external_etcd", "quorum_adopt_etcd", "quorum_adopt_control_planes"),
     *("quorum_adopt_proxy", "quorum_adopt_second_backup"),

@@ -36,6 +36,7 @@
         src: "{{ __backup_copy.path }}"
         dest: "{{ backup_fetch_directory }}/{{ __backup_result.path | basename }}"
         flat: true
+      changed_when: &is_kept not __backup_is_transit | default(false)
       vars: *unprivileged
   always:
     - name: Fetch | Remove the temporary file
@@ -49,5 +50,6 @@
   ansible.builtin.file:
     path: "{{ backup_fetch_directory }}/{{ __backup_result.path | basename }}"
     mode: "0600"
+  changed_when: *is_kept
   delegate_to: localhost
   vars: *unprivileged

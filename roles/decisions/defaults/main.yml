@@ -201,6 +201,8 @@ kube_backup_repository_max_age_hours: 48
 kube_restore_from_repository: ''
 kube_restore_backup: ''
 kube_restore_snapshot: ''
+kube_restore_namespaces: ''
+kube_confirm_empty_claims: ''
 kube_restore_keep_etcd: false
 kube_confirm_restore: ''
 kube_confirm_lost: ''

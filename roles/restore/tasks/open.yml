@@ -81,11 +81,4 @@
         msg: "{{ ansible_failed_result.msg | default('another host has failed') }}"
   always:
     - name: Unpack | Remove the snapshot from the controller
-      ansible.builtin.file:
-        path: "{{ __restore_transit.path }}"
-        state: absent
-      delegate_to: localhost
-      vars:
-        ansible_become: false  # an inventory that sets this overrides the keyword `become`
-      throttle: 1
-      when: __restore_transit.path is defined
+      ansible.builtin.import_tasks: fetched.yml

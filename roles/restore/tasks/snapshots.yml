@@ -4,6 +4,7 @@
     host: "{{ inventory_hostname }}"
     cluster: "{{ kube_cluster_name }}"
     directory: "{{ kube_backup_directory }}"
+    versions: "{{ 'list' in ansible_run_tags }}"
   register: __restore_on_host
 
 - name: Snapshots | Show the snapshots

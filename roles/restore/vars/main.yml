@@ -10,16 +10,34 @@ __restore_missing: >-
   {{ [kube_restore_backup, '' if __restore_is_on_hosts else kube_restore_snapshot] | select
      | map('expanduser') | reject('ansible.builtin.file') }}
 
+# If no file is named, namespaces come from a snapshot, and a rehearsal takes the newest copy outside the cluster, if any.
+__restore_namespaces: >-
+  {{ [] if 'rehearse' in ansible_run_tags else (kube_restore_namespaces or '').split(',') | map('trim') | select | unique }}
+__restore_is_unnamed: "{{ __opens_backup | default(false) and not __restore_has_backup and kube_restore_snapshot is falsy }}"
+__restore_takes_copy: "{{ __restore_is_unnamed and not __restore_namespaces }}"
+__restore_backup_id: "{{ 'latest' if __restore_takes_copy and quorum_backup_repository else kube_restore_from_repository or '' }}"
+__restore_backup: >-
+  {{ query('ansible.builtin.fileglob', __restore_fetched_backups) | sort | last | default('')
+     if __restore_takes_copy and not __restore_backup_id else kube_restore_backup or '' }}
+__restore_fetched_backups: "{{ __restore_fetch_directory | expanduser | realpath }}/{{ kube_cluster_name }}-????????T??????Z.tar"
+__restore_fetch_directory: "{{ kube_backup_fetch_directory | default(inventory_dir ~ '/backups') }}"
+
 # kube_restore_snapshot is a file on the controller. Otherwise it selects one of those that snapshots.yml finds on the hosts.
 __restore_is_on_hosts: >-
-  {{ (kube_restore_snapshot == 'latest' or (kube_restore_snapshot or '').endswith('.snapshot.tar'))
+  {{ not (__restore_backup or __restore_backup_id) if __restore_is_unnamed
+     else (kube_restore_snapshot == 'latest' or (kube_restore_snapshot or '').endswith('.snapshot.tar'))
      and kube_restore_snapshot | expanduser is not ansible.builtin.file }}
 __restore_found: "{{ ansible_play_hosts | map('extract', hostvars, '__restore_on_host') }}"
 __restore_snapshots: "{{ __restore_found | map(attribute='snapshots') | flatten | sort(attribute='created') }}"
 __restore_selected: >-
-  {{ __restore_snapshots[-1:] if kube_restore_snapshot == 'latest'
+  {{ (__restore_origin if __restore_origin_times else __restore_with_namespaces)[-1:] if __restore_is_unnamed
+     else __restore_snapshots[-1:] if kube_restore_snapshot == 'latest'
      else (__restore_snapshots | selectattr('name', 'eq', kube_restore_snapshot | basename) | list)[:1] if kube_restore_snapshot
      else __restore_snapshots }}
+__restore_with_namespaces: "{{ __restore_snapshots | selectattr('namespaces', 'superset', __restore_namespaces) }}"
+# A snapshot that was taken during an unfinished restore of the namespace yields to the one that it was restored from.
+__restore_origin_times: "{{ __restore_with_namespaces[-1].namespaces.values() | select if __restore_with_namespaces else [] }}"
+__restore_origin: "{{ __restore_snapshots | selectattr('created', 'in', __restore_origin_times) }}"
 __restore_snapshot_source: >-
   {{ __restore_transit.path ~ '/' ~ __restore_selected[0].name if __restore_is_on_hosts else (kube_restore_snapshot or '') }}
 __restore_snapshot_file: "{{ __restore_work_directory ~ '/' ~ (__restore_snapshot_source | basename) if kube_restore_snapshot else '' }}"

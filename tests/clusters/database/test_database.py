@@ -9,18 +9,20 @@ instances, except during a switchover. The playbooks' logs are in build/database
 import contextlib
 import json
 import re
+import subprocess
 from concurrent.futures import ThreadPoolExecutor, wait
 
 import pytest
 
-from lab import reboots
+from lab import build, reboots, sources
 from tests.support.failures.losing import END_CONTAINER, STACKED
 from tests.support.hosts import remote
+from tests.support.hosts.inventory import kubeconfig_path
 from tests.support.hosts.nodes import ROOT
 from tests.support.sites.in_use import UsedSite
-from tests.support.sites.restoring import passphrase
+from tests.support.sites.restoring import SAVE, RestoreSite, passphrase
 from tests.support.sites.rotation import CONFIRM
-from tests.support.tenants.databases import REPLICATED, SINGLE, SINGLE_BUDGET, Databases, Observation
+from tests.support.tenants.databases import NAMESPACE, REPLICATED, SINGLE, SINGLE_BUDGET, Databases, Observation
 from tests.support.tenants.tenants import WORKLOADS
 
 NEXT = "1.34.3"
@@ -121,6 +123,30 @@ def test_ca_rotation(site, survived):
         site.rotate("-ekube_rotate=ca")
         site.rotate(CONFIRM)
     assert ca not in site.config.ca
+
+
+def test_the_deleted_namespace_comes_back_with_its_rows_and_its_release(site, databases, tmp_path, figure):
+    def helm(*arguments):
+        login = [f"--kubeconfig={kubeconfig_path(site.inventory)}", f"--namespace={NAMESPACE}"]
+        subprocess.run([build.programs(sources.helm()) / "helm", *login, *arguments], check=True, capture_output=True)
+
+    def rows():
+        return [databases.query(name, "select count(*) from inserts") for name in (REPLICATED, SINGLE)]
+
+    (tmp_path / "templates").mkdir()
+    (tmp_path / "Chart.yaml").write_text("{apiVersion: v2, name: shop, version: 1.0.0}")
+    settings = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: shop}\ndata:\n  color: {{ .Values.color }}"
+    (tmp_path / "templates/settings.yaml").write_text(settings)
+    helm("install", "shop", tmp_path, "--set=color=blue")
+    before = rows()
+    remote.output(site.host("cp2"), SAVE)
+    RestoreSite(site.name, site.inventory, site.folder).delete_namespace(NAMESPACE)
+    with site.writer("bystander") as writer:
+        outcome = site.succeed("restore.yml", f"-ekube_restore_namespaces={NAMESPACE}")
+    databases.wait_healthy()
+    assert (rows(), writer.failed, writer.lost()) == (before, 0, [])
+    helm("upgrade", "shop", tmp_path, "--set=color=red")
+    figure(f"the namespace was restored in {outcome.seconds:.0f} s")
 
 
 def test_the_repair_of_an_etcd_member_touches_no_other_pod(site, survived):

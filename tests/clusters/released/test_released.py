@@ -134,6 +134,10 @@ def test_its_backup_is_restored(site, old_backup, figure):
     figure(f"backup restored in {outcome.seconds:.0f} s, {later} later writes are gone")
 
 
+def test_a_namespace_comes_back_from_its_backup(site, old_backup):
+    site.restore_namespace(f"--extra-vars=kube_restore_backup={old_backup}")
+
+
 def test_a_blank_worker_joins_from_its_bundle(site, lab):
     worker = site.inventory.group("kube_node")[-1]
     remote.forget(worker)

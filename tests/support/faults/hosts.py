@@ -111,9 +111,10 @@ class Hosts:
     def _etcd_service(self, _host, _arguments):
         return {"needs": "restart" if self.operation.state == "outdated" else ""}
 
-    def _etcd_snapshot_info(self, host, _arguments):
+    def _etcd_snapshot_info(self, host, arguments):
         name = f"kubernetes-20270101T000000Z-{host}.snapshot.tar"
         saved = {"name": name, "path": f"/saved/{name}", "location": name, "created": "20270101T000000Z", "host": host}
+        saved["namespaces"] = dict.fromkeys(arguments.get("namespaces", ()), "")
         return {"snapshots": [saved], "etcd_cas": ["ca"], "keys_since": "20260101T000000Z", "has_etcd_ca_key": True}
 
     def _etcd_info(self, _host, _arguments):

@@ -61,6 +61,12 @@ OPERATIONS = {
         {"kube_restore_snapshot": "latest", "kube_confirm_restore": _NAME},
         layouts=("external",),
     ),
+    "restore-namespace": _once("restore", "open_backup", {"kube_restore_namespaces": "shop"}),
+    "namespace-empty": Operation(
+        "restore", "", {**_BACKUP, "kube_confirm_restore": _NAME, "kube_restore_namespaces": ""}, layouts=_STACKED
+    ),
+    "namespace-stored": Operation("restore", "", inventory={"kube_restore_namespaces": "shop"}, layouts=_STACKED),
+    "rehearse": _once("restore", "open_backup", _BACKUP, tags="rehearse", layouts=_STACKED),
     "restore-unconfirmed": Operation("restore", "", _BACKUP, layouts=_STACKED),
     "restore-stored": Operation("restore", "", _BACKUP, {"kube_confirm_restore": _NAME}, layouts=_STACKED),
     "rotate": Operation("rotate", "kube_rotation.cleanup", {"kube_rotate": "ca,etcd-ca", "kube_confirm_rotate": _NAME}),

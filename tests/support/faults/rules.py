@@ -58,6 +58,8 @@ class Call:
 
     @property
     def writes(self) -> bool:
+        if self.action == "open_backup":
+            return bool(self.arguments["namespaces"]) and not self.is_check
         return not (self.is_check or (_READS.fullmatch(self.action) and "pending" not in self.arguments))
 
     @property
@@ -111,7 +113,7 @@ def violations(operation: Operation, reference: Run, run: Run) -> Iterator[str]:
     yield from _messages(run)
     yield from _lock(operation, run)
     yield from _taints(run)
-    if not operation.goal and run.case != "tags=list":  # a list needs no confirmation
+    if not operation.goal and run.case not in ("tags=list", "tags=rehearse"):  # they need no confirmation
         if run.changes or run.status != 2:
             yield f"not refused without confirmation: status {run.status}, {len(run.changes)} changes"
     elif fatal := next((call for call in run.faults if not call.is_tolerated), None):
@@ -180,9 +182,9 @@ def _finished_or_refused(operation: Operation, reference: Run, run: Run) -> Iter
     skipped = {call.host for call in run.faults if call.gathers} - {*operation.expendable} - reached(run)
     remaining = reached(reference) - reached(run) - skipped - run.excluded
     is_done = bool(reached(reference)) and not remaining if operation.is_per_host else bool(reached(run))
-    if run.case in ("tags=plan", "tags=inventory", "tags=list"):  # these ask for a report instead
-        if run.changes:
-            yield f"change in a preview: {run.changes[0]}"
+    if run.case in ("tags=plan", "tags=inventory", "tags=list", "tags=rehearse"):  # these ask for a report instead
+        if lasting := [call for call in run.changes if run.case != "tags=rehearse" or "/fetch.yml" not in call.source]:
+            yield f"change in a preview: {lasting[0]}"
     elif run.status in (0, 4) and not (is_done or _postpones_cluster_settings(operation, run)):
         yield f"status {run.status} although not done: no {operation.goal}"
     elif run.status == 0 and skipped and operation.playbook not in _ON_NAMED_HOSTS:

@@ -207,6 +207,8 @@ class Search:
         arguments = dict(module_args or task.args)
         call = self._record(task, module, arguments, task_vars["inventory_hostname"])
         call.fault = self._fault(call)
+        if module == "fetch" and "/temporary/" in arguments["dest"]:
+            _write({Path(arguments["dest"]): b""})
         if call.has_run:
             result = {"changed": call.writes, **self.hosts.answer(call.host, module, arguments)}
             if module == "kube_lock" and not call.is_check:
@@ -257,11 +259,14 @@ class Search:
         for name in ("copy", "fetch", "reboot"):  # these use the connection themselves
             plugin = action_loader.get(f"ansible.builtin.{name}", class_only=True)
             plugin.run = lambda action, tmp=None, task_vars=None: self._execute(action, task_vars=task_vars)
+        ActionBase._make_tmp_path = lambda _action: "/simulated"
+        ActionBase._low_level_execute_command = lambda *_, **_options: {"stdout": "1000000 4096"}  # free space
+        ActionBase._transfer_file = lambda _action, _source, target: target
         transfers.add_fallbacks = lambda _action: None
         # Background processes and threads would not survive a fork.
         lock_keepers.Keepers.start = lambda _, host, call, _sent: self.keepers.setdefault(host, call)
         lock_keepers.Keepers.hosts = lambda _: sorted(self.keepers)
-        lock_keepers.Keepers.stop = lambda _: self._stop_keepers()
+        lock_keepers.Keepers.stop = lambda _, _result: self._stop_keepers()
         forks.mute = slow_tasks._printing = lambda *_: contextlib.nullcontext()
         threading.Timer.start = lambda _: None
         multiprocessing.parent_process = lambda: main_process

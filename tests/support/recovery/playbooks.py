@@ -7,13 +7,13 @@ from __future__ import annotations
 from dataclasses import replace
 
 from ansible_collections.quorum.kubernetes.plugins.action.kube_rotation_plan import cluster_of
+from ansible_collections.quorum.kubernetes.plugins.module_utils._backup.verification import refuse_downgrade
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.advice import Run, SetVariable, advise
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd import quorum
 from ansible_collections.quorum.kubernetes.plugins.module_utils._kubeadm.trial import Trial
 from ansible_collections.quorum.kubernetes.plugins.module_utils._lifecycle import removal_plan, upgrade
 from ansible_collections.quorum.kubernetes.plugins.module_utils._rotation import planner, stages
-from ansible_collections.quorum.kubernetes.plugins.modules.cluster_restore import refuse_downgrade
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks import scope
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._checks.context import Context
 from ansible_collections.quorum.kubernetes.plugins.plugin_utils._inventory.model import split_list

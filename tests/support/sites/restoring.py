@@ -16,11 +16,13 @@ from tests.support.runs.killing import kill_at
 from tests.support.runs.playbook import Outcome
 from tests.support.runs.resume import Moment
 from tests.support.sites.site import MINUTE, Site, wait_acknowledged
+from tests.support.waiting import wait_until
 
 PASSPHRASE = "a passphrase of this check alone"
 CONFIRMED = "--extra-vars=kube_confirm_restore=kubernetes"
 BEFORE, SINCE = "written-before", "written-since"
 WRITES = 20
+NAMESPACES = "/api/v1/namespaces"
 
 # On a host that has lost its data.
 DATA_RESTORE = "[ -e /var/lib/etcd/member ] || ls -d /var/lib/etcd/.restore-*"
@@ -82,6 +84,33 @@ class RestoreSite(Site):
         outcome = self.succeed("restore.yml", f"--extra-vars=kube_restore_backup={backup}", CONFIRMED, *arguments)
         self.assert_as_saved()
         return outcome
+
+    def delete_namespace(self, name: str) -> None:
+        def remaining() -> str:
+            return " ".join(
+                one["status"]["phase"] for one in self.api.items(f"{NAMESPACES}?fieldSelector=metadata.name={name}")
+            )
+
+        self.api.delete(f"{NAMESPACES}/{name}")
+        wait_until(remaining, timeout=300, what=f"the deletion of {name}", interval=1)
+
+    def restore_namespace(self, *arguments: str) -> Outcome:
+        """Delete the namespace of the saved objects, and restore it while a client writes to another one."""
+        self.delete_namespace(BEFORE)
+        with self.writer("bystander") as writer:
+            outcome = self.succeed("restore.yml", f"--extra-vars=kube_restore_namespaces={BEFORE}", *arguments)
+        assert (bool(writer.acknowledged), writer.failed, writer.lost()) == (True, 0, [])
+        assert self.saved
+        assert self.saved - self.written(BEFORE) == set()
+        assert self.open_backups() == ""
+        return outcome
+
+    def open_backups(self) -> str:
+        """The files and processes of private API servers, and the copies of snapshots."""
+        folders = f"{SAVED} /usr/local/lib /run/quorum /var/tmp"
+        script = f"find {folders} -maxdepth 1 -name '*quorum-backup*'; find /home/*/.ansible -name '*.tar' 2>/dev/null"
+        hosts = [*self.inventory.control_planes, *self.inventory.etcd_hosts]
+        return "".join(remote.on_all(hosts, f"{script}; pgrep -af '[.]quorum-backup-ope[n]' || true").values()).strip()
 
     def assert_as_saved(self) -> None:
         """Assert that the cluster has the saved objects and no later ones."""

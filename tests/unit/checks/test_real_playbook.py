@@ -444,7 +444,12 @@ def test_a_stored_confirmation_stops_the_playbook_that_asks_for_it_and_no_other(
         "reset": ["kube_confirm_reset", "reset_confirm"],
         "remove_node": ["kube_confirm_stranded_data"],
         "backup": ["kube_confirm_lost"],
-        "restore": ["kube_confirm_lost", "kube_confirm_restore"],
+        "restore": [
+            "kube_confirm_empty_claims",
+            "kube_confirm_lost",
+            "kube_confirm_restore",
+            "kube_restore_namespaces",
+        ],
         "rotate": ["kube_confirm_rotate", "kube_rotate", "kube_rotate_abandon"],
     }
     named = [line.split()[1] for line in refused.lines if line.startswith("E0915")]
@@ -512,9 +517,10 @@ def test_the_plan_has_the_name_that_a_node_joined_with(tmp_path: Path) -> None:
 
 def test_the_end_of_a_restore_changes_no_host_if_a_setting_is_wrong(tmp_path: Path) -> None:
     [end] = [play for play in load(ROOT / "playbooks/restore.yml") if play.get(IMPORT) == "cluster.yml"]
+    assert end["vars"]["__operation"].endswith("else 'after_restore' }}")
     _validate, _plan, *phases = load(ROOT / "playbooks/cluster.yml")
     rest = [{**one, IMPORT: str(ROOT / "playbooks" / one[IMPORT]), "vars": end["vars"]} for one in phases]
     wrong = "kube_pod_subnet: ten\nkube_api_endpoint: https://api\n"
-    site = site_of(deployed(world(1, 0)), tmp_path, end["vars"]["__operation"], wrong, *rest)
+    site = site_of(deployed(world(1, 0)), tmp_path, "after_restore", wrong, *rest)
     assert site.run() == 0, site.output
     assert not site.trace.exists()

@@ -71,7 +71,7 @@ def test_the_manual_describes_every_key_of_the_json_report() -> None:
     section = ROOT.joinpath("docs/check.md").read_text(encoding="utf-8").split("\n## JSON report\n")[1]
     tables = section.split("\n## ")[0].strip().split("\n\n")
     keys = [{key for row in table.splitlines() for key in row.split("|")[1].split("`")[1::2]} for table in tables]
-    assert keys == [set(model.__annotations__) for model in (report.Report, report._RootCause, Trial)]
+    assert keys == [set(model.__annotations__) for model in (report.Report, report._RootCause, report.Status, Trial)]
 
 
 def test_hundreds_of_nodes_are_summarized_but_stay_in_the_json_report() -> None:

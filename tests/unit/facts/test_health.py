@@ -99,6 +99,8 @@ def test_a_dead_api_is_a_fact(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -
         "only_ping": None,
         "static_pods": None,
         "pod_problems": None,
+        "users": None,
+        "ingress_nginx": None,
     }
     assert facts["endpoint"] == "connection refused"
     assert "/etc/kubernetes/pki/apiserver.crt" in facts["certificates"][0]["error"]
@@ -262,6 +264,7 @@ def test_a_refused_query_has_its_reason(tmp_path: Path, monkeypatch: pytest.Monk
     runner = FakeRunner().on("kubectl", Result(1, "", "error: You must be logged in to the server (Unauthorized)"))
     failed = health.collect(runner, Host(tmp_path).control_plane().disk, Options([])).failed
     queries = {"objects", "missing", "pod_problems", "blocking_webhook", "unmanaged_cni", "only_ping", "configuration"}
+    queries |= {"users", "ingress_nginx"}
     assert {name for name in failed if "Unauthorized" in failed[name]} == queries
 
 

@@ -43,7 +43,7 @@ playbooks:
   remove_node.yml: []
   renew_certs.yml: []
   reset.yml: []
-  restore.yml: [list]
+  restore.yml: [list, rehearse]
   rotate.yml: []
   upgrade.yml: [plan]
 variables: {kube_version: str, kube_cluster_name: str, kube_dns_domain: str, kube_kubeconfig_path: str, kube_kubeconfig_endpoint: str,
@@ -85,14 +85,14 @@ variables: {kube_version: str, kube_cluster_name: str, kube_dns_domain: str, kub
   kube_backup_from_member: str, kube_backup_keep: int, kube_backup_passphrase: str, kube_backup_fetch_directory: str, kube_backup_repository: str,
   kube_backup_repository_password: str, kube_backup_repository_environment: dict, kube_backup_repository_ca_cert: str, kube_backup_repository_ssh_key: str,
   kube_backup_repository_known_hosts: str, kube_backup_repository_keep: dict, kube_backup_repository_max_age_hours: int,
-  kube_restore_from_repository: str, kube_restore_backup: str, kube_restore_snapshot: str, kube_restore_keep_etcd: bool,
-  kube_confirm_restore: str, kube_confirm_lost: str, kube_rotate: str, kube_confirm_rotate: str, kube_rotate_restart_workloads: bool,
-  kube_rotate_jwks_pause: str, kube_rotate_abandon: bool, kube_user: str, kube_user_role: str, kube_user_namespace: str,
-  kube_user_lifetime: str, kube_user_revoke: bool, kube_own_variables: list, kube_own_groups: list, kube_allow_many_control_planes: bool,
-  kube_allow_single_endpoint: bool, kube_allow_resolver_in_ranges: bool, kube_allow_interfaces_in_ranges: bool, kube_allow_vip_outside_subnet: bool,
-  kube_allow_vip_in_use: bool, kube_allow_untested_version: bool, kube_allow_untested_containerd: bool, kube_allow_untested_os: bool,
-  kube_allow_time_difference: bool, kube_allow_ports_in_use: bool, kube_allow_small_disk: bool, kube_allow_local_resolver: bool,
-  kube_allow_closed_ports: bool, kube_allow_not_ready: bool}
+  kube_restore_from_repository: str, kube_restore_backup: str, kube_restore_snapshot: str, kube_restore_namespaces: str,
+  kube_confirm_empty_claims: str, kube_restore_keep_etcd: bool, kube_confirm_restore: str, kube_confirm_lost: str, kube_rotate: str,
+  kube_confirm_rotate: str, kube_rotate_restart_workloads: bool, kube_rotate_jwks_pause: str, kube_rotate_abandon: bool,
+  kube_user: str, kube_user_role: str, kube_user_namespace: str, kube_user_lifetime: str, kube_user_revoke: bool, kube_own_variables: list,
+  kube_own_groups: list, kube_allow_many_control_planes: bool, kube_allow_single_endpoint: bool, kube_allow_resolver_in_ranges: bool,
+  kube_allow_interfaces_in_ranges: bool, kube_allow_vip_outside_subnet: bool, kube_allow_vip_in_use: bool, kube_allow_untested_version: bool,
+  kube_allow_untested_containerd: bool, kube_allow_untested_os: bool, kube_allow_time_difference: bool, kube_allow_ports_in_use: bool,
+  kube_allow_small_disk: bool, kube_allow_local_resolver: bool, kube_allow_closed_ports: bool, kube_allow_not_ready: bool}
 codes: [E0101, E0103, E0110, E0111, E0112, E0113, E0116, E0117, E0118, E0119, E0120, E0124, E0201, E0202, E0203, E0204,
   E0206, E0207, E0208, E0209, E0210, E0211, E0212, E0213, E0214, E0215, E0301, E0302, E0303, E0304, E0306, E0307, E0308,
   E0309, E0310, E0311, E0312, E0313, E0314, E0315, E0316, E0401, E0402, E0403, E0404, E0405, E0406, E0407, E0408, E0409,
@@ -116,34 +116,37 @@ codes: [E0101, E0103, E0110, E0111, E0112, E0113, E0116, E0117, E0118, E0119, E0
   E2302, E2303, E2304, E2305, E2306, E2307, E2308, E2310, E2311, E2312, E2313, E2314, E2315, E2316, E2317, E2318, E2320,
   E2321, E2330, E2331, E2332, E2333, E2334, E2335, E2336, E2337, E2338, E2340, E2341, E2342, E2343, E2344, E2345, E2346,
   E2347, E2348, E2349, E2350, E2351, E2352, E2353, E2354, E2355, E2356, E2357, E2358, E2359, E2360, E2361, E2362, E2363,
-  E2364, E2365, E2366, E2367, E2368, E2369, E2370, E2371, E2372, E2398, E2401, E2402, E2403, E2404, E2405, E2406, E2407,
-  E2408, E2411, E2412, E2413, E2415, E2416, E2417, E2418, E2419, E2420, E2421, E2422, E2423, E2424, E2425, E2426, E2427,
-  E2428, E2430, E2431, E2440, E2441, E2442, E2444, E2445, E2446, E2447, E2448, E2449, E2455, E2456, E2457, E2458, E2459,
-  E2463, E2472, E2501, E2502, E2503, E2504, E2505, E2507, E2508, E2510, E2511, E2512, E2516, E2517, E2520, E2521, E2522,
-  E2530, E2531, E2532, E2533, E2540, E2541, E2542, E2543, E2544, E2545, E2546, E2547, E2550, E2551, E2560, E2561, E2562,
-  E2563, E2564, E2565, E2566, E2567, E2569, E2570, E2571, E2572, E2573, E2574, E2575, E2576, E2577, E2578, E2579, E2580,
-  E2581, E2582, E2590, E2591, E2592, E2593, E2594, E2595, E2650, E2651, E2652, E2653, E2654, E2700, E2701, E2710, E2750,
-  E2751, E2752, E2753, E2754, E2760, E2761, E2762, E2763, E2764, E2765, E2766, E2767, E2768, E2769, E2770, E2800, E2801,
-  E2802, E2803, E2804, E2805, E2806, E2807, E2808, E2810, E2840, E2841, E2842, E2860, E2861, E2862, E2865, E2866, E2870,
-  E2880, E2901, E2902, E2910, E2911, E2912, E2913, E2914, E2915, E2916, E2917, E2918, E2919, E2920, E2921, E2930, E2931,
-  E2932, E2933, E2935, E2941, E2942, E2950, E2951, E2952, E2970, E2971, E2972, E2973, E2981, E2983, E2984, E2985, E2987,
-  E2988, W0102, W0104, W0123, W0125, W0126, W0127, W0216, W0217, W0317, W0318, W0414, W0417, W0418, W0441, W0442, W0455,
-  W0475, W0477, W0506, W0509, W0514, W0516, W0518, W0523, W0528, W0531, W0532, W0602, W0611, W0616, W0617, W0707, W0711,
-  W0724, W0754, W0755, W0756, W0757, W0758, W0802, W0807, W0819, W0823, W0829, W0838, W0851, W0852, W0855, W0857, W0858,
-  W0859, W0861, W0863, W0890, W0891, W0894, W0895, W0896, W0908, W0918, W0921, W0925, W0927, W0940, W0942, W0943, W0944,
-  W0945, W0946, W1011, W1016, W1025, W1027, W1033, W1034, W1036, W1037, W1039, W1040, W1043, W1051, W1056, W1057, W1058,
-  W1060, W1062, W1064, W1071, W1073, W1074, W1075, W1082, W1083, W1093, W1121, W1122, W1123, W1144, W1145, W1147, W1148,
-  W1151, W1152, W1173, W1176, W1177, W1207, W1209, W1232, W1233, W1234, W1250, W1272, W1290, W1291, W1341, W1349, W1352,
-  W1380, W1381, W1391, W1393, W2016, W2373, W2374, W2429, W2460, W2461, W2462, W2467, W2468, W2469, W2506, W2509, W2514,
-  W2515, W2568, W2809, W2811, W2812, W2843, W2867, W2881, W2900, W2922, W2923, W2924, W2934, W2940, W2953, W2980, W2982]
-conditions: [AddressIsHeld, AdoptionFinished, ApiAnswers, ApiServersAreReady, ApisAreServed, ApisStay, ApplicationsRun,
-  BalancersServeAll, CertificatesAreValid, ClocksAgree, CniIsManaged, ComponentsRun, ConnectionsHaveRoom, ContainerdIsCurrent,
-  ContainerdRuns, ContainersCanSignal, ControllersWork, DisksHaveRoom, DisksMounted, DnsAnswers, DnsHasNoLoop, EndpointAnswers,
-  EndpointIsRedundant, EtcdDataIsIntact, EtcdHasQuorum, EtcdIsSaved, EtcdMembersConnect, EtcdMembersWork, EtcdRuns, EtcdWritesFast,
-  HaproxyRuns, HostsAnswer, HostsAreNodes, InventoryAgrees, KeepalivedRuns, KernelForwards, KubeadmObjectsExist, KubeletRuns,
-  KubeletsAnswer, ManifestsAreRead, MemoryIsLeft, NameServersAnswer, NamespacesEnd, NoRebootPending, NodesAreReady, NodesTakePods,
-  PodNetworkConnects, PodRoutesExist, PodsReachOthers, PodsStart, PoliciesHold, ProbesSucceed, RotationFinished, ServiceAnswers,
-  SwapIsOff, SystemPodsRun, VersionsAgree, WebhooksAnswer]
+  E2364, E2365, E2366, E2367, E2368, E2369, E2370, E2371, E2372, E2380, E2381, E2382, E2383, E2384, E2385, E2386, E2398,
+  E2401, E2402, E2403, E2404, E2405, E2406, E2407, E2408, E2411, E2412, E2413, E2415, E2416, E2417, E2418, E2419, E2420,
+  E2421, E2422, E2423, E2424, E2425, E2426, E2427, E2428, E2430, E2431, E2440, E2441, E2442, E2444, E2445, E2446, E2447,
+  E2448, E2449, E2455, E2456, E2457, E2458, E2459, E2463, E2472, E2501, E2502, E2503, E2504, E2505, E2507, E2508, E2510,
+  E2511, E2512, E2516, E2517, E2520, E2521, E2522, E2530, E2531, E2532, E2533, E2540, E2541, E2542, E2543, E2544, E2545,
+  E2546, E2547, E2550, E2551, E2560, E2561, E2562, E2563, E2564, E2565, E2566, E2567, E2569, E2570, E2571, E2572, E2573,
+  E2574, E2575, E2576, E2577, E2578, E2579, E2580, E2581, E2582, E2590, E2591, E2592, E2593, E2594, E2595, E2650, E2651,
+  E2652, E2653, E2654, E2700, E2701, E2710, E2750, E2751, E2752, E2753, E2754, E2760, E2761, E2762, E2763, E2764, E2765,
+  E2766, E2767, E2768, E2769, E2770, E2800, E2801, E2802, E2803, E2804, E2805, E2806, E2807, E2808, E2810, E2840, E2841,
+  E2842, E2860, E2861, E2862, E2865, E2866, E2870, E2880, E2901, E2902, E2910, E2911, E2912, E2913, E2914, E2915, E2916,
+  E2917, E2918, E2919, E2920, E2921, E2930, E2931, E2932, E2933, E2935, E2941, E2942, E2950, E2951, E2952, E2970, E2971,
+  E2972, E2973, E2981, E2983, E2984, E2985, E2987, E2988, W0102, W0104, W0123, W0125, W0126, W0127, W0216, W0217, W0317,
+  W0318, W0414, W0417, W0418, W0441, W0442, W0455, W0475, W0477, W0506, W0509, W0514, W0516, W0518, W0523, W0528, W0531,
+  W0532, W0602, W0611, W0616, W0617, W0707, W0711, W0724, W0754, W0755, W0756, W0757, W0758, W0802, W0807, W0819, W0823,
+  W0829, W0838, W0851, W0852, W0855, W0857, W0858, W0859, W0861, W0863, W0890, W0891, W0894, W0895, W0896, W0908, W0918,
+  W0921, W0925, W0927, W0940, W0942, W0943, W0944, W0945, W0946, W1011, W1016, W1025, W1027, W1033, W1034, W1036, W1037,
+  W1039, W1040, W1043, W1051, W1056, W1057, W1058, W1060, W1062, W1064, W1071, W1073, W1074, W1075, W1082, W1083, W1093,
+  W1121, W1122, W1123, W1144, W1145, W1147, W1148, W1151, W1152, W1173, W1176, W1177, W1207, W1209, W1232, W1233, W1234,
+  W1250, W1272, W1290, W1291, W1341, W1349, W1352, W1380, W1381, W1391, W1393, W2016, W2373, W2374, W2429, W2460, W2461,
+  W2462, W2467, W2468, W2469, W2506, W2509, W2514, W2515, W2568, W2809, W2811, W2812, W2843, W2867, W2881, W2900, W2922,
+  W2923, W2924, W2934, W2940, W2953, W2980, W2982]
+conditions: [AddressIsHeld, AdoptionFinished, ApiAnswers, ApiIsAudited, ApiServersAreReady, ApisAreServed, ApisStay, ApplicationsRun,
+  BackupIsOffSite, BalancersServeAll, CertificatesAreValid, ClocksAgree, CniIsManaged, ComponentsRun, ConnectionsHaveRoom,
+  ContainerdIsCurrent, ContainerdRuns, ContainersCanSignal, ControllersWork, DisksHaveRoom, DisksMounted, DnsAnswers, DnsHasNoLoop,
+  EndpointAnswers, EndpointIsRedundant, EtcdDataIsIntact, EtcdHasQuorum, EtcdIsPatched, EtcdIsSaved, EtcdMembersConnect,
+  EtcdMembersWork, EtcdRuns, EtcdWritesFast, HaproxyRuns, HostsAnswer, HostsAreNodes, HostsAreProtected, IngressIsMaintained,
+  InventoryAgrees, KeepalivedRuns, KernelForwards, KubeadmObjectsExist, KubeletRuns, KubeletsAnswer, KubeletsAreVerified,
+  KubernetesIsMaintained, ManifestsAreRead, MemoryIsLeft, NameServersAnswer, NamespacesEnd, NoRebootPending, NodesAreReady,
+  NodesTakePods, PodNetworkConnects, PodRoutesExist, PodsReachOthers, PodsStart, PoliciesAreOn, PoliciesHold, ProbesSucceed,
+  RenewalIsScheduled, RotationFinished, SecretsAreEncrypted, ServiceAnswers, SnapshotsAreScheduled, SwapIsOff, SystemPodsRun,
+  VersionsAgree, WebhooksAnswer]
 roles:
   container_runtime:
     main: {container_runtime_sandbox_image: str, container_runtime_images: list, container_runtime_pull_parallel: int, container_runtime_socket: str,
@@ -294,7 +297,7 @@ names:
     kube_upgrade_sources, kubeadm_certificate_key, kubeadm_certs, kubeadm_certs_timer, kubeadm_config, kubeadm_etcd_quota,
     kubeadm_etcd_version, kubeadm_info, kubeadm_init, kubeadm_join, kubeadm_repair, kubeadm_reset, kubeadm_token, kubeadm_trial,
     kubeadm_upgrade, kubelet_certificate, kubelet_checkpoint, load_balancer_failover, load_balancer_server, member_backup,
-    node_rebuild, plan_steps, pod_security_info, reset_plan, restore_keys, restore_kubelet, restore_nodes, restore_pod_network,
-    sealed_files, skipped_host, static_pods, support_info, unmanaged_pods, user_kubeconfig, validate_inventory]
+    node_rebuild, open_backup, plan_steps, pod_security_info, reset_plan, restore_keys, restore_kubelet, restore_nodes,
+    restore_pod_network, sealed_files, skipped_host, static_pods, support_info, unmanaged_pods, user_kubeconfig, validate_inventory]
   filter: [api_server_sans, ca_cert_hash, containerd_hosts_files, etcd_initial_cluster, etcd_signing, kubeadm_documents,
     registry_logins, to_toml, upgrade_path, worker_batches]

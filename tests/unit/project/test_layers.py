@@ -13,7 +13,7 @@ PLUGINS = ROOT / "plugins"
 PACKAGES = {
     "module_utils": """
         _core _host _distro _network _runtime _host_setup _pki _etcd _api _addons _drain _dns _kubeadm _components
-        _unmanaged _encryption _backup _lifecycle _rotation _facts _adoption
+        _unmanaged _encryption _backup _open_backup _lifecycle _rotation _facts _adoption
     """,
     "plugin_utils": "_inventory _plan _bundle _checks _conditions _kubespray _sources _output _actions",
 }

@@ -240,7 +240,12 @@ IN_PYTHON: dict[str, tuple[str, ...]] = {
         "plugin_utils/_actions/lock_keepers.py _write: write_text",
         "module_utils/_core/temporary.py _tmpfs_directory: shutil.rmtree",
         "module_utils/_backup/sealed.py _openssl: open",
-        "modules/cluster_restore.py open_snapshot: os.replace",
+        "module_utils/_backup/verification.py open_snapshot: os.replace",
+        "module_utils/_host/run_history.py _write: os.chmod",
+        "module_utils/_open_backup/opening.py _unpack: clear",
+        "module_utils/_open_backup/opening.py opened: os.rename",
+        "module_utils/_open_backup/private_server.py _Network.start: open",
+        "module_utils/_open_backup/private_server.py scratch: clear, open",
         "modules/cluster_restore.py run: os.replace",
         "modules/etcd_restore.py chown_tree: os.chmod, os.chown",
     ),
@@ -355,7 +360,7 @@ IN_TASKS: dict[str, tuple[str, ...]] = {
     "A temporary file that the task before has made.": (
         "backup/fetch.yml: Fetch | Copy the backup to the temporary file",
         "backup/fetch.yml: Fetch | Remove the temporary file",
-        "restore/open.yml: Unpack | Remove the snapshot from the controller",
+        "restore/fetched.yml: Fetched | Remove the snapshot from the controller",
     ),
     "The marker file of an unfinished restore.": (
         "restore/begin.yml: Begin | Record that a restore is in progress",

@@ -73,6 +73,10 @@ def hosts_with(directory: Path, file: str) -> list[str]:
     return sorted(path.parent.name for path in directory.glob(f"*/{file}"))
 
 
+def results(directory: Path) -> list[str]:
+    return [run["result"] for run in json.loads((directory / "cp1/runs.json").read_text())]
+
+
 def test_one_refusal_stops_all_hosts_and_leaves_no_lock(collections: Path, tmp_path: Path) -> None:
     LockFile(str(tmp_path / "cp2")).take(OTHER, None)
     output = fail(collections, tmp_path, [{"quorum.kubernetes.kube_drain": {}}])
@@ -91,6 +95,7 @@ def test_a_run_breaks_a_lock_and_stops_when_it_loses_its_own(collections: Path, 
     assert "E2252" in output
     assert hosts_with(tmp_path, "lock.json.guard") == ["cp1", "cp2", "cp3"]
     assert hosts_with(tmp_path, "lock.json") == []
+    assert results(tmp_path) == ["failed"]
 
 
 @pytest.mark.parametrize(("signal", "status", "seconds"), [("INT", 99, 0), ("TERM", -15, 60)])
@@ -98,6 +103,7 @@ def test_a_signal_releases_the_lock(collections: Path, tmp_path: Path, signal: s
     pid = f"{{{{ (lookup('file', '{tmp_path}/cp1/lock.json') | from_json).run_id.split(':')[3] }}}}"
     fail(collections, tmp_path, [{"raw": f"kill -{signal} {pid}; sleep 60"}], status=status)
     wait_until(lambda: " ".join(hosts_with(tmp_path, "lock.json")), timeout=seconds, what="the release", interval=0.1)
+    assert results(tmp_path) == ["interrupted"]
 
 
 def test_every_module_has_an_action_plugin_that_guards_it() -> None:

@@ -63,6 +63,12 @@ def test_check_mode_names_the_old_keys_and_changes_none(site: RotatedSite) -> No
     assert digests(site.inventory) == site.rotated_keys
 
 
+def test_the_backup_from_before_the_rotation_opens_with_its_own_keys(site: RotatedSite) -> None:
+    assert site.run("restore.yml", site.arguments[0], "--extra-vars=kube_restore_namespaces=default")[1] == ""
+    assert site.run("restore.yml", site.arguments[0], "--tags=rehearse")[1] == ""
+    assert digests(site.inventory) == site.rotated_keys
+
+
 def test_restore_brings_back_the_old_keys_and_ends_a_rotation(site: RotatedSite) -> None:
     hosts = [*site.inventory.kubernetes_hosts, *site.inventory.group("etcd")]
     remote.on_all(hosts, f"mkdir -p {PKI}/rotation")
