@@ -8,6 +8,7 @@ from __future__ import annotations
 import contextlib
 import hashlib
 import os
+import re
 import shutil
 
 from .errors import QuorumError
@@ -52,6 +53,11 @@ class Disk:
                 return stream.read()
         except OSError:
             return ""
+
+    def memory_kib(self, field: str) -> int:
+        """A field of /proc/meminfo, such as MemAvailable. 0 if it is missing."""
+        found = re.search(rf"^{field}:\s+(\d+) kB", self.read("/proc/meminfo"), re.MULTILINE)
+        return int(found[1]) if found else 0
 
     def tail(self, path: str, size: int = 1 << 16) -> str:
         """The last `size` bytes of a file as text, "" when it cannot be read."""

@@ -115,7 +115,7 @@ def machine(disk: Disk) -> Machine:
         "arch": ARCHITECTURES.get(uname.machine, uname.machine),
         "kernel": uname.release,
         "cpus": len(os.sched_getaffinity(0)),
-        "memory_mib": memory_mib(disk.read("/proc/meminfo")),
+        "memory_mib": disk.memory_kib("MemTotal") // 1024,
         "swap": swap_devices(disk.read("/proc/swaps")),
         "cgroup_version": 2 if has_v2 else 1,
         "missing_cgroups": [name for name in _REQUIRED_CGROUPS if has_v2 and name not in controllers],
@@ -126,12 +126,6 @@ def machine(disk: Disk) -> Machine:
         "apparmor": apparmor.state(disk),
         "python": platform.python_version(),
     }
-
-
-def memory_mib(meminfo: str) -> int:
-    """MemTotal of /proc/meminfo in MiB."""
-    found = re.search(r"^MemTotal:\s+(\d+) kB", meminfo, re.MULTILINE)
-    return int(found.group(1)) // 1024 if found else 0
 
 
 def disk_space(paths: Sequence[str], disk: Disk) -> dict[str, DiskSpace]:

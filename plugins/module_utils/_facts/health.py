@@ -132,7 +132,7 @@ def collect(runner: Runner, disk: Disk, options: Options) -> HealthFacts:
             swap_allowed=not config.fail_swap_on,
             disk_limits=disk_limits.configured_thresholds(config_text),
             machine=probe("machine", lambda: system.machine(disk)),
-            memory=probe("memory", lambda: memory(disk.read("/proc/meminfo"))),
+            memory=probe("memory", lambda: memory(disk)),
             addresses=probe("addresses", lambda: [one["address"] for one in addresses()]),
             disk=probe("disk", lambda: data_directories.space(measured, disk, data_directory.of_host(disk))),
             unmounted=probe("unmounted", lambda: system.unmounted(disk)),
@@ -271,10 +271,8 @@ def conntrack(disk: Disk) -> Conntrack:
     )
 
 
-def memory(meminfo: str) -> Memory:
-    """Parse /proc/meminfo."""
-    mib = {key: int(size) // 1024 for key, size in re.findall(r"^(\w+):\s+(\d+) kB", meminfo, re.MULTILINE)}
-    return Memory(mib.get("MemTotal", 0), mib.get("MemAvailable", 0))
+def memory(disk: Disk) -> Memory:
+    return Memory(disk.memory_kib("MemTotal") // 1024, disk.memory_kib("MemAvailable") // 1024)
 
 
 def units(runner: Runner, runtime: Runtime) -> dict[str, Unit]:

@@ -5,8 +5,6 @@
 
 from __future__ import annotations
 
-import re
-
 from .._api.direct import DirectKubectl
 from .._api.pods import is_finished, on_node
 from .._core import paths, quantities
@@ -28,8 +26,8 @@ def mib(runner: Runner, disk: Disk, node_name: str) -> int | None:
         requested = sum(requests(pod).get("memory", 0) for pod in pods if not is_finished(pod)) / 1000 / 2**20
     except QuorumError:
         return None
-    available = re.search(r"^MemAvailable:\s+(\d+) kB", disk.read("/proc/meminfo"), re.MULTILINE)
+    available = disk.memory_kib("MemAvailable")
     if not (node and available):
         return None
     allocatable = quantities.mib((node["status"].get("allocatable") or {}).get("memory"))
-    return int(min(allocatable - requested, int(available[1]) / 1024 - _EVICTION_MIB))
+    return int(min(allocatable - requested, available / 1024 - _EVICTION_MIB))

@@ -10,7 +10,6 @@ them, and so does every API client. This applies to workers too, because virtual
 from __future__ import annotations
 
 import contextlib
-import re
 import threading
 from collections.abc import Iterator
 
@@ -23,8 +22,6 @@ POLL_SECONDS = 0.05
 SYNC_SECONDS = 60.0
 # Pause after each flush: dirty pages are counted host-wide, so a busy database would otherwise cause constant flushes.
 PAUSE_SECONDS = 0.2
-
-_DIRTY = re.compile(r"^Dirty:\s+(\d+) kB", re.MULTILINE)
 
 
 @contextlib.contextmanager
@@ -41,22 +38,17 @@ def batched_sync(runner: Runner, disk: Disk, *directories: str) -> Iterator[None
     def flush(baseline: int) -> None:
         # Only growth counts: pages that are still dirty after a sync belong to other file systems.
         while not done.wait(POLL_SECONDS):
-            dirty = _dirty_kib(disk)
+            dirty = disk.memory_kib("Dirty")
             baseline = min(baseline, dirty)
             if dirty - baseline >= BATCH_KIB:
                 runner.run(["sync", "--file-system", *directories], timeout=SYNC_SECONDS)
-                baseline = _dirty_kib(disk)
+                baseline = disk.memory_kib("Dirty")
                 done.wait(PAUSE_SECONDS)
 
-    thread = threading.Thread(target=flush, args=[_dirty_kib(disk)], daemon=True)
+    thread = threading.Thread(target=flush, args=[disk.memory_kib("Dirty")], daemon=True)
     thread.start()
     try:
         yield
     finally:
         done.set()
         thread.join()
-
-
-def _dirty_kib(disk: Disk) -> int:
-    found = _DIRTY.search(disk.read("/proc/meminfo"))
-    return int(found[1]) if found else 0

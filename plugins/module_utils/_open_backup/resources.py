@@ -137,7 +137,7 @@ def _stored(servers: Servers, resource: Resource, namespace: str) -> Iterator[Js
 
 def require_memory(mib: int) -> None:
     """A control plane's memory belongs to its etcd and API server."""
-    available = int(Disk().read("/proc/meminfo").partition("MemAvailable:")[2].split()[0]) // 1024
+    available = Disk().memory_kib("MemAvailable") // 1024
     if available < mib + RESERVE_MIB:
         problem = f"opening the backup needs {mib + RESERVE_MIB} MiB of available memory, but this host has {available}"
-        raise QuorumError("E2382", problem, "add memory, or choose another control plane with --limit")
+        raise QuorumError("E2382", problem, "add memory; if another control plane has more, choose it with --limit")

@@ -40,9 +40,7 @@ def test_os_release(tmp_path: Path) -> None:
     }
 
 
-def test_memory_and_swap() -> None:
-    assert system.memory_mib("MemTotal:        4028712 kB\nMemFree: 1 kB\n") == 3934
-    assert system.memory_mib("garbage") == 0
+def test_swap() -> None:
     swaps = "Filename\tType\tSize\tUsed\tPriority\n/dev/sda2   partition\t999420\t0\t-2\n/swap file 1 0 0\n"
     assert kernel.swap_devices(swaps) == ["/dev/sda2", "/swap"]
     assert kernel.swap_devices("") == []

@@ -183,9 +183,11 @@ def test_the_kernel_must_forward_ipv6_only_where_pods_have_it(tmp_path: Path) ->
     assert health.forwarding(host.disk)["ipv6/conf/all/forwarding"] == "0"
 
 
-def test_memory() -> None:
-    meminfo = "MemTotal:  8192000 kB\nMemFree: 1 kB\nMemAvailable: 1024000 kB\n"
-    assert health.memory(meminfo) == Memory(8000, 1000)
+def test_memory(tmp_path: Path) -> None:
+    host = Host(tmp_path)
+    assert health.memory(host.disk) == Memory(0, 0)
+    host.write("/proc/meminfo", "MemTotal:  8192000 kB\nMemFree: 1 kB\nMemAvailable: 1024000 kB\n")
+    assert health.memory(host.disk) == Memory(8000, 1000)
 
 
 def test_the_kubelet_error_for_an_invalid_manifest() -> None:

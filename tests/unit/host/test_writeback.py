@@ -7,11 +7,12 @@ import threading
 import time
 
 import pytest
+from ansible_collections.quorum.kubernetes.plugins.module_utils._core.disk import Disk
 from ansible_collections.quorum.kubernetes.plugins.module_utils._host import writeback
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
 
 
-class Memory:
+class Memory(Disk):
     """A host with these amounts of dirty memory in MiB, one per read."""
 
     def __init__(self, *waiting, is_node=True):
