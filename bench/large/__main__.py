@@ -77,10 +77,12 @@ def measure(cluster: Cluster, size: str, options: argparse.Namespace, state: Jso
         with step(f"{name}, {size}", slow=True):
             log = cluster.folder / f"{size}-{name}.log"
             previous = Step(cluster, count, options.checkout, options.limit, log).measure(name)
-        by_size = state["figures"].setdefault(str(options.checkout), {}).setdefault(name, {})
+        by_step = state["figures"].setdefault(str(options.checkout), {})
+        by_size, restore = by_step.setdefault(name, {}), by_step.get("restore", {}).get(size)
         by_size[size] = asdict(previous)
         save(state)
-        line, missed = judge(name, size, {key: Figure(**one) for key, one in by_size.items()})
+        figures = {key: Figure(**one) for key, one in by_size.items()}
+        line, missed = judge(name, size, figures, Figure(**restore) if restore else None)
         print(f"figure: {line}", flush=True)
         missed_lines += [line] * bool(missed)
     return missed_lines

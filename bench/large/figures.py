@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 
 EMPTY, TENTH, FULL = SIZES = ("empty", "tenth", "full")
 MAX_MIB = 300
+NAMESPACE_SHARE = 0.5  # of the time of a full restore, at full size
 #: The steps in their order. At full size, each may take this multiple of its time at another size.
 TARGETS = {
     "cluster": (1.5, EMPTY),
@@ -43,8 +44,8 @@ class Figure:
         return [*filter(None, [self.error]), *(name for name, count in self.counts.items() if count)]
 
 
-def judge(step: str, size: str, by_size: Mapping[str, Figure]) -> tuple[str, list[str]]:
-    """Return the line for a step at one size, and the targets that it misses."""
+def judge(step: str, size: str, by_size: Mapping[str, Figure], restore: Figure | None = None) -> tuple[str, list[str]]:
+    """Return the line for a step at one size, and the targets that it misses. `restore` is that step at this size."""
     figure, (factor, base_size) = by_size[size], TARGETS[step]
     missed, duration = figure.faults, f"{figure.seconds:.1f} s"
     if not figure.mib or (figure.mib > MAX_MIB and step != "namespace"):  # it runs an etcd and an API server
@@ -56,6 +57,13 @@ def judge(step: str, size: str, by_size: Mapping[str, Figure]) -> tuple[str, lis
         else:
             duration += f" ({figure.seconds / base.seconds:.2f} x {base_size})"
             missed += [f"at most {factor:g} x {base_size}"] * (figure.seconds > factor * base.seconds)
+    if (step, size) == ("namespace", FULL):
+        if restore is None or restore.error:
+            missed.append("no successful restore to compare with")
+        else:
+            duration += f" ({figure.seconds / restore.seconds:.2f} x restore)"
+            if figure.seconds >= NAMESPACE_SHARE * restore.seconds:
+                missed.append(f"under {NAMESPACE_SHARE:g} x restore")
     largest = ", ".join(f"{name} {kib >> 10}" for name, kib in sorted(figure.kib.items(), key=lambda one: -one[1])[:2])
     parts = [
         duration,

@@ -38,6 +38,19 @@ def test_each_target_can_be_missed(base: Figure, full: Figure, misses: int) -> N
     assert len(judge("cluster", "full", {"empty": base, "full": full})[1]) == misses
 
 
+@pytest.mark.parametrize(
+    ("restore", "misses"),
+    [
+        (replace(GOOD, seconds=20.1), 0),
+        (replace(GOOD, seconds=20), 1),
+        (replace(GOOD, seconds=30, error="E1"), 1),
+        (None, 1),
+    ],
+)
+def test_a_namespace_must_take_under_half_of_a_restore(restore, misses):
+    assert len(judge("namespace", "full", {"tenth": GOOD, "full": GOOD}, restore)[1]) == misses
+
+
 def test_damaged_secrets_and_failed_probes_are_found() -> None:
     secret = objects.secret(1, 10)
     assert objects.is_intact(secret)
