@@ -104,6 +104,7 @@ def install(module: AnsibleModule) -> list[str]:
     """Download the archive and extract the binaries. Return the changes."""
     params = module.params
     version, directory = params["version"], params["directory"]
+    # So that check mode also refuses a version without a checksum.
     etcd_release.expected_digest(params["checksum"], version, etcd_release.architecture(platform.machine()))
     if not module.check_mode:
         release_download.install(version, params["url"], params["checksum"], params["programs"], directory)

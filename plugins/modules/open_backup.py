@@ -121,9 +121,8 @@ def restore(params: Json, runner: Runner, check_mode: bool) -> Result:
         is_changed = bool(work.missing) if check_mode else Creation(work, known, backup.created).run()
     result: Result = {"changed": is_changed, "lines": [f"From {backup.description}:", *report(work, check_mode)]}
     if work.problems:
-        problem = (
-            f"these objects are not restored as they were: {', '.join(progress.summarize([*work.problems], 'E2386'))}"
-        )
+        names = ", ".join(progress.summarize([*work.problems], "E2386"))
+        problem = f"these objects cannot be restored as they were: {names}"
         error = QuorumError("E2386", problem, "resolve the causes that are printed above, then run again")
         return {**result, "failed": True, "msg": str(error), "code": error.code}
     return result

@@ -234,6 +234,25 @@ def test_lost_data_stops_the_run_before_any_change_and_a_missing_definition_is_n
     assert "volumeName" not in site.get("pvc/data")["spec"]
 
 
+def test_what_would_run_again_or_not_at_all_is_reported(site, monkeypatch):
+    site.kubectl("apply -f -", OBJECTS.read_text().split("\n---\n", 1)[0])
+    site.kubectl("wait --for=condition=Established crd/databases.example.com")
+    site.restore(["shop/data"])
+    site.patch("deployment/web", {"spec": {"paused": True}})
+    site.patch("database/orders", {"status": {"phase": "Completed"}})
+    with site.serve(site.snapshot("paused.db"), site.keys) as servers:
+        monkeypatch.setattr(site, "saved", comparison.read(servers, site.known, ["shop"]))
+    site.kubectl("delete -n shop --cascade=orphan deployment/web database/orders service/web resourcequota/limits")
+    site.kubectl("create service loadbalancer thief --tcp=80 -n default")
+    address = json.dumps({"status": site.before["service/web"]["status"]})
+    site.kubectl("patch -n default service/thief --type=merge --subresource=status --patch-file=/dev/stdin", address)
+    work = site.restore()
+    assert "rollout resume" in work.problems.pop("Deployment shop/web")
+    assert work.problems == {"Service shop/web": "another Service has taken 192.0.2.7"}
+    assert (site.get("service/web")["status"], site.get("databases")["items"]) == ({"loadBalancer": {}}, [])
+    site.kubectl("delete -n default service/thief")
+
+
 def test_the_private_server_is_cut_off_and_names_what_it_cannot_decrypt(site):
     with site.serve(site.file, encryption_config(site.root / "other.json", b"b")) as servers:
         for port in (2379, 6443):

@@ -45,7 +45,7 @@ def opened(params: Json, runner: Runner) -> Iterator[Opened]:
         os.rename(f"{PROGRAMS}/etcd", f"{PROGRAMS}/backup-reader")  # for those who look for etcd by its name
         serving = run_checked(runner, [f"{original.process}/exe", "--version"], "E2380", timeout=60).stdout.split()[-1]
         name, manifest, secrets = _unpack(params, runner, work, serving)
-        own_keys = original.flags.get(private_server.ENCRYPTION_FLAG, "")
+        own_keys = original.flags.get(encryption.FLAG, "")
         keys = own_keys and f"{original.process}/root{own_keys}"
         for path in encryption.in_backup(manifest, secrets)[:1]:
             keys = f"{KEYS}/encryption.yaml"

@@ -21,6 +21,7 @@ from concurrent.futures import ThreadPoolExecutor
 from typing import NamedTuple
 
 from .._api import rest
+from .._backup import encryption
 from .._components import static_pods
 from .._core import log_lines, paths, progress
 from .._core.disk import Disk
@@ -30,7 +31,6 @@ from .._core.runner import SYSTEM_PATH, Runner, run_checked
 from .._core.waiter import wait_until
 from .._host import tls
 
-ENCRYPTION_FLAG = "encryption-provider-config"
 START_SECONDS = 300
 #: The flags of the cluster's API server that decide which objects and fields exist.
 _INHERITED = (
@@ -60,7 +60,8 @@ def original(runner: Runner) -> Original:
     for container in static_pods.component_containers(containers.running(), paths.API_SERVER):
         argv = [*containers.runtime.crictl, "inspect", "--output", "json", container["id"]]
         return of_process(json.loads(run_checked(runner, argv, "E2541", timeout=30).stdout)["info"]["pid"])
-    raise QuorumError(_FAILED, "kube-apiserver is not running on this host", "exclude the host with --limit")
+    fix = "run check.yml to find out why; if there is another control plane, choose it with --limit"
+    raise QuorumError(_FAILED, "kube-apiserver is not running on this host", fix)
 
 
 def of_process(pid: int) -> Original:
@@ -84,6 +85,7 @@ def scratch(lock: str, directories: Sequence[str], files: Sequence[str]) -> Iter
             raise QuorumError(_FAILED, "another backup is open on this host", "wait until that run ends") from None
         script = ["sh", "-c", 'trap "" HUP INT TERM; read -r _; rm -rf -- "$@"', "sh", *directories, *files]
         quiet = subprocess.DEVNULL
+        # Not run_command: this process must outlive the module.
         with subprocess.Popen(  # pylint: disable=ansible-bad-function
             script, stdin=subprocess.PIPE, stdout=quiet, stderr=quiet, start_new_session=True, pass_fds=[guard.fileno()]
         ):
@@ -115,7 +117,7 @@ def serve(runner: Runner, like: Original, etcd: str, directory: str, encryption_
         "authorization-mode": "AlwaysAllow",
         "cert-dir": directory,
         "disable-admission-plugins": "MutatingAdmissionWebhook,ValidatingAdmissionWebhook,ValidatingAdmissionPolicy",
-        ENCRYPTION_FLAG: encryption_config,
+        encryption.FLAG: encryption_config,
         "endpoint-reconciler-type": "none",
         "etcd-servers": etcd_flags["listen-client-urls"],
         "secure-port": str(_API_PORT),
