@@ -549,7 +549,7 @@ Control plane files, OIDC, audit and hardening:
   E0751:
     title: Invalid OIDC issuer
     explanation: >-
-      The API server would reject this entry of `kube_oidc`. See [single sign-on](oidc.md) for its keys.
+      The API server would reject this entry of `kube_oidc`. See [single sign-on](users.md#single-sign-on-with-oidc) for its keys.
   E0752:
     title: Invalid audit policy
     explanation: >-
@@ -569,7 +569,7 @@ Control plane files, OIDC, audit and hardening:
   W0756:
     title: The groups_prefix of an OIDC issuer is probably a mistake
     explanation: >-
-      Role bindings for the issuer's groups would not match. See [single sign-on](oidc.md).
+      Role bindings for the issuer's groups would not match. See [single sign-on](users.md#single-sign-on-with-oidc).
   W0757:
     title: An audit rule matches other requests than it appears to
     explanation: >-
@@ -1171,7 +1171,7 @@ etcd's quota, and metrics:
     explanation: The first member to restart with it would raise the NOSPACE alarm, which stops all writes in the cluster.
   W1121:
     title: etcd is full
-    explanation: Changes and backups fail until you [recover it](defrag.md#recover-a-full-etcd).
+    explanation: Changes and backups fail until you [recover it](etcd.md#recover-a-full-etcd).
   W1122:
     title: A flag overrides kube_etcd_quota_mib
     explanation: Set the quota in one place.
@@ -1442,7 +1442,7 @@ Before and after a restore:
     explanation: "`kube_restore_keep_etcd` needs a running majority of the members, with the CA that the backup has."
   W1380:
     title: A defragmentation may outlast etcd's liveness probe
-    explanation: On slow disks, [relax the probes](defrag.md#large-databases) first.
+    explanation: On slow disks, [relax the probes](etcd.md#large-databases) first.
   W1381:
     title: The scheduled snapshots do not fit on their file system
     explanation: The timer deletes the oldest ones early. See [disk space](backup.md#disk-space).
@@ -1854,13 +1854,13 @@ Snapshots, backups and restores:
     title: Nothing would serve the API endpoint after the restore
     explanation: >-
       kubeadm needs the endpoint to initialize the first control plane. No machine has its address, and neither that host nor the
-      backup has a static pod that would assign it. See [your own static pods](static-pods.md).
+      backup has a static pod that would assign it. See [your own static pods](control-plane-files.md#your-own-static-pods-and-files).
   W2373:
     title: A static pod or one of its files was not copied, or was adapted
     explanation: >-
       A new control plane node gets them only if all of its peers agree, and if it has the interface and the other files that the
       pod needs. A restore also skips a pod that serves a former API endpoint. With a single peer, review the lines in which
-      a name or an address was replaced. See [your own static pods](static-pods.md).
+      a name or an address was replaced. See [your own static pods](control-plane-files.md#your-own-static-pods-and-files).
   W2374:
     title: No etcd snapshot could be taken
     explanation: >-
@@ -1868,7 +1868,7 @@ Snapshots, backups and restores:
   E2380:
     title: The private etcd or API server does not start
     explanation: >-
-      `restore.yml` serves a backup with them to [restore a namespace or to rehearse](restore-namespace.md). The cluster is not affected.
+      `restore.yml` serves a backup with them to [restore a namespace or to rehearse](restore.md#restore-a-namespace). The cluster is not affected.
   E2381:
     title: Objects in the backup cannot be read
     explanation: They are corrupt, or encrypted with a key that has since been rotated. Nothing was changed.
@@ -1885,7 +1885,7 @@ Snapshots, backups and restores:
     title: A claim would lack its data
     explanation: >-
       A snapshot has no volume data, so the application would start on an empty volume. Nothing was changed.
-      See [volumes](restore-namespace.md#volumes).
+      See [volumes](restore.md#volumes).
   E2386:
     title: Some objects were not restored
     explanation: The report has the cause for each. The other objects stay, and the next run creates only what is still missing.
@@ -2491,7 +2491,7 @@ Defragmenting etcd:
   E2840:
     title: etcd is still full after defragmentation
     explanation: >-
-      Its current data needs more than 95% of the quota. [Raise the quota or delete objects](defrag.md#recover-a-full-etcd).
+      Its current data needs more than 95% of the quota. [Raise the quota or delete objects](etcd.md#recover-a-full-etcd).
       The quota is only raised on reachable hosts, and only if etcd keeps its quorum while a member restarts.
   E2841:
     title: Some etcd members were not defragmented

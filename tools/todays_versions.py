@@ -39,7 +39,7 @@ def places() -> dict[str, dict[str, str]]:
         },
         "Vagrantfile": {r'(?<="QUORUM_KUBERNETES", ")[^"]+': DEFAULT_KUBERNETES},
         "docs/controller.md": {r"(?<=quorum-kubernetes-)\S+(?=\.tar\.gz)": collection},
-        "docs/vagrant.md": {r"(?<=`QUORUM_KUBERNETES` \| )\S+": DEFAULT_KUBERNETES},
+        "docs/tutorial.md": {r"(?<=`QUORUM_KUBERNETES` \| )\S+": DEFAULT_KUBERNETES},
         "docs/support.md": {
             r"(?<=^\| Kubernetes \| )\d.*(?= \|$)": f"{was_run} | {not_run()}",
             r"(?<=^\| containerd \| )\d[^|]*(?= \|)": f"{CONTAINERD}, upgrades from {CONTAINERD_BEFORE}",

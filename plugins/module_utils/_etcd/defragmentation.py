@@ -31,7 +31,7 @@ FREE_SPACE_FIX = (
 # kubeadm's liveness probe restarts a member that serves no reads for about two minutes. With this much data, that
 # takes a disk below 20 MiB/s.
 SLOW_BYTES, SLOW_SECONDS = 2048 * quota.MIB, 80
-PROBE_FIX = "with stacked etcd, raise the failureThreshold of its liveness probe (docs/defrag.md#large-databases)"
+PROBE_FIX = "with stacked etcd, raise the failureThreshold of its liveness probe (docs/etcd.md#large-databases)"
 
 
 def is_fragmented(status: EndpointStatus) -> bool:

@@ -675,7 +675,7 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             True,
             "Let the API server [verify the kubelets' certificates](security.md#kubelet-serving-certificates).",
         ),
-        Variable("kube_audit", "bool", True, "Write an [audit log](audit.md).", needed_by="control_planes"),
+        Variable("kube_audit", "bool", True, "Write an [audit log](monitoring.md#audit-logging).", needed_by="control_planes"),
         Variable(
             "kube_audit_policy",
             "dict",
@@ -687,7 +687,7 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "kube_oidc",
             "records",
             [],
-            "[OIDC issuers](oidc.md) for single sign-on, each with at least `url` and `audiences`.",
+            "[OIDC issuers](users.md#single-sign-on-with-oidc) for single sign-on, each with at least `url` and `audiences`.",
             needed_by="control_planes",
         ),
         Variable(

@@ -62,8 +62,8 @@ def test_a_machine_with_kvm_gets_the_mirror_and_nothing_else() -> None:
 
 
 def test_settings_of_emulated_machines_are_documented() -> None:
-    page = (vagrant.PROJECT / "docs" / "slow-machines.md").read_text(encoding="utf-8")
-    told = pyyaml.safe_load(page.split("```yaml\n")[1].split("```")[0])
+    page = (vagrant.PROJECT / "docs" / "troubleshooting.md").read_text(encoding="utf-8")
+    told = pyyaml.safe_load(page.split("\n## Slow machines\n")[1].split("```yaml\n")[1].split("```")[0])
     machine, slow = (variables(NETWORK, RELEASE, MIRROR, emulated=emulated) for emulated in (False, True))
     assert told == {name: value for name, value in slow.items() if name not in machine}
 

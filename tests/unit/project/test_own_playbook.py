@@ -21,7 +21,7 @@ from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
 from tests.support.runs import by_hand
 from tools.collection_link import ROOT
 
-PAGE = ROOT.joinpath("docs/own-playbook.md").read_text(encoding="utf-8")
+PAGE = ROOT.joinpath("docs/own-playbook.md").read_text(encoding="utf-8").split("\n## Use the roles and modules\n")[1]
 APPLY, DRAIN, SNAPSHOT, TOKEN, BUILD, ETCD, RESET = EXAMPLES = re.findall(r"(?ms)^```yaml\n(.*?)^```", PAGE)
 (INVENTORY,) = re.findall(r"(?ms)^```ini\n(.*?)^```", PAGE)
 JOIN = by_hand.play_for("w9")
