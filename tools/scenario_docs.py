@@ -23,7 +23,7 @@ def row(gate: Gate, last: results.Result | None) -> str:
     scenario = gate.name.removeprefix("molecule-")
     target = "clusters" if gate.group in LEVELS["clusters"] else "release" if gate.name in RELEASE else gate.group
     idempotence = "yes" if "idempotence" in steps(scenario) else "no"
-    result = f"{last.verdict} in {last.minutes} min, at {last.commit}" if last else ""
+    result = f"{last.verdict} in {last.minutes} min" if last else ""
     return f"| `{scenario}` | `test-{target}` | {idempotence} | {gate.proves} | {result} |\n"
 
 

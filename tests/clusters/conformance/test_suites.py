@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Kubernetes' conformance tests and kubeadm's e2e tests pass. docs/measurements.md#conformance says how to rerun some of them.
+"""Kubernetes' conformance tests and kubeadm's e2e tests pass. docs/testing.md says how to rerun some of them.
 
 A test that fails is repeated once. If it passes then, it is counted separately and named with its first error. A
 skipped test fails the run, unless EXPECTED in tests/support/clients/conformance.py lists it. So does a listed test that
