@@ -156,7 +156,7 @@ def kubernetes_packages(release: Release) -> tuple[Package, ...]:
             "Node agent for Kubernetes clusters",
             from_kubernetes("kubelet"),
             depends="kubernetes-cni (>= 1.2.0), mount, util-linux"
-            + (", conntrack, ethtool" if release.minor == "1.31" else ""),  # upstream had them until September 2025
+            + (", conntrack, ethtool" if release.minor == "1.31" else ""),  # as in upstream's packages of 1.31
             relations={"Recommends": "iptables (>= 1.8.4)"},
             files={
                 "usr/lib/systemd/system/kubelet.service": KUBELET_SERVICE,

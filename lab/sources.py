@@ -23,7 +23,7 @@ from ansible_collections.quorum.kubernetes.plugins.plugin_utils._sources import 
 MODULES = Path(__file__).resolve().parent / "modules"
 
 CONTAINERD = "2.4.4"
-CONTAINERD_BEFORE = "2.3.7"  # the previous minor version, which earlier collection releases install; built on demand
+CONTAINERD_BEFORE = "2.3.7"  # the previous minor version, from which the tests upgrade; built on demand
 CONTAINERD_1 = "1.7.32"  # the LTS release that old clusters have; built on demand
 CNI_PLUGINS = "1.9.1"
 FLANNEL = "0.29.0"

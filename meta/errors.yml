@@ -2057,7 +2057,7 @@ Rollouts of host settings:
     title: The run continues without all or part of the bundle
     explanation: >-
       A bad bundle does not stop a backup, restore, repair or rollback, because the hosts keep what they have received.
-      A bundle of 1.2.0 may lack iptables, which pods with a `hostPort` and `reset.yml` need.
+      The bundle may also lack iptables, which pods with a `hostPort` and `reset.yml` need.
   W2462:
     title: Some pods always pull their image
     explanation: With `imagePullPolicy` set to `Always`, the kubelet contacts the registry even if the image was imported from a bundle.

@@ -108,7 +108,7 @@ def quick_keys(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def test_backup_of_format_1_is_restored(host: ControlPlane, tmp_path: Path) -> None:
-    """cluster_backup of commit 5654dfef wrote this file, from a member with the same three keys."""
+    """cluster_backup wrote this file in format 1, from a member with the same three keys."""
     (tmp_path / "old.tar").write_bytes(gzip.decompress(Path(__file__).with_name("format-1.tar.gz").read_bytes()))
     expected = keys(host.etcd)
     fill(host.etcd, "later", 1)

@@ -125,7 +125,7 @@ SUPPORTED: tuple[str, ...] = tuple(RELEASES)
 ETCD_LINES: tuple[str, ...] = tuple(dict.fromkeys(row.etcd.rpartition(".")[0] for row in _KUBEADM))
 """etcd release lines in order; etcd is upgraded one line at a time."""
 
-# Oldest etcd that can be upgraded to each release line (etcd.io, upgrade guides 3.6 and 3.7 of August 2026).
+# Oldest etcd that can be upgraded to each release line (etcd.io, upgrade guides 3.6 and 3.7).
 ETCD_UPGRADE_FLOORS: dict[str, Version] = {"3.6": _version("3.5.32"), "3.7": _version("3.6.11")}
 
 # The releases of each line that have been a default, in ascending order. New clusters and upgrades get the last one.

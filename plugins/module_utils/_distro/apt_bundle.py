@@ -63,7 +63,7 @@ class BundleApt(Apt):
         return [one for one in packages if str(one) not in provided and not any(starmap(one.accepts, offered))]
 
     def skipped(self) -> list[str]:
-        return [package.name for package in self.unavailable([Package("iptables")])]  # bundles of 1.2.0 may lack it
+        return [package.name for package in self.unavailable([Package("iptables")])]  # a bundle may lack it
 
     def select(self, packages: Sequence[Package], with_updates: bool) -> list[StoredPackage]:
         """What apt would unpack on this host to install these packages."""

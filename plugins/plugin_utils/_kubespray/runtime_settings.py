@@ -113,7 +113,7 @@ def _settings(host: Survey) -> Json:
     """What differs from the defaults of the installed version. Most files are an edited `containerd config default`."""
     if not by_socket(host.runtime_endpoint).uses_cri_plugin:
         return {}
-    # kubespray's file names only what it sets, and inventories of earlier releases repeat that.
+    # kubespray's file names only what it sets, and an adopted inventory may repeat that.
     default = {} if host.is_kubesprays else host.documents.get(CONTAINERD_DEFAULTS, {})
     config = in_version_3(host.documents.get(CONTAINERD.config, {}))
     if [

@@ -49,7 +49,7 @@ def test_a_wrong_setting_reaches_one_member_and_is_rolled_back(site: Site, figur
 
 
 def test_a_new_setting_reaches_all_members_although_the_last_one_crashes_with_its_old_file(site: Site) -> None:
-    """Earlier releases left a wrong setting on all members, and one of them down."""
+    """All members have a wrong setting, and one of them is down."""
     members = site.inventory.group("etcd")
     remote.on_all(members, BREAK_FILE)
     remote.output(members[-1], "systemctl --no-block restart etcd")

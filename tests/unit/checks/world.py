@@ -227,7 +227,7 @@ def deployed(made: World | None = None, version: str = "1.37.1", etcd: str = "3.
     plan_before = made.plan()
     documents = plan_before["configuration"]
     written = drift.desired_configuration(documents)
-    if not stacked_etcd.pin(inventory).tag:  # it runs kubeadm's etcd, as clusters of earlier releases do
+    if not stacked_etcd.pin(inventory).tag:  # it runs kubeadm's etcd, as a cluster without a stored tag does
         written.cluster["etcd"].get("local", {}).pop("imageTag", None)
     configuration = {
         **written.cluster,
@@ -290,7 +290,7 @@ def deployed(made: World | None = None, version: str = "1.37.1", etcd: str = "3.
     return made
 
 
-#: The lines that turn off what earlier releases did not set up.
+#: The lines that turn off the default protections.
 WITHOUT_DEFAULTS: dict[str, object] = {
     **dict.fromkeys(("kube_audit", "kube_encrypt_secrets", "kube_verify_kubelets", "kube_network_policies"), False),
     "kube_host_protections": [],

@@ -1,4 +1,4 @@
-# Each setting, and the role variables that copied it in version 1.2.0.
+# Each setting, and the removed role variables that it replaces.
 ---
 kube_addon_images: [addons_images]
 kube_addons: [addons_names]

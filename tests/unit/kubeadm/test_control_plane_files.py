@@ -74,7 +74,7 @@ def test_a_reset_removes_only_managed_files(disk):
 
 @pytest.fixture
 def released(disk):
-    """A host whose index has the scrypt fingerprint that version 1.0 wrote."""
+    """A host whose index has an scrypt fingerprint."""
     files.write(disk, file(json.dumps({PATH: "f6ebe0d65abf568424fd41071ae3327c"}), path=FILE_INDEX))
     return disk
 

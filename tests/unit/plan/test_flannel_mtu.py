@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""An unchanged inventory does not change flannel's MTU. Earlier releases passed kube_network_mtu on as it was."""
+"""An unchanged inventory does not change flannel's MTU, even if Backend.MTU equals kube_network_mtu."""
 
 import json
 

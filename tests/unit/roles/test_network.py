@@ -163,7 +163,7 @@ def test_flannel_gets_the_selected_interface() -> None:
 
 
 def test_flannel_knows_the_address_of_its_node_where_it_uses_that() -> None:
-    """Without it nothing is added, so that the flannel of an earlier release does not restart."""
+    """Without it nothing is added, so that a flannel that runs without it does not restart."""
     before, now = (
         _pod(quorum_plan={"flannel_interface": interface})["containers"][0] for interface in ("", "$(NODE_IP)")
     )

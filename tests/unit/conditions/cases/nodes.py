@@ -61,7 +61,7 @@ def copy(world: World) -> None:
 
 
 def lose_kube_vip(world: World) -> None:
-    """A repair of an earlier release has deleted one node's manifest."""
+    """One node's manifest was deleted."""
     for host in ("cp1", "cp3"):
         world.facts[host]["kubeadm"]["unknown_manifests"] = ["kube-vip.yaml"]
 
