@@ -126,8 +126,7 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "kube_network_plugin",
             "str",
             "flannel",
-            "CNI plugin. `manifests` applies "
-            "`kube_network_manifests`, and `none` installs no CNI plugin.",
+            "CNI plugin. `manifests` applies `kube_network_manifests`, and `none` installs no CNI plugin.",
             choices=("flannel", "calico", "cilium", "manifests", "none"),
         ),
         Variable(
