@@ -346,7 +346,8 @@ Versions:
     title: kubeadm's etcd upgrade skips a recommended patch
     explanation: >-
       etcd's upgrade guide asks for a later patch release first. `upgrade.yml` installs that release if all control planes can
-      pull its image. Otherwise it continues without it, so have a backup ready.
+      pull its image. Otherwise it continues without it, so have a backup ready. It also continues without it if `--limit`
+      excludes a control plane, or if one attempt of 60 s to pull the image fails.
   E0510:
     title: A node would join with a different version than the cluster
     explanation: Set `kube_version` to the cluster's version, and upgrade after the node has joined.
@@ -678,7 +679,9 @@ Networking, components and operating system:
     explanation: That mode needs Linux 5.13 or later.
   E0833:
     title: Invalid leader election settings
-    explanation: A name is unknown, a value is not a duration, or the durations contradict each other.
+    explanation: >-
+      A name is unknown, a value is not a duration, or the durations contradict each other. `leaseDuration` must exceed
+      `renewDeadline`, and `renewDeadline` must exceed 1.2 times `retryPeriod`.
   E0834:
     title: A node lacks the interface for the pod network
     explanation: The interface must exist and have an address on every node.
@@ -763,7 +766,9 @@ Networking, components and operating system:
       The last file wins, and `sysctl --system` reads /etc/sysctl.conf last. CIS hardening roles write such lines.
   W0890:
     title: The run disables an AppArmor restriction
-    explanation: With the restriction on, older containerd versions deny signals between the processes of a container.
+    explanation: >-
+      With the restriction on, older containerd versions deny signals between the processes of a container. To restore it, upgrade
+      containerd, reboot to load its new profile, and set `node_sysctls: {kernel.apparmor_restrict_unprivileged_unconfined: 1}`.
   W0891:
     title: The nodes have different MTUs
     explanation: Large packets from pods on a node with a larger MTU may be dropped on their way to the other nodes.
@@ -829,7 +834,10 @@ Variables and their values:
     explanation: Write the name without leading dashes, and give the value separately.
   E0914:
     title: The admin kubeconfig would overwrite something else
-    explanation: reset.yml would later delete that path too. Use a file that is only for this cluster.
+    explanation: >-
+      reset.yml would later delete that path too. Use a file that is only for this cluster. `cluster.yml` and `rotate.yml` stop
+      before their first change. Other playbooks warn, and leave the admin kubeconfig as it is. If inventories share a directory,
+      give each its own `kube_cluster_name` or `kube_kubeconfig_path`.
   E0915:
     title: A confirmation is stored in a file
     explanation: There it would confirm every run. Pass it on the command line with `-e`.
@@ -863,7 +871,8 @@ Variables and their values:
     title: git tracks a kubeconfig
     explanation: >-
       The file has a private key, which stays in the history of the repository. Only [rotating the CA](rotation.md) revokes the
-      admin kubeconfig.
+      admin kubeconfig. `cluster.yml` and `rotate.yml` stop before their first change. Other playbooks warn, and leave the admin
+      kubeconfig as it is.
   W0925:
     title: A setting has its name from another tool
     explanation: It has no effect here. The message names the equivalent variable.
@@ -970,7 +979,10 @@ The existing cluster:
     explanation: Its Node object and its kubelet certificate contain the name. remove_node.yml removes it, and cluster.yml adds it again.
   W1025:
     title: The cluster differs from the inventory in a setting that is not applied
-    explanation: cluster.yml does not change this setting on an existing cluster.
+    explanation: >-
+      cluster.yml does not change this setting on an existing cluster. A flannel that has `kube_network_mtu` as its `Backend.MTU`
+      keeps it, so its pods have 50 bytes less. Before you raise the variable, lower it by 50 and run cluster.yml, which restarts
+      nothing.
   E1026:
     title: The API server port of an existing cluster cannot be changed
     explanation: Restore the port that the cluster was created with.
@@ -1279,7 +1291,7 @@ Certificate authorities:
     title: The CA certificate is a chain
     explanation: >-
       Every certificate in `ca.crt` is a trust anchor. With the root CA in it, any client certificate of the company could
-      authenticate.
+      authenticate. CRLF line endings and text around the one PEM block are accepted.
   E1206:
     title: Two certificate authorities have the same key
     explanation: >-
@@ -1315,7 +1327,8 @@ Before a key rotation:
   E1223:
     title: A host has the keys of another rotation or stage
     explanation: >-
-      The host was down or not in the inventory during a restore or a part of a key rotation. It has to join again.
+      The host was down or not in the inventory during a restore or a part of a key rotation. It has to join again. First reset it
+      if it is a worker, or otherwise reinstall it.
 
 Settings of Docker nodes:
   E1230:
@@ -1456,7 +1469,8 @@ Running nodes and their kubelets:
   W1391:
     title: The host name of a node has changed
     explanation: >-
-      Without `--hostname-override`, the kubelet takes the host name as its node name, which its certificate does not allow.
+      Without `--hostname-override`, the kubelet takes the host name as its node name, which its certificate does not allow. The
+      node gets the flag with its next upgrade, change of kubelet settings, or reboot by `patch.yml`.
   E1392:
     title: A CPU or memory manager policy would change on a running node
     explanation: >-
@@ -1757,7 +1771,10 @@ Snapshots, backups and restores:
     explanation: It is unreadable, or differs from its restored copy or from the member. Do not use it; take a new one.
   E2346:
     title: Not enough disk space for a snapshot or backup
-    explanation: Free some space, or choose another directory.
+    explanation: >-
+      Free some space, or choose another directory. The timer first deletes the oldest snapshots until the new one, its
+      verification and its upload fit. Unless all snapshots take less than 1%, it also leaves space for the kubelet's eviction
+      threshold and a defragmentation. It deletes nothing while the member is unhealthy, or if that would not free enough.
   E2347:
     title: The snapshot does not exist
     explanation: Correct the path.
@@ -1787,7 +1804,9 @@ Snapshots, backups and restores:
       it.
   E2354:
     title: The backup belongs to another cluster
-    explanation: Its cluster name differs, or no host knows its CA as a current or retired one. Use a backup of this cluster.
+    explanation: >-
+      Its cluster name differs, or no host knows its CA as a current or retired one. Use a backup of this cluster. For a backup
+      from before a CA rotation whose hosts have all been replaced, run `reset.yml -e kube_reset_keep_snapshots=true` first.
   E2355:
     title: The file is not a backup, or is truncated
     explanation: A plain etcd snapshot is not a backup. Pass it as `kube_restore_snapshot`.
@@ -1836,7 +1855,8 @@ Snapshots, backups and restores:
     title: The backup repository cannot be opened or read
     explanation: >-
       The message has restic's error. Check the URL, the password, the credentials, and the connection from this host. backup.yml
-      creates a missing repository.
+      creates a missing repository. A failed upload is not repeated. An upload waits up to five minutes for an active restic lock,
+      and leaves retention to the next one. A lost host's lock is removed after 30 minutes. Restores ignore locks.
   E2368:
     title: The upload to the backup repository failed
     explanation: The local file is kept. Check the server's free space and permissions, and run backup.yml.
@@ -1844,6 +1864,7 @@ Snapshots, backups and restores:
     title: Old backups could not be deleted from the repository
     explanation: >-
       The upload succeeded. For an append-only server, set `kube_backup_repository_keep: {}` and delete old backups on the server.
+      `backup.yml` only warns of this, and the timer fails.
   E2370:
     title: The repository has no such backup
     explanation: List this cluster's backups with `restore.yml --tags list`. They are found by `kube_cluster_name` and the CA.
@@ -1854,13 +1875,17 @@ Snapshots, backups and restores:
     title: Nothing would serve the API endpoint after the restore
     explanation: >-
       kubeadm needs the endpoint to initialize the first control plane. No machine has its address, and neither that host nor the
-      backup has a static pod that would assign it. See [your own static pods](control-plane-files.md#your-own-static-pods-and-files).
+      backup has a static pod that would assign it. See [your own static
+      pods](control-plane-files.md#your-own-static-pods-and-files). A backup without `unmanaged` in its manifest has no static
+      pods. If connections time out, the restore cannot tell a missing endpoint from a load balancer without backends.
   W2373:
     title: A static pod or one of its files was not copied, or was adapted
     explanation: >-
       A new control plane node gets them only if all of its peers agree, and if it has the interface and the other files that the
-      pod needs. A restore also skips a pod that serves a former API endpoint. With a single peer, review the lines in which
-      a name or an address was replaced. See [your own static pods](control-plane-files.md#your-own-static-pods-and-files).
+      pod needs. A restore also skips a pod that serves a former API endpoint. With a single peer, review the lines in which a
+      name or an address was replaced. See [your own static pods](control-plane-files.md#your-own-static-pods-and-files). A single
+      peer cannot show which words mean the host, so images, and names after a slash in paths and labels, stay as they are. A
+      restore also warns of a file that lists former node addresses.
   W2374:
     title: No etcd snapshot could be taken
     explanation: >-
@@ -1930,6 +1955,8 @@ Packages and images:
     explanation: >-
       The key's URL is wrong, or the repository has a new key. Verify it, then set `kube_package_key_fingerprint`,
       `kube_containerd_key_fingerprint`, or the fingerprint in `bundle_repositories`. See [signing keys](offline.md#signing-keys).
+      kubernetes.io publishes no fingerprint, so compare a new one with a copy from pkgs.k8s.io that you download over another
+      network.
   E2413:
     title: A repository's signing key cannot be downloaded
     explanation: >-
@@ -1957,7 +1984,8 @@ Packages and images:
     title: The container runtime does not respond
     explanation: >-
       crictl could not list the images. Read `journalctl -u containerd`. If its data is damaged, run cluster.yml with
-      `kube_rebuild_hosts`.
+      `kube_rebuild_hosts`. On a new host without `crictl`, an unmanaged runtime is tested only after the run has installed
+      `cri-tools`.
   E2422:
     title: Images cannot be pulled
     explanation: Check `kube_image_repository`, `kube_registry_mirrors`, `kube_registries` and the host's network.
@@ -2080,8 +2108,8 @@ Rollouts of host settings:
   W2469:
     title: The bundle has other versions than the collection's defaults
     explanation: >-
-      An earlier collection built it. Its versions apply where the inventory selects none, and may lack
-      security fixes.
+      An earlier collection built it. Its versions apply where the inventory selects none, and may lack security fixes. Pass it as
+      `kube_bundle` to every `cluster.yml`.
   E2472:
     title: A file system is full
     explanation: A module could not write a file. Any other error on a host also names the file systems that are full.
@@ -2258,8 +2286,10 @@ Upgrades:
   E2569:
     title: The upgrade would remove an API that clients use
     explanation: >-
-      A minor upgrade cannot be undone, so it was not started. Find the clients as described for W2568, and migrate them. Then pass
-      `-e kube_allow_removed_apis=true`, because an API server remembers a request until it restarts.
+      A minor upgrade cannot be undone, so it was not started. Find the clients as described for W2568, and migrate them. Then
+      pass `-e kube_allow_removed_apis=true`, because an API server remembers a request until it restarts. A trial and a resumed
+      upgrade only warn. An upgrade across several minor versions checks before each step, for the APIs that any remaining step
+      removes.
   E2570:
     title: The upgrade stopped because a worker failed
     explanation: The rolling upgrade stops at the first failure. Correct the error of that host and run again.
@@ -2336,7 +2366,9 @@ Encryption at rest and Pod Security:
     title: etcd has too little space to rewrite Secrets
     explanation: >-
       Every rewritten Secret needs space until its old value is compacted. All Secrets remain readable, and the next run
-      continues. See [large clusters](encryption.md#large-clusters).
+      continues. See [large clusters](encryption.md#large-clusters). The run stops below 2% of the quota, or if the next Secret
+      does not fit. Run `defrag.yml`, or raise `kube_etcd_quota_mib`. etcd 3.5 does not report its quota, so the next multiple of
+      2 GiB is assumed.
 
 Personal kubeconfigs:
   E2650:
@@ -2423,8 +2455,10 @@ Rollouts of DaemonSets and Deployments:
     title: Pod traffic does not reach a node
     explanation: >-
       A test pod on the node got no IP address, or was unreachable from the control plane. If the node is the canary of a
-      DaemonSet, the change is rolled back (E2763). Correct the CNI setting and run again. At the end of `cluster.yml`, see
-      [Only ping passes between nodes](troubleshooting.md#only-ping-passes-between-nodes).
+      DaemonSet, the change is rolled back (E2763). Correct the CNI setting and run again. At the end of `cluster.yml`, see [Only
+      ping passes between nodes](troubleshooting.md#only-ping-passes-between-nodes). That final test uses the address of each
+      node's tunnel. If that does not respond, a temporary pod in `kube-system` decides, on at most 10 nodes. It needs no image.
+      With a plugin other than flannel, Calico or Cilium, only new and changed nodes are tested, with such pods.
   E2770:
     title: Another tool manages kube-proxy, which must switch to the new API endpoint
     explanation: Change the server in its ConfigMap with that tool, restart its pods, and run again. The old endpoint still works.
@@ -2550,11 +2584,15 @@ Restores across a key rotation:
   W2900:
     title: The restore brings back old keys
     explanation: >-
-      The data in the backup depends on them. `check.yml` reports an error until you rotate them again.
+      The data in the backup depends on them. `check.yml` reports an error until you rotate them again. If all control planes are
+      lost, this warning covers only the CAs on surviving hosts.
   E2901:
     title: The backup or the hosts lack keys that the restore needs
     explanation: >-
-      A snapshot, or the data of a running etcd, needs the keys that it was written with. Nothing was changed.
+      A snapshot, or the data of a running etcd, needs the keys that it was written with. Nothing was changed. A snapshot alone is
+      refused if all control planes are lost, if no external etcd host has etcd's CA key, if the cluster CA, the service account
+      key or the generated encryption key has changed since, during a rotation, or if it is older than `sa.pub` on every control
+      plane, as it is after all of them were replaced.
   E2902:
     title: A certificate could not be reissued
     explanation: >-
@@ -2616,7 +2654,9 @@ Rotating keys:
   E2921:
     title: Pods could not be restarted
     explanation: >-
-      System pods cannot be evicted, or replacement pods do not become ready. The cluster still accepts the old keys.
+      System pods cannot be evicted, or replacement pods do not become ready. The cluster still accepts the old keys. The wait
+      ends after `kube_drain_timeout`. Delete a blocked pod yourself, or skip such workloads with
+      `kube_allow_workload_downtime=true`.
   W2922:
     title: The new service account key signs before it is published
     explanation: >-
@@ -2629,8 +2669,9 @@ Rotating keys:
   W2924:
     title: Pods must be restarted manually
     explanation: >-
-      The rotation skipped them. If they read the CA or their token only at startup, they lose access to the API when the
-      rotation is confirmed.
+      The rotation skipped them. If they read the CA or their token only at startup, they lose access to the API when the rotation
+      is confirmed. It skips pods without an owner or `restartPolicy: Always`, the update strategy `OnDelete`, pods that a
+      PodDisruptionBudget blocks, and workloads that were not ready and do not recover.
 
 Docker Engine and cri-dockerd:
   E2930:
