@@ -346,8 +346,8 @@ Versions:
     title: kubeadm's etcd upgrade skips a recommended patch
     explanation: >-
       etcd's upgrade guide asks for a later patch release first. `upgrade.yml` installs that release if all control planes can
-      pull its image. Otherwise it continues without it, so have a backup ready. It also continues without it if `--limit`
-      excludes a control plane, or if one attempt of 60 s to pull the image fails.
+      pull its image. Otherwise it continues without it, so have a backup ready. That happens if `--limit` excludes a control
+      plane, or if one attempt of 60 s to pull the image fails.
   E0510:
     title: A node would join with a different version than the cluster
     explanation: Set `kube_version` to the cluster's version, and upgrade after the node has joined.
@@ -835,9 +835,9 @@ Variables and their values:
   E0914:
     title: The admin kubeconfig would overwrite something else
     explanation: >-
-      reset.yml would later delete that path too. Use a file that is only for this cluster. `cluster.yml` and `rotate.yml` stop
-      before their first change. Other playbooks warn, and leave the admin kubeconfig as it is. If inventories share a directory,
-      give each its own `kube_cluster_name` or `kube_kubeconfig_path`.
+      reset.yml would later delete that path too. Use a file that is only for this cluster. If the file belongs to another
+      cluster, `cluster.yml` and `rotate.yml` stop before their first change. Other playbooks warn, and leave the admin kubeconfig
+      as it is. If inventories share a directory, give each its own `kube_cluster_name` or `kube_kubeconfig_path`.
   E0915:
     title: A confirmation is stored in a file
     explanation: There it would confirm every run. Pass it on the command line with `-e`.
@@ -871,8 +871,8 @@ Variables and their values:
     title: git tracks a kubeconfig
     explanation: >-
       The file has a private key, which stays in the history of the repository. Only [rotating the CA](rotation.md) revokes the
-      admin kubeconfig. `cluster.yml` and `rotate.yml` stop before their first change. Other playbooks warn, and leave the admin
-      kubeconfig as it is.
+      admin kubeconfig. If git tracks that one, `cluster.yml` and `rotate.yml` stop before their first change. Other playbooks
+      warn, and leave it as it is.
   W0925:
     title: A setting has its name from another tool
     explanation: It has no effect here. The message names the equivalent variable.
@@ -1893,7 +1893,8 @@ Snapshots, backups and restores:
   E2380:
     title: The private etcd or API server does not start
     explanation: >-
-      `restore.yml` serves a backup with them to [restore a namespace or to rehearse](restore.md#restore-a-namespace). The cluster is not affected.
+      `restore.yml` serves a backup with them to [restore a namespace or to rehearse](restore.md#restore-a-namespace). The cluster
+      is not affected.
   E2381:
     title: Objects in the backup cannot be read
     explanation: They are corrupt, or encrypted with a key that has since been rotated. Nothing was changed.
@@ -1909,8 +1910,8 @@ Snapshots, backups and restores:
   E2385:
     title: A claim would lack its data
     explanation: >-
-      A snapshot has no volume data, so the application would start on an empty volume. Nothing was changed.
-      See [volumes](restore.md#volumes).
+      A snapshot has no volume data, so the application would start on an empty volume. Nothing was changed. See
+      [volumes](restore.md#volumes).
   E2386:
     title: Some objects were not restored
     explanation: The report has the cause for each. The other objects stay, and the next run creates only what is still missing.
@@ -2670,7 +2671,7 @@ Rotating keys:
     title: Pods must be restarted manually
     explanation: >-
       The rotation skipped them. If they read the CA or their token only at startup, they lose access to the API when the rotation
-      is confirmed. It skips pods without an owner or `restartPolicy: Always`, the update strategy `OnDelete`, pods that a
+      is confirmed. It skips pods without an owner or `restartPolicy: Always`, those with the strategy `OnDelete`, those that a
       PodDisruptionBudget blocks, and workloads that were not ready and do not recover.
 
 Docker Engine and cri-dockerd:

@@ -674,7 +674,9 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             True,
             "Let the API server [verify the kubelets' certificates](security.md#kubelet-serving-certificates).",
         ),
-        Variable("kube_audit", "bool", True, "Write an [audit log](monitoring.md#audit-logging).", needed_by="control_planes"),
+        Variable(
+            "kube_audit", "bool", True, "Write an [audit log](monitoring.md#audit-logging).", needed_by="control_planes"
+        ),
         Variable(
             "kube_audit_policy",
             "dict",
@@ -686,7 +688,7 @@ SECTIONS: dict[str, tuple[Variable, ...]] = {
             "kube_oidc",
             "records",
             [],
-            "[OIDC issuers](users.md#single-sign-on-with-oidc) for single sign-on, each with at least `url` and `audiences`.",
+            "[OIDC issuers](users.md#single-sign-on-with-oidc) for SSO, each with at least `url` and `audiences`.",
             needed_by="control_planes",
         ),
         Variable(

@@ -7,7 +7,7 @@ kube_hardening: cis
 
 kube_network_plugin: cilium
 
-# People log in through your identity provider instead of sharing the admin kubeconfig (docs/users.md#single-sign-on-with-oidc).
+# People log in through your identity provider instead of sharing the admin kubeconfig (docs/users.md).
 kube_oidc:
   - url: https://id.example.com/realms/main
     audiences: [kubernetes]
