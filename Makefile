@@ -45,7 +45,7 @@ test-clusters: venv  ## Run packaging, sanity, real etcd and real cluster tests 
 test-long: test-lab-mirror  ## Run the long scenarios: recovery, upgrades, interrupted runs (about 15 hours; it resumes)
 	@$(GATES) long --resume $(OPTIONS)
 
-test-release: test-lab-mirror  ## Run every playbook on real clusters (about five hours; it resumes; OPTIONS=--shard=1/4)
+test-release: test-lab-mirror  ## Run every playbook on real clusters (about seven hours; it resumes; OPTIONS=--shard=1/4)
 	@$(GATES) release --resume $(OPTIONS)
 
 test-conformance: venv  ## Run Kubernetes' conformance tests and kubeadm's e2e tests on a hardened HA cluster

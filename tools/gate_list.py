@@ -127,6 +127,8 @@ RELEASE = (
     "molecule-defrag",
     "molecule-public",
     "molecule-database",
+    "molecule-neglect",
+    "molecule-released",
     "molecule-take_over_ha",
 )
 

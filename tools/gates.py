@@ -122,9 +122,11 @@ def outcome_of(gate: Gate, deadline: float) -> Outcome:
 def record(outcome: Outcome, source: results.Source | None) -> Outcome:
     """Store the result. A pass counts as a second attempt if the same product has failed this gate before."""
     name, now = outcome.gate.name, results.source()
-    if not (source and now and now.product == source.product):
-        print(f"    {name}: not recorded, because the product is uncommitted or has changed during the stage")
+    if not source:
+        print(f"    {name}: not recorded, because the product is uncommitted")
         return outcome
+    if not now or now.product != source.product:
+        return replace(outcome, verdict="failed", error="the product changed during the stage, so it is not recorded")
     last = results.read().get(name)
     if outcome.passed and last and last.product == source.product and last.verdict not in (PASSED, SKIPPED):
         outcome = replace(outcome, verdict=PASSED_AGAIN)

@@ -319,6 +319,13 @@ def test_a_result_that_is_not_recorded_is_reported(resume, capsys):
     assert "a: not recorded" in capsys.readouterr().out
 
 
+@pytest.mark.parametrize("later", [results.Source("d", "other"), None], ids=["committed", "uncommitted"])
+def test_a_stage_fails_if_the_product_changes_meanwhile(monkeypatch, logs, later):
+    monkeypatch.setattr(results, "source", lambda: later if (logs / "ran").exists() else results.Source("c", "p"))
+    monkeypatch.setattr(gates, "GATES", [replace(gate("a", "open('ran', 'w')"), group="long")])
+    assert (gates.main(["long"]), results.read()) == (1, {})
+
+
 @pytest.mark.parametrize("text", ["<<<<<<< HEAD", "[]", '{"a": {}}'])
 def test_damaged_results_are_refused_before_a_stage_runs(monkeypatch, logs, text):
     results.FILE.write_text(text)
