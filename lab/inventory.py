@@ -114,7 +114,7 @@ def variables(cluster: Cluster, release: Release, mirror: Mirror | None) -> dict
         # Tests start the service themselves, so that no timer fires while they compare.
         **({"kube_etcd_snapshot_schedule": "yearly"} if cluster.topology.saves_etcd else {}),
         **(_DUAL_STACK if cluster.topology.dual_stack else {}),
-        **container_overrides(release.kubernetes),
+        **container_overrides(release.kubernetes, cluster.topology.is_crowded),
     }
 
 
@@ -167,13 +167,15 @@ def _etcd_archive(gateway: str, release: Release, mirror: Mirror) -> dict[str, o
     }
 
 
-def container_overrides(kubernetes: str = DEFAULT_KUBERNETES) -> Mapping[str, object]:
+def container_overrides(kubernetes: str = DEFAULT_KUBERNETES, is_crowded: bool = False) -> Mapping[str, object]:
     """Return the settings that only containers need: cgroup v1, no negative OOM scores, the host's conntrack.
 
     The nodes share the machine's disk, so thresholds in percent do not apply. They also share its swap and Ubuntu's
     AppArmor restriction, and must not turn them off.
     """
     swap = system.has_swap() or system.has_cgroup_v2()  # a laptop may activate swap later
+    # containerd polls every container each second, which takes a quarter of a core for seven nodes.
+    runtime = {"restrict_oom_score_adj": True, **({"stats_collect_period": "30s"} if is_crowded else {})}
     return {
         **({"node_sysctls": {_APPARMOR_RESTRICTION: 1}} if system.sysctl(_APPARMOR_RESTRICTION) == "1" else {}),
         **({"kube_swap_off": False} if swap else {}),
@@ -186,7 +188,7 @@ def container_overrides(kubernetes: str = DEFAULT_KUBERNETES) -> Mapping[str, ob
             "imageGCHighThresholdPercent": 100,  # otherwise kubelets delete images that the next run pulls again
         },
         "kube_ignore_preflight_errors": ["SystemVerification"],
-        "kube_containerd_config": {"plugins": {"io.containerd.cri.v1.runtime": {"restrict_oom_score_adj": True}}},
+        "kube_containerd_config": {"plugins": {"io.containerd.cri.v1.runtime": runtime}},
         "kube_proxy_config": {"conntrack": {"maxPerCore": 0, "min": 0}},
     }
 

@@ -46,6 +46,7 @@ class Topology:
     virtual_ip: bool = False
     saves_etcd: bool = False
     dual_stack: bool = False
+    is_crowded: bool = False  # its idle nodes would leave two cores little time for a playbook
 
     @property
     def has_haproxy_on_control_planes(self) -> bool:
@@ -120,6 +121,7 @@ TOPOLOGIES = {
             "two load balancers with a virtual IP, machines for five control planes, two workers",
             _nodes("lb", 2, LOAD_BALANCER) + _nodes("cp", 5, CONTROL_PLANE) + _nodes("w", 2, WORKER),
             virtual_ip=True,
+            is_crowded=True,
         ),
         Topology(
             "local-lb",

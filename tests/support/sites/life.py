@@ -64,7 +64,7 @@ class Life(Site):
     def watched(self, playbook: str, *arguments: str) -> tuple[Outcome, Seen]:
         """Run a playbook, which must succeed, and return its outcome and the clients' results."""
         with self.watch() as watch:
-            return self.succeed(playbook, *arguments), watch.seen()
+            return self.succeed(playbook, *arguments, minutes=20), watch.seen()
 
     def unchanged(self, playbook: str, *arguments: str) -> None:
         """Run a playbook that must have nothing to do."""
