@@ -10,14 +10,14 @@ from tests.support.inspection import snapshot
 from tests.support.sites.life import Life
 
 
-def test_new_control_planes_join_and_nothing_changes_on_the_other_nodes(life: Life, figure: Figure) -> None:
+def test_new_control_planes_join_and_the_other_nodes_keep_running(life: Life, figure: Figure) -> None:
     others = life.inventory.kubernetes_hosts
     before = snapshot.take_of(others)
     life.set_control_planes(*life.every_control_plane)
     outcome, seen = life.watched("cluster.yml")
     figure(f"scaled from 3 to 5 control planes in {outcome.seconds:.0f} s: {seen}")
-    assert set(outcome.changed).isdisjoint(host.name for host in others)
-    assert snapshot.differences(before, snapshot.take_of(others)) == []
+    assert [outcome.changed.get(host.name, 0) for host in others] == [1, 1, 1, 0, 0]
+    life.assert_only_the_node_list_changed(before)
     life.wait_for_versions()
     assert seen.lost == ()
     assert seen.failed_of_4000 <= MAY_FAIL

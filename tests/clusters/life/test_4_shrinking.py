@@ -93,7 +93,7 @@ def test_an_interrupted_removal_is_resumed_and_the_hosts_are_clean(
         f"the next run took {outcome.seconds:.0f} s: {seen}"
     )
     life.wait_for_versions()
-    assert snapshot.differences(before, snapshot.take_of(staying)) == []
+    life.assert_only_the_node_list_changed(before)
     assert balancers.drained(life.inventory) == {}
     assert seen.lost == ()
     assert seen.failed_of_4000 <= MAY_FAIL

@@ -5,19 +5,23 @@
 from __future__ import annotations
 
 import contextlib
+import json
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
 from lab.sources import release_of
 from tests.support.clients.watch import Seen, Watch
+from tests.support.hosts import remote
 from tests.support.hosts.cpu_priority import prioritize_servers
 from tests.support.hosts.inventory import Host, Inventory, node_name, part
 from tests.support.hosts.nodes import Lab
+from tests.support.inspection import snapshot
 from tests.support.runs.playbook import Outcome, changed_tasks
 from tests.support.sites.site import Site
 from tests.support.waiting import wait_until
 
+NODE_LIST = "/usr/local/lib/quorum-kubelet-certificates.json"
 INTERVAL = 0.5  # seconds between requests; at 0.1 the clients and five idle control planes need more than two cores
 
 
@@ -65,6 +69,14 @@ class Life(Site):
         """Run a playbook, which must succeed, and return its outcome and the clients' results."""
         with self.watch() as watch:
             return self.succeed(playbook, *arguments, minutes=20), watch.seen()
+
+    def assert_only_the_node_list_changed(self, before: snapshot.Snapshot) -> None:
+        """The control planes must learn which nodes may get a serving certificate. Nothing else changes or restarts."""
+        lines = snapshot.differences(before, snapshot.take_of([self.host(name) for name in before]))
+        approvers = [host for host in self.inventory.control_planes if host.name in before]
+        assert {tuple(line.split(": ")[:2]) for line in lines} == {(host.name, NODE_LIST) for host in approvers}
+        for text in remote.on_all(approvers, f"cat {NODE_LIST}").values():
+            assert set(json.loads(text)) == set(map(node_name, self.inventory.kubernetes_hosts))
 
     def unchanged(self, playbook: str, *arguments: str) -> None:
         """Run a playbook that must have nothing to do."""
