@@ -199,6 +199,8 @@ releases:
           in ``kube_cilium_values``.
         - Upgrade - an etcd 3.5 member writes a Raft snapshot first. Without one,
           etcd 3.6 could lose a voter after two restarts, and serve no reads.
+        - With cgroup v1, a reset also removes a container that was left frozen, instead
+          of waiting 90 seconds for it.
         - '``node_kernel_modules`` adds to ``overlay`` and ``br_netfilter`` instead
           of replacing them. If you have set it, run ``cluster.yml`` before the next
           reboot.'
@@ -278,6 +280,7 @@ releases:
       - cert.yml
       - defaults.yml
       - etcd_voters.yml
+      - frozen.yml
       - groups.yml
       - leak.yml
       - node.yml

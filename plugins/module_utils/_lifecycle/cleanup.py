@@ -331,6 +331,7 @@ def _remove_remaining_pods(runner: Runner, disk: Disk, runtime: Runtime, timeout
     Stopping the systemd slice kills any process that the runtime could not stop.
     """
     remove_all = [*runtime.crictl, "rmp", "--all", "--force"]
+    _thaw_pods(disk)
     removal = runner.run(remove_all, timeout=timeout)
     runner.run(["systemctl", "stop", POD_SLICE], timeout=STOP_SECONDS)
     if not removal.ok and runtime.uses_cri_plugin:
@@ -348,6 +349,13 @@ def _remove_remaining_pods(runner: Runner, disk: Disk, runtime: Runtime, timeout
     if remaining:
         fix = f"check systemctl status {runtime.service} and crictl pods, stop these processes, and run again"
         raise QuorumError("E2120", f"pods are still running after {TITLE}: {', '.join(remaining)}", fix)
+
+
+def _thaw_pods(disk: Disk) -> None:
+    """With cgroup v1, a container can stay frozen if the kubelet stops during its creation. It survives SIGKILL."""
+    for directory, _directories, _files in os.walk(disk.path(f"{CGROUPS}/freezer/{POD_SLICE}")):
+        with contextlib.suppress(OSError), open(f"{directory}/freezer.state", "r+") as state:  # the pod may be gone
+            state.write("THAWED")
 
 
 def command(runtime: Runtime) -> list[str]:

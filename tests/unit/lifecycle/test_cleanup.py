@@ -231,6 +231,16 @@ def test_a_pod_with_a_leaked_containerd_task_is_removed(tmp_path):
     assert left == set()
 
 
+def test_a_frozen_container_is_thawed_before_the_pods_are_killed(tmp_path):
+    pod, foreign = (
+        f"/sys/fs/cgroup/freezer/{name}.slice/cri-1.scope/freezer.state" for name in ("kubepods", "machine")
+    )
+    host, states = used_host(tmp_path).write(pod, "FROZEN\n").write(foreign, "FROZEN\n"), []
+    runner = programs().on("systemctl stop kubepods.slice", lambda *_: states.append(host.disk.read(pod)) or Result(0))
+    clean(runner, host.disk)
+    assert (states[-1], host.disk.read(foreign)) == ("THAWED\n", "FROZEN\n")
+
+
 def test_containers_of_other_networks_keep_their_addresses(tmp_path: Path) -> None:
     host = used_host(tmp_path).write("/etc/cni/net.d/87-podman.conflist", '{"cniVersion": "1.0.0", "name": "podman"}')
     foreign = {"/var/lib/cni/networks/podman/10.88.0.2", "/var/lib/cni/results/podman-abc-eth0"}
