@@ -251,6 +251,8 @@ releases:
           opens a backup and reads every object. The cluster keeps running.'
         - '``restore.yml`` names the rotated keys that a backup brings back before
           it asks for the confirmation.'
+        - '``upgrade.yml --tags download`` puts the packages and images on all hosts
+          before the maintenance window, without beginning the upgrade.'
       release_summary: Not released yet. To update from 1.2.0, follow the breaking
         changes, then run ``cluster.yml --check --diff``. The formats of backups,
         snapshots and bundles are unchanged.
@@ -279,6 +281,7 @@ releases:
       - cause.yml
       - cert.yml
       - defaults.yml
+      - download.yml
       - etcd_voters.yml
       - frozen.yml
       - groups.yml

@@ -6,6 +6,7 @@
   gather_facts: false
   become: true
   serial: 1
+  tags: [download]
   tasks:
     - name: Pull the images
       ansible.builtin.import_role:

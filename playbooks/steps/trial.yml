@@ -7,6 +7,7 @@
   gather_facts: false
   become: true
   serial: 1
+  tags: [download]
   tasks:
     - name: Prepare this control plane
       ansible.builtin.import_role:

@@ -3,6 +3,7 @@
 
 - name: Transfer the bundle
   ansible.builtin.import_playbook: bundle.yml
+  tags: [download]
 
 - name: Start, roll back or commit a trial
   ansible.builtin.import_playbook: trial.yml

@@ -10,7 +10,7 @@ from .._inventory.model import Inventory, split_list
 #: The tags that select a part of each playbook.
 _TAGS: Mapping[str, Sequence[str]] = {
     "cluster": ["inventory"],
-    "upgrade": ["plan"],
+    "upgrade": ["plan", "download"],
     "restore": ["list", "rehearse"],
     "maintenance": ["begin", "end"],
 }

@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import json
+import re
 from collections.abc import Iterator
 
 import pytest
@@ -16,6 +17,7 @@ from tests.support.clients.workload import Workload
 from tests.support.figures import Figure
 from tests.support.hosts import remote
 from tests.support.hosts.inventory import Host, node_name
+from tests.support.inspection import snapshot
 from tests.support.runs.killing import kill_at
 from tests.support.runs.resume import Moment
 from tests.support.sites.life import Life
@@ -23,6 +25,7 @@ from tests.support.sites.life import Life
 TARGET = release_of(DEFAULT_KUBERNETES)
 # True once the new manifests are in place. The host's etcd member and API server are down at that point.
 NEW_API_SERVER = f"grep -q kube-apiserver:v{TARGET.kubernetes} /etc/kubernetes/manifests/kube-apiserver.yaml"
+DOWNLOADED = {"kubeadm", "kubelet", "kubectl", "kube-proxy"}
 SAVED = "/var/backups/kubernetes/upgrades"
 CORDONED = (
     "kubectl --kubeconfig /etc/kubernetes/admin.conf get node {} -o jsonpath={{.spec.unschedulable}} | grep -q true"
@@ -75,6 +78,19 @@ def test_the_plan_names_every_step_and_changes_nothing(life: Life) -> None:
     for host in life.inventory.kubernetes_hosts:
         assert f"{host.name}  " in text
     assert life.versions() == before
+
+
+def test_a_download_changes_nothing_that_runs_and_does_not_begin_the_upgrade(life: Life, figure: Figure) -> None:
+    hosts = life.inventory.kubernetes_hosts
+    before = snapshot.take_of(hosts)
+    outcome = life.succeed("upgrade.yml", "--tags=download")
+    figure(f"packages and images downloaded in {outcome.seconds:.0f} s")
+    for name, text in remote.on_all(hosts, "ls /var/cache/apt/archives; crictl images").items():
+        assert set(re.findall(rf"(kube[a-z-]+)(?:_| +v){TARGET.kubernetes}", text)) >= DOWNLOADED, name
+    life.set_version(release_of("before").kubernetes)
+    life.succeed("cluster.yml")
+    life.set_version(TARGET.kubernetes)
+    assert [line for line in snapshot.differences(before, snapshot.take_of(hosts)) if "/etc/apt/" not in line] == []
 
 
 def test_the_upgrade_has_no_downtime_despite_killed_runs_and_a_blocked_drain(life: Life, figure: Figure) -> None:

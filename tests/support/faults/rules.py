@@ -63,6 +63,13 @@ class Call:
         return not (self.is_check or (_READS.fullmatch(self.action) and "pending" not in self.arguments))
 
     @property
+    def only_downloads(self) -> bool:
+        if self.action == "host_setup":
+            return not any(one["name"].startswith("kube") for one in self.arguments["packages"]["packages"])
+        is_prepared = self.arguments.get("prepare_only") or self.arguments.get("part") == "image"
+        return bool(is_prepared) or self.action in ("container_images", "containerd_swap.prepare", "host_bundle")
+
+    @property
     def undoes(self) -> bool:
         """Whether it rolls back, returns a host to service, or deletes a temporary copy of a backup."""
         deletes_copy = self.action == "file.absent" and self.source.endswith(("/clean.yml", "/fetch.yml"))
@@ -185,6 +192,9 @@ def _finished_or_refused(operation: Operation, reference: Run, run: Run) -> Iter
     if run.case in ("tags=plan", "tags=inventory", "tags=list", "tags=rehearse"):  # these ask for a report instead
         if lasting := [call for call in run.changes if run.case != "tags=rehearse" or "/fetch.yml" not in call.source]:
             yield f"change in a preview: {lasting[0]}"
+    elif run.case == "tags=download":
+        if begun := [call for call in run.changes if not call.only_downloads]:
+            yield f"a download begins the upgrade: {begun[0]}"
     elif run.status in (0, 4) and not (is_done or _postpones_cluster_settings(operation, run)):
         yield f"status {run.status} although not done: no {operation.goal}"
     elif run.status == 0 and skipped and operation.playbook not in _ON_NAMED_HOSTS:

@@ -24,6 +24,8 @@ def outcome(is_accepted):
         ("cluster", "all", "inventory", False),
         ("upgrade", "plan", "", True),
         ("upgrade", "all", "plan", False),
+        ("upgrade", "download", "", True),
+        ("upgrade", "all", "download", False),
         ("upgrade", "all my_hook", "other_hook", True),
         ("restore", "all", "list", False),
         ("restore", "all", "inventory", False),
