@@ -44,6 +44,8 @@ _VAGUE = frozenset(
 @cache
 def setting_of(name: str) -> str:
     """The setting that the variable stands for, or "" if there is none."""
+    if (key := name.removeprefix("quorum_settings.")) != name:
+        return key if key in VARIABLES else ""
     role = next((role for role in _ROLES if name.startswith(f"{role}_")), "")
     if not role or name in VARIABLES or replacement(name):  # another check reports the features of other tools
         return ""

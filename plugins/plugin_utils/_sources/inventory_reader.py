@@ -181,8 +181,12 @@ def _read_host(
     other_values: dict[str, object] = {}
     errors: dict[str, str] = {}
     files: dict[str, str] = {}
-    for key, value in variables.items():
-        name = str(key)
+    nested = variables.get("quorum_settings")  # roles no longer read it
+    for prefix, key, value in (
+        *(("", *pair) for pair in variables.items()),
+        *(("quorum_settings.", *pair) for pair in (nested.items() if isinstance(nested, Mapping) else ())),
+    ):
+        name = f"{prefix}{key}"
         # Other playbooks may use these names too.
         is_shared = name in _ALIASES or name in _KERNEL or bool(role_variables.setting_of(name))
         is_shared |= not name.startswith("kube_") and other_tools.is_relevant(name)

@@ -524,3 +524,12 @@ def test_the_end_of_a_restore_changes_no_host_if_a_setting_is_wrong(tmp_path: Pa
     site = site_of(deployed(world(1, 0)), tmp_path, "after_restore", wrong, *rest)
     assert site.run() == 0, site.output
     assert not site.trace.exists()
+
+
+def test_a_setting_in_quorum_settings_is_refused(tmp_path: Path) -> None:
+    site = Site(tmp_path)
+    site.write("host_vars/cp2.yml", "quorum_settings: {kube_encrypt_secrets: false}\n")
+    assert site.run() == 2
+    [line] = [line for line in site.lines if line.startswith("E0907")]
+    assert "host_vars/cp2.yml" in line and "rename it to kube_encrypt_secrets" in line
+    assert not site.trace.exists()
