@@ -61,6 +61,11 @@ Groups and hosts:
   W0127:
     title: An inventory source has no hosts
     explanation: The other sources have hosts, so the run continues. Check that this is the file you meant.
+  E0128:
+    title: A group or host has a reserved name
+    explanation: >-
+      The playbooks select the hosts of each step with groups that begin with `quorum_`. A group of the same name would lose its
+      hosts, and so would its parent groups. A host of the same name would be selected instead of the group.
 
 Names and addresses:
   E0201:

@@ -15,6 +15,7 @@ from ..plugin_utils._inventory.model import RawInventory
 from ..plugin_utils._inventory.reading import inventory_of
 from ..plugin_utils._inventory.variables import CONFIRMATIONS
 from ..plugin_utils._output import output
+from ..plugin_utils._plan import steps
 from ..plugin_utils._sources import broken_variables, inventory_reader, inventory_sources, orphans, play_variables
 from ..plugin_utils._sources.ansible_types import TaskVars
 
@@ -42,6 +43,8 @@ class ActionModule(ControllerAction):
             raw = inventory_reader.read(task_vars, self._templar, self._loader, confirmations, variables_of)
             source_problems += tuple(broken_variables.invisible_characters(task_vars, self._loader))
             raw.orphans = orphans.find(task_vars, raw.groups, raw.values)
+            if run_record.applies_to(self._task) and not run_record.has(run_record.VALIDATED):  # no plan has run yet
+                raw.reserved = tuple(name for name in steps.GROUPS if raw.groups.get(name) or name in raw.values)
             raw.outputs = output_paths.find(raw, self.arguments["operation"], variables_of, self._templar, self._loader)
         raw.unread, raw.deferred = source_problems, {}  # ignore findings deferred by an earlier playbook
         check_report = report.check_inventory(raw, date.today(), self.arguments["operation"])

@@ -45,6 +45,12 @@ def check_groups_as_hosts(raw: RawInventory) -> Iterator[Finding]:
         yield Finding("E0124", "inventory", f"'{host}'", problem, fix)
 
 
+def check_reserved_names(raw: RawInventory) -> Iterator[Finding]:
+    for name in raw.reserved:
+        problem = "is reserved for a group that the playbooks empty and fill"
+        yield Finding("E0128", "inventory", f"the name '{name}'", problem, "rename it, without the prefix quorum_")
+
+
 def check_unused_hosts(inventory: Inventory) -> Iterator[Finding]:
     """Warn about hosts that are in no group of this collection, unless kube_own_groups covers them."""
     unmanaged_groups = {name for host in inventory.values for name in inventory.strings("kube_own_groups", host)}
@@ -174,7 +180,11 @@ def _connection(inventory: Inventory, host: str) -> tuple[str, str] | None:
     return (str(parse_address(address) or address.lower()), port) if address else None
 
 
-RAW_RULES = (Rule("E0116", check_misspelled_groups), Rule("E0124", check_groups_as_hosts))
+RAW_RULES = (
+    Rule("E0116", check_misspelled_groups),
+    Rule("E0124", check_groups_as_hosts),
+    Rule("E0128", check_reserved_names),
+)
 
 
 def check_rebuilt_hosts(inventory: Inventory) -> Iterator[Finding]:

@@ -83,7 +83,7 @@ def _variables(*groups: str) -> frozenset[str]:
 
 
 # The inventory is unreadable, group membership is ambiguous, or a confirmation is stored in a file.
-_GROUP_ERRORS = "E0101 E0116 E0118 E0119 E0120 E0124 E0916 E0915"
+_GROUP_ERRORS = "E0101 E0116 E0118 E0119 E0120 E0124 E0128 E0916 E0915"
 # A host name points to the wrong machine, or a host has two mutually exclusive roles.
 _HOST_ERRORS = "E0113 E0117 E0603"
 # A host belongs to another cluster, has a different role or node name in the cluster, or is a clone.
@@ -124,7 +124,7 @@ SCOPES: dict[str, Scope] = {
     FIRST_BUILD: Scope(stops_at=(ALWAYS, UNLESS_CLUSTER_EXISTS, IF_CLUSTER_IS_NEW)),
     BUILD: Scope(),
     ADOPT: Scope(),  # on the hosts, only `kubespray.ADOPTION_RULES` apply
-    SURVEY: Scope(MAINTAIN, _codes("E0118 E0119 E0120 E0915")),  # adopt.yml with a list of machines
+    SURVEY: Scope(MAINTAIN, _codes("E0118 E0119 E0120 E0128 E0915")),  # adopt.yml with a list of machines
     "downloads": Scope(),
     "bundle": Scope(),
     UPGRADE: Scope(UPGRADE, used_prefixes=("kube_stop",)),

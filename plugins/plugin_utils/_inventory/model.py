@@ -154,6 +154,8 @@ class RawInventory:
     """Variables that are defined twice in one file, with that file."""
     exposed: dict[str, dict[str, str]] = field(default_factory=dict)
     """Plaintext secrets in a world-readable file, with the file's mode."""
+    reserved: tuple[str, ...] = ()
+    """Groups and hosts that have the name of one of the plan's groups."""
     missing_files: frozenset[str] = frozenset()
     """Files on the controller that are referenced by a variable but do not exist."""
     sources: dict[str, Source] = field(default_factory=dict)

@@ -101,3 +101,18 @@ def test_every_group_that_a_play_or_a_task_names_is_in_the_list_of_steps() -> No
     assert names - {f"quorum_{name}" for name in others} - set(steps.GROUPS) == set()
     assert len(set(steps.GROUPS)) == len(steps.GROUPS)
     assert {name for name in steps.GROUPS if not name.startswith("quorum_rotation_")} - names == set()
+
+
+@pytest.mark.parametrize(
+    ("name", "lines", "operation"),
+    [
+        ("quorum_etcd", "[quorum_etcd]\ne[1:3]\n[etcd:children]\nquorum_etcd\n", "build"),  # etcd would be stacked
+        ("quorum_reset", "[other]\nquorum_reset\n", "reset"),  # Ansible would prefer the host to the group
+    ],
+)
+def test_an_inventory_cannot_use_the_name_of_a_step(tmp_path: Path, name: str, lines: str, operation: str) -> None:
+    site = Site(tmp_path)
+    site.write("inventory.ini", INVENTORY + lines)
+    site.write("check.yml", yaml.safe_dump([START | {"vars": {"__operation": operation}}]))
+    assert site.run() == 2, site.output
+    assert [line for line in site.lines if line.startswith("E0128") and name in line]

@@ -208,6 +208,13 @@ WRONG = [
         fix=grouped("kube_node", "w1", "w2"),
     ),
     Case(
+        "E0128",
+        lambda w: setattr(w.raw, "reserved", ("quorum_etcd",)),
+        "inventory",
+        "quorum_etcd",
+        fix=lambda w: setattr(w.raw, "reserved", ()),
+    ),
+    Case(
         "E0117",
         value("ansible_host", "10.0.0.11", "cp2"),
         "cp1 and cp2",
