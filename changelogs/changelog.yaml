@@ -97,7 +97,7 @@ releases:
           uses too. To keep more, set ``kube_backup_directory`` to a file system of
           its own.
         - The playbooks fill more groups that begin with ``quorum_``, and empty them
-          first. Rename a group of your own with that prefix.
+          first. Rename a group or host of your own with that prefix (E0128).
         - Versions - The next ``cluster.yml`` rolls out flannel 0.29.0 with its plugin
           1.10.0-flannel1, Calico 3.32.4, Cilium 1.20.6, Helm 4.3.3, Kustomize 5.8.3,
           metrics-server 0.9.2 and cert-manager 1.21.4. To keep a version, set its
@@ -291,6 +291,7 @@ releases:
       - open-backup.yml
       - pod-traffic.yml
       - public-interface.yml
+      - reserved-names.yml
       - snapshots.yml
       - steps.yml
       - vxlan.yml

@@ -8,7 +8,7 @@ from typing import ClassVar
 from ansible.utils.vars import load_extra_vars
 
 from ..module_utils._core.module import Result
-from ..plugin_utils._actions import output_paths, run_record, upgrade_route
+from ..plugin_utils._actions import groups, output_paths, run_record, upgrade_route
 from ..plugin_utils._actions.controller_action import ControllerAction
 from ..plugin_utils._checks import options, report, scope
 from ..plugin_utils._inventory.model import RawInventory
@@ -43,8 +43,8 @@ class ActionModule(ControllerAction):
             raw = inventory_reader.read(task_vars, self._templar, self._loader, confirmations, variables_of)
             source_problems += tuple(broken_variables.invisible_characters(task_vars, self._loader))
             raw.orphans = orphans.find(task_vars, raw.groups, raw.values)
-            if run_record.applies_to(self._task) and not run_record.has(run_record.VALIDATED):  # no plan has run yet
-                raw.reserved = tuple(name for name in steps.GROUPS if raw.groups.get(name) or name in raw.values)
+            declared = {name for name, hosts in raw.groups.items() if hosts} - groups.filled_by_tasks(task_vars)
+            raw.reserved = tuple(name for name in steps.GROUPS if name in declared or name in raw.values)
             raw.outputs = output_paths.find(raw, self.arguments["operation"], variables_of, self._templar, self._loader)
         raw.unread, raw.deferred = source_problems, {}  # ignore findings deferred by an earlier playbook
         check_report = report.check_inventory(raw, date.today(), self.arguments["operation"])

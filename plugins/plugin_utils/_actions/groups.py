@@ -1,8 +1,8 @@
 # Copyright: (c) 2026, quorum.kubernetes contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Access to Ansible's inventory from a play's `hosts` or `serial`, which the main process evaluates.
+"""Access to Ansible's inventory.
 
-No task can remove a host from a group.
+No task can remove a host from a group. That needs a play's `hosts` or `serial`, which the main process evaluates.
 """
 
 from collections.abc import Collection
@@ -17,6 +17,12 @@ from .._sources.ansible_types import TaskVars
 def inventory_of(variables: TaskVars | None) -> InventoryManager | None:
     """None before the first play, and if plays are only listed or checked."""
     return variables["hostvars"]._inventory if variables and "hostvars" in variables else None
+
+
+def filled_by_tasks(variables: TaskVars) -> set[str]:
+    inventory = variables["hostvars"]._inventory
+    names = {name for added in inventory._cached_dynamic_hosts for name in added.parent_group_names or ()}
+    return names | {added.group_name for _host, added in inventory._cached_dynamic_grouping}
 
 
 def forget(inventory: InventoryManager, names: Collection[str]) -> None:

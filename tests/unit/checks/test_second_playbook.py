@@ -103,6 +103,10 @@ def test_every_group_that_a_play_or_a_task_names_is_in_the_list_of_steps() -> No
     assert {name for name in steps.GROUPS if not name.startswith("quorum_rotation_")} - names == set()
 
 
+def test_the_groups_of_a_plan_in_the_users_own_play_are_not_taken_for_the_inventorys(tmp_path: Path) -> None:
+    run(tmp_path, EARLIER, START)
+
+
 @pytest.mark.parametrize(
     ("name", "lines", "operation"),
     [
