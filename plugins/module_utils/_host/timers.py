@@ -123,7 +123,7 @@ def fingerprints(runner: Runner, disk: Disk) -> dict[str, str]:
 def matches(timer: Timer, fingerprint: str) -> bool:
     """Whether `install` would change nothing on the host that reported this fingerprint."""
     contents = (timer.program, timer.service.encode(), timer.timer.encode())
-    return fingerprint == _fingerprint(contents, timer.settings.encode(), fingerprint.partition(":")[2])
+    return fingerprint == _fingerprint(contents, timer.settings.encode(), fingerprint.rpartition(":")[2])
 
 
 def _installed_fingerprint(runner: Runner, disk: Disk, name: str) -> str:
@@ -145,10 +145,10 @@ def _installed_fingerprint(runner: Runner, disk: Disk, name: str) -> str:
 def _fingerprint(contents: Sequence[bytes], settings: bytes, salt: str) -> str:
     digest = hashlib.sha256(b"".join(hashlib.sha256(content).digest() for content in contents)).digest()
     if not settings:
-        return digest.hex()
+        return f"sha256:{digest.hex()}"
     # Settings may contain passwords, and facts may be logged. So this is a salted, FIPS-approved password hash.
     key = hashlib.pbkdf2_hmac("sha256", digest + settings, salt.encode(), 600_000)
-    return f"{key.hex()}:{salt}"
+    return f"pbkdf2:{key.hex()}:{salt}"
 
 
 def _paths_on(disk: Disk, name: str) -> Paths:

@@ -19,6 +19,8 @@ from ansible_collections.quorum.kubernetes.plugins.plugin_utils._plan import tim
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.runner import FakeRunner
 from ansible_collections.quorum.kubernetes.tests.unit.host.test_configuration import IDLE
 
+from tests.support.inspection import leaks
+
 TIMER = timers.Timer("quorum-x", "daily", b"zip", "AssertPathExists=/a%%b\n", timers.timer_unit("X", "daily"), "s3cret")
 PATHS = timers.paths_of(TIMER.name)
 
@@ -76,6 +78,14 @@ def test_missing_required_path_differs(disk: Disk) -> None:
 def test_settings_are_private_and_their_fingerprint_is_salted(disk: Disk) -> None:
     assert os.stat(disk.path(PATHS.settings)).st_mode & 0o777 == 0o600
     assert timers.fingerprints(systemd(), disk) != timers.fingerprints(systemd(), disk)
+
+
+@pytest.mark.parametrize("settings", ["", "s3cret"])
+def test_a_fingerprint_does_not_look_like_a_certificate_key(disk: Disk, settings: str) -> None:
+    timer = replace(TIMER, settings=settings)
+    install(disk, timer)
+    assert not differs(disk, timer)
+    assert leaks.in_logs(timers.fingerprints(systemd(), disk)) == {}
 
 
 def test_removal_leaves_no_file(disk: Disk) -> None:
