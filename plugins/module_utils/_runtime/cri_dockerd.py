@@ -25,7 +25,7 @@ DIRECTORY = f"/opt/quorum-{NAME}"
 UNIT = f"/etc/systemd/system/{DOCKER.unit}"
 DROP_IN = f"{UNIT}.d/zz-quorum.conf"
 
-# SHA-256 of the release archives. Upstream publishes none; these are the ones that kubespray pins.
+# SHA-256 of the release archives. Upstream publishes none; these come from kubespray's list.
 KNOWN_DIGESTS = {
     ("0.3.25", "amd64"): "adb9b9785dc10fe49107f5d9e6a62c4271d268a214b9813f5dce251afc9d78ff",
     ("0.3.25", "arm64"): "7eda6e815ed80ddf28095587038a8c48cb9af2060f7b45f9d8e68603c42caa67",
