@@ -13,6 +13,7 @@ from collections.abc import Iterable, Iterator, Mapping
 TOKEN = re.compile(r"(?<![A-Za-z0-9./_-])[a-z0-9]{6}\.(?=[a-z]*[0-9])[a-z0-9]{16}(?![A-Za-z0-9_.-])")
 LABELLED_KEY = re.compile(r"certificate[-_ ]?key[\"'=:\s\\]{1,12}([0-9a-f]{64})(?![0-9a-f])", re.IGNORECASE)
 BARE_KEY = re.compile(r"(?<![0-9a-f:@])[0-9a-f]{64}(?![0-9a-f])")
+SANDBOX = re.compile(r'\\*": plugin type=')  # follows the ID of a sandbox in an error of the CNI plugin
 PRIVATE_KEY = re.compile(r"-----BEGIN (?:[A-Z]+ )?PRIVATE KEY")
 ENCODED_PRIVATE_KEY = re.compile(
     "|".join(
@@ -41,7 +42,7 @@ def in_log(text: str) -> Iterator[str]:
     """The same for a log, where 64 hexadecimal digits count as a certificate key unless labeled as a hash."""
     yield from in_text(text)
     for match in BARE_KEY.finditer(text):
-        if not HASH.search(text[max(0, match.start() - 60) : match.start()]):
+        if not (HASH.search(text[max(0, match.start() - 60) : match.start()]) or SANDBOX.match(text, match.end())):
             yield f"64 hexadecimal digits {_context(text, match)}"
 
 

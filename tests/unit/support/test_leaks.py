@@ -67,6 +67,10 @@ def test_container_ids_of_runtimes_are_no_secrets() -> None:
     assert list(in_arguments([["/usr/bin/containerd-shim-runc-v2", "-id", KEY], ["runc", "kubeadm", KEY]])) == []
 
 
+def test_the_id_of_a_sandbox_without_a_network_is_no_secret() -> None:
+    assert len(list(in_log(f'for sandbox "{KEY}": plugin type="flannel" failed (add), key "{KEY}": '))) == 1
+
+
 def test_only_logs_with_secrets_are_named_and_each_secret_once() -> None:
     found = in_logs({"first": f"token={TOKEN}\n", "second": "ok: [cp1]\n", "third": ""})
     assert list(found) == ["first"]
