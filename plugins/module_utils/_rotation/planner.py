@@ -262,7 +262,7 @@ def describe(cluster: Cluster, order: Order, plan: Plan) -> list[str]:
         repository = re.sub(r"//.*@", "//", order.repository)
         lines += [
             f"Backups with the new keys are uploaded to {repository}",
-            "  After a leak, first replace this repository and its credentials (docs/rotation.md#steps-after-a-leak)",
+            "  After a leak, first replace this repository, its password and its credentials: see docs/rotation.md",
         ]
     for stage in stages.stages_of(plan.names):
         if stages.is_at_least(stage, first.get(plan.stage, plan.stage)):

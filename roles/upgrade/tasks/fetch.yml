@@ -35,7 +35,7 @@
         version: "{{ __quorum_version }}"
         images: "{{ upgrade_images if __upgrade_validates_flags else [] }}"
       check_mode: true
-      changed_when: false
+      changed_when: false  # it only checks
       when: __upgrade_step.kind == 'control_plane'
 
 # Otherwise later upgrades would take the failure for their own, and apply pending settings.
