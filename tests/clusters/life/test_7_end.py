@@ -5,8 +5,10 @@
 from __future__ import annotations
 
 from tests.support.figures import Figure
+from tests.support.hosts import remote
 from tests.support.hosts.inventory import kubeconfig_path
 from tests.support.inspection import leaks, traces
+from tests.support.sites.hardened import AUDIT_LOG
 from tests.support.sites.life import Life
 
 
@@ -22,6 +24,8 @@ def test_hosts_are_as_they_were_before_the_cluster(life: Life, bare: dict[str, f
     left = traces.differences(bare, traces.take(list(life.inventory.hosts.values())))
     assert left == {}, left
     assert not kubeconfig_path(life.inventory).exists()
+    for host in life.inventory.control_planes:
+        assert remote.run(host, f"grep -q auditID {AUDIT_LOG}").rc == 0, host.name
 
 
 def test_no_log_has_a_secret(life: Life, figure: Figure) -> None:

@@ -12,19 +12,20 @@ from pathlib import Path
 from tests.support.hosts.inventory import Host, read_inventory
 from tests.support.hosts.remote import on_all
 
-# A reset keeps packages and their files, repositories, the container runtime, settings and backups.
+# A reset keeps packages and their files, repositories, the container runtime, settings, backups and audit logs.
 # Files that the system writes constantly are ignored too.
 KEPT = (
     "/etc/(alternatives|apt|containerd|crictl.yaml|modules-load.d|rc[0-9S].d|sysctl.d|ssl|systemd/system)|/run/(adduser|"
     "containerd|haproxy|nri|quorum|systemd|xtables.lock)|/usr/local/bin/etcdutl|/var/(backups|cache|tmp)|/var/lib/(apt|dpkg|"
-    "haproxy|systemd|ucf)|/var/log/(alternatives.log|apt|dpkg.log|journal)|/etc/(NetworkManager|systemd/networkd.conf.d)"
+    "haproxy|systemd|ucf)|/var/log/(alternatives.log|apt|dpkg.log|journal)|/etc/(NetworkManager|systemd/networkd.conf.d)|"
+    "/var/log/kubernetes/audit/"
 )
 
-# With package removal, only kernel settings, iptables and the system's own files remain.
+# With package removal, only kernel settings, iptables, audit logs and the system's own files remain.
 KEPT_WITHOUT_PACKAGES = (
     "/etc/(modules-load.d|sysctl.d)/90-kubernetes.*conf|/run/(adduser|quorum|systemd|xtables.lock)|/var/(backups|cache|tmp)|"
     "/var/lib/(apt|dpkg|systemd|ucf)|/var/log/(alternatives.log|apt|dpkg.log|journal)|"
-    "/etc/(NetworkManager|systemd/networkd.conf.d)|/etc/alternatives/(ip6?|arp|eb)tables"
+    "/etc/(NetworkManager|systemd/networkd.conf.d)|/etc/alternatives/(ip6?|arp|eb)tables|/var/log/kubernetes/audit/"
 )
 
 # Firewall rules and user-defined chains, without built-in chains and counters.
