@@ -92,6 +92,8 @@ def reset(params: Params, check_mode: bool, runner: Runner, disk: Disk, long_com
     host.remove_files([disk.path(inotify.FILE)])
     host.restore_swap()
     runtime_backends.uninstall(host, disk, check_mode)
+    if disk.exists(kubelet_certificates.SERVICE) and not check_mode:  # its open watch has the administrator's key
+        runner.run(["systemctl", "stop", os.path.basename(kubelet_certificates.SERVICE)], timeout=120)
     host.remove_files([disk.path(path) for path in kubelet_certificates.FILES])
     removed += control_plane_files.remove_all(disk, check_mode)
     removed += host.changes + tools.remove(disk, check_mode)

@@ -12,6 +12,7 @@ import pytest
 from ansible_collections.quorum.kubernetes.plugins.module_utils._core.errors import QuorumError
 from ansible_collections.quorum.kubernetes.plugins.module_utils._etcd import client as etcd_client
 from ansible_collections.quorum.kubernetes.plugins.module_utils._host.kernel import COMMENT, NO_SWAP
+from ansible_collections.quorum.kubernetes.plugins.module_utils._pki import kubelet_certificates
 from ansible_collections.quorum.kubernetes.plugins.modules.kubeadm_reset import reset
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.host import Host
 from ansible_collections.quorum.kubernetes.tests.unit.fakes.long_command import FakeLongCommand
@@ -52,6 +53,14 @@ def test_swap_is_restored(tmp_path: Path) -> None:
     result = reset(PARAMS, False, FakeRunner(), host.disk, FakeLongCommand())
     assert result["removed"] == [f"write {tmp_path}/etc/fstab", f"remove {tmp_path}{NO_SWAP}"]
     assert (host.disk.read("/etc/fstab"), host.disk.exists(NO_SWAP)) == ("/dev/dm-1 none swap sw 0 0\n", False)
+
+
+@pytest.mark.parametrize("check_mode", [True, False])
+def test_the_approver_is_stopped_because_it_has_the_administrators_key(tmp_path: Path, check_mode: bool) -> None:
+    host, runner = Host(tmp_path).write(kubelet_certificates.SERVICE), FakeRunner().on("systemctl")
+    reset(PARAMS, check_mode, runner, host.disk, FakeLongCommand())
+    assert ("systemctl stop quorum-kubelet-certificates.service" in runner.lines()) != check_mode
+    assert host.disk.exists(kubelet_certificates.SERVICE) == check_mode
 
 
 def test_clean_host_is_unchanged(tmp_path: Path) -> None:
