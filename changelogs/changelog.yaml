@@ -206,6 +206,8 @@ releases:
           reboot.'
         - '``renew_certs.yml`` uses the inventory''s ``certificateValidityPeriod``
           instead of the one stored in the cluster.'
+        - '``reset.yml`` and ``remove_node.yml`` stop the approver of kubelet certificates.
+          It ran for up to two more minutes.'
       minor_changes:
         - A control plane that was off until its certificates expired renews them
           after the boot, including its kubelet's.
@@ -277,6 +279,7 @@ releases:
         - The directory of the ``local-storage`` volumes gets mode 0700, also on existing
           nodes.
     fragments:
+      - approver.yml
       - bugs.yml
       - cause.yml
       - cert.yml
@@ -295,4 +298,4 @@ releases:
       - snapshots.yml
       - steps.yml
       - vxlan.yml
-    release_date: '2027-01-09'
+    release_date: '2027-01-10'
