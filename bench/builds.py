@@ -156,6 +156,7 @@ def write_settings(inventory: Inventory, folder: Path, images: dict[str, list[st
         "CONTAINERD_KEY_URL": variable("kube_containerd_key_url"),
         "CONTAINERD_VERSION": variable("kube_containerd_version", f"{CONTAINERD}-*"),
         "RESTRICT_OOM_SCORE_ADJ": json.dumps(runtime.get("restrict_oom_score_adj", False)),
+        "STATS_COLLECT_PERIOD": runtime.get("stats_collect_period", ""),
         "SANDBOX_IMAGE": next(image for image in images["worker"] if "/pause:" in image),
         "CONTROL_PLANE_IMAGES": " ".join(images["control_plane"]),
         "WORKER_IMAGES": " ".join(images["worker"]),

@@ -11,6 +11,7 @@ from lab.debian import Debian
 
 CONTROL_PLANE = "kube_control_plane"
 WORKER = "kube_node"
+_CROWD = 5  # Kubernetes nodes
 LOAD_BALANCER = "load_balancer"
 ETCD = "etcd"
 GROUPS = (LOAD_BALANCER, CONTROL_PLANE, WORKER, ETCD)
@@ -46,7 +47,11 @@ class Topology:
     virtual_ip: bool = False
     saves_etcd: bool = False
     dual_stack: bool = False
-    is_crowded: bool = False  # its idle nodes would leave two cores little time for a playbook
+
+    @property
+    def is_crowded(self) -> bool:
+        """Return whether its idle nodes would leave two cores little time for a playbook."""
+        return sum(not {CONTROL_PLANE, WORKER}.isdisjoint(node.groups) for node in self.nodes) >= _CROWD
 
     @property
     def has_haproxy_on_control_planes(self) -> bool:
@@ -121,7 +126,6 @@ TOPOLOGIES = {
             "two load balancers with a virtual IP, machines for five control planes, two workers",
             _nodes("lb", 2, LOAD_BALANCER) + _nodes("cp", 5, CONTROL_PLANE) + _nodes("w", 2, WORKER),
             virtual_ip=True,
-            is_crowded=True,
         ),
         Topology(
             "local-lb",

@@ -3,7 +3,7 @@
 """Destroy an etcd member's data while clients read, write and run pods, and report the impact on them.
 
 Lost etcd data must be repaired within two minutes. The limit scales with the speed of Ansible's ping on the machine,
-and the result says so.
+and the result says so. The clients share the machine's cores with both, so they also run during the ping.
 """
 
 from __future__ import annotations
@@ -103,8 +103,8 @@ def notice(site: Site, host: Host, loss: str, *, cut: bool = False) -> ClientImp
         if not errors:
             site.wait_healthy()
         killed = _gone(pods, remote.on_all(workers, CONTAINERS))
-    repair = math.inf if errors else outcome.seconds
-    slowness = pace.slowness(site.inventory, site.folder) if REPAIR < repair < math.inf else 1.0
+        repair = math.inf if errors else outcome.seconds
+        slowness = pace.slowness(site.inventory, site.folder) if REPAIR < repair < math.inf else 1.0
     return ClientImpact(len(probe.wrong), len(writer.lost()), killed, repair, errors, slowness)
 
 
