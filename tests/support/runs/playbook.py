@@ -189,10 +189,10 @@ class PlaybookRun:
         return self.log.read_text(encoding="utf-8", errors="replace")
 
     def tail(self, characters: int = 3000) -> str:
-        """A failed run's errors, or else its last lines."""
+        """A failed run's errors, or else its last lines. It is never empty, which callers would take for success."""
         lines = [line for line in self.text().splitlines() if not line.startswith("<")]  # omit SSH debug output
         errors = [line[:1500] for line in lines if line.startswith(("fatal:", "[ERROR]", "ERROR"))]
-        return "\n".join(errors or lines)[-characters:]
+        return "\n".join(errors or lines)[-characters:] or "no output"
 
     def _left(self, tree: list[int]) -> str:
         # Our own child counts until it is reaped: it already looks like a zombie while its threads exit.
