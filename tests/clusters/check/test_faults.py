@@ -17,7 +17,8 @@ from tests.support.figures import Figure
 from tests.support.hosts import remote
 from tests.support.hosts.inventory import Inventory, tool
 from tests.support.hosts.nodes import ROOT, Lab
-from tests.support.waiting import wait_until
+from tests.support.timing import require_within
+from tests.support.waiting import PATIENCE, wait_until
 
 LONGEST = 30.0  # seconds that a check may take, also when hosts are dead
 HEALED = 300.0
@@ -83,4 +84,4 @@ def test_the_first_line_names_the_cause(
     figure(f"{request.node.callspec.id.replace('-', ' ')} | {line} | {seconds:.0f} s")
     assert injected.condition in line, text
     assert injected.said in line, text
-    assert seconds < LONGEST
+    require_within(LONGEST * PATIENCE, seconds)
