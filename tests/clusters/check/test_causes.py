@@ -9,16 +9,18 @@ import os
 import re
 import signal
 import subprocess
+from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
 import pytest
 
+from lab import reboots
 from tests.clusters.certificates.test_certificates import KUBELET_CERTIFICATE, expire
 from tests.support.failures.faults import FAULTS, LATE
 from tests.support.hosts import remote
 from tests.support.hosts.inventory import Inventory, tool
-from tests.support.hosts.nodes import ROOT
+from tests.support.hosts.nodes import ROOT, Lab
 from tests.support.sites.site import Site
 from tests.support.waiting import wait_until
 
@@ -103,12 +105,20 @@ def test_certificates_that_are_not_yet_valid_are_renewed(site: Site) -> None:
     wait_without_findings(site)
 
 
+@pytest.fixture
+def rebooting_workers(lab: Lab) -> Iterator[None]:
+    with reboots.enabled(lab.name, ["w1", "w2"]):
+        yield
+
+
+@pytest.mark.usefixtures("rebooting_workers")
 def test_a_killed_patch_run_is_named_and_resumed(site: Site) -> None:
     def cordoned() -> list[str]:
         return [one["metadata"]["name"] for one in site.api.items("/api/v1/nodes") if one["spec"].get("unschedulable")]
 
     with site.start(*PATCH) as run:
-        wait_until(lambda: "" if cordoned() else run.tail(), timeout=600, what="a cordon", interval=0.2)
+        wait_until(lambda: "" if cordoned() or not run.running else "none", timeout=600, what="a cordon", interval=0.2)
+        assert run.running, run.tail()
         run.end(signal.SIGKILL)
     (node,) = cordoned()
     assert "patch.yml" in troubles(site)["NodesTakePods"]["fix"]
