@@ -189,6 +189,8 @@ releases:
           final newline from AWX surveys are accepted.
         - Maintenance - the drain of a dead node fails if it leaves StatefulSet pods
           or volumes behind.
+        - Network - the image of the pod that tests the pod network has a tag, so
+          that admission policies that require one accept it.
         - Patch - The plan of a resumed run no longer claims that pods cannot move
           to the node that the run had cordoned.
         - Quantities such as ``8e9`` and ``1Pi`` no longer count as zero in automatic
@@ -293,6 +295,7 @@ releases:
       - one-name.yml
       - open-backup.yml
       - pod-traffic.yml
+      - probe.yml
       - public-interface.yml
       - reserved-names.yml
       - snapshots.yml

@@ -46,7 +46,8 @@ def probe_pod(node: str, name: str = PROBE_POD) -> dict[str, object]:
             "terminationGracePeriodSeconds": 0,
             "automountServiceAccountToken": False,
             "tolerations": [{"operator": "Exists"}],
-            "containers": [{"name": "none", "image": PROBE_POD, "imagePullPolicy": "Never"}],
+            # Admission policies often require a tag.
+            "containers": [{"name": "none", "image": f"{PROBE_POD}:1", "imagePullPolicy": "Never"}],
         },
     }
 

@@ -55,10 +55,11 @@ class PodTraffic:
             if not losses:
                 warn(f"The pod network of {', '.join(suspects)} was not verified: {error.problem}")
                 return
+            losses = self._lasting(losses, lambda: addresses)
             losses = {name: f"{loss}, and no probe pod could start: {error.problem}" for name, loss in losses.items()}
         if losses:
             names: dict[str, list[str]] = {}
-            for name in filter(losses.__contains__, suspects):
+            for name in list(losses)[:MAX_PODS]:
                 names.setdefault(losses[name], []).append(name)
             details = "; ".join(f"to {', '.join(group)}, {loss}" for loss, group in names.items())
             raise QuorumError("E2769", f"pod traffic from this node is lost: {details}", f"{overlay.FIX}; or {_SKIP}")
@@ -93,28 +94,36 @@ class PodTraffic:
         results, failed, _timed_out = parallel(jobs, POD_SECONDS, MAX_SOCKETS / max(len(jobs), MAX_SOCKETS))
         return {name: loss for name in jobs if (loss := failed.get(name) or results[name])}
 
-    def _pod_losses(self, names: Sequence[str]) -> dict[str, str]:
-        """Like `_losses`, with probe pods. It retries, because NetworkPolicies hold back a new pod's packets."""
-        losses = dict.fromkeys(names, _NO_ADDRESS)
+    def _lasting(self, losses: dict[str, str], addresses: Callable[[], Mapping[str, Sequence[str]]]) -> dict[str, str]:
+        """Retry, because NetworkPolicies hold back a new pod's packets, and peers learn late of a new tunnel."""
 
         def probe() -> list[str]:
-            addresses = {pod["spec"]["nodeName"]: pod["status"].get("podIPs") or () for pod in self._pods()}
-            pending = {name: [one["ip"] for one in addresses[name]] for name in losses if addresses.get(name)}
+            pending = {name: ips for name, ips in addresses().items() if ips and name in losses}
             lost = self._losses(pending)
             losses.update(lost)
             for name in pending.keys() - lost.keys():
                 del losses[name]
             return [f"{name}: {loss}" for name, loss in losses.items()]
 
+        with contextlib.suppress(QuorumError):
+            wait_until(probe, list, POD_SECONDS, "E2769", "", 0.5, self.clock, self.sleep)
+        return losses
+
+    def _pod_losses(self, names: Sequence[str]) -> dict[str, str]:
+        """Like `_losses`, with probe pods. Raises QuorumError if none of them starts."""
+
+        def addresses() -> dict[str, list[str]]:
+            listed = {pod["spec"]["nodeName"]: pod["status"].get("podIPs") or () for pod in self._pods()}
+            return {name: [one["ip"] for one in ips] for name, ips in listed.items()}
+
         try:
             pods = [probe_pod(name, f"{PROBE_POD}-{index}") for index, name in enumerate(names)]
             apply.apply(self.kubectl, apply.stream(pods, []), self.clock, self.sleep)
-            wait_until(probe, list, POD_SECONDS, "E2769", "", 0.5, self.clock, self.sleep, "no response")
-        except QuorumError:
-            if set(losses.values()) == {_NO_ADDRESS}:
-                raise
+            losses = self._lasting(dict.fromkeys(names, _NO_ADDRESS), addresses)
         finally:
             self._delete_pods()
+        if set(losses.values()) == {_NO_ADDRESS}:
+            raise QuorumError("E2769", f"{', '.join(losses)}: {_NO_ADDRESS} after {POD_SECONDS:g} s")
         return losses
 
     def _pods(self) -> list[Pod]:

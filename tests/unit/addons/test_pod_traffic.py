@@ -114,6 +114,19 @@ def test_a_rejected_pod_fails_the_run_only_after_a_loss(monkeypatch: pytest.Monk
         site.verify()
 
 
+def test_a_brief_loss_is_waited_out_although_the_pod_is_rejected(monkeypatch):
+    site = Site(monkeypatch, lambda ip: "TCP" if ip == "10.0.2.0" and site.clock() < start + 30 else "")
+    start = site.clock()
+    site.runner.on("kubectl apply", DENIED)
+    site.verify()
+    assert (site.probed.count("10.0.1.0"), site.warnings) == (1, [])
+
+
+def test_the_pod_passes_a_policy_that_requires_an_image_tag():
+    (container,) = pod_traffic.probe_pod("n0")["spec"]["containers"]
+    assert container["image"].partition(":")[2] not in ("", "latest")
+
+
 def test_the_pod_of_an_interrupted_run_is_deleted(monkeypatch: pytest.MonkeyPatch) -> None:
     site = Site(monkeypatch, lambda _ip: "")
     site.pods = [{"metadata": {"name": "quorum-network-probe-3"}}]
