@@ -20,6 +20,7 @@ from .model import ERROR, WARNING, Cluster, Condition, Fault
 COMPONENT_NAMES = tuple(name.partition(".")[0] for name in KUBEADM_MANIFESTS)
 #: All other pods depend on these workloads.
 ESSENTIAL = ("kube-system/coredns", "kube-system/kube-proxy")
+_DESCRIBE_POD = "check the pod's events with kubectl describe pod"
 
 
 def unhealthy_nodes(cluster: Cluster) -> Iterator[Fault]:
@@ -152,7 +153,8 @@ def stuck_pods(cluster: Cluster) -> Iterator[Fault]:
         message = f"{subject} is running but not ready" if pod.get("running") else f"{subject} does not start"
         state = ERROR if name.startswith("kube-") else WARNING
         suspects, can_cause = () if hosts else cluster.nodes, dependents.of_pod(name) if state == ERROR else None
-        yield Fault(message, hosts, state, pod["message"], suspects, name in ESSENTIAL, can_cause=can_cause)
+        fix = "" if hosts else _DESCRIBE_POD
+        yield Fault(message, hosts, state, pod["message"], suspects, name in ESSENTIAL, fix, can_cause=can_cause)
     for message in cluster.objects.scaled_to_zero:
         yield Fault(
             message, cluster_wide=True, fix="fix its replicas or nodeSelector with kubectl edit, or run cluster.yml"
@@ -192,7 +194,7 @@ CONDITIONS = (
     Condition(
         "PodsStart",
         "The workload is unavailable or runs with fewer replicas.",
-        f"check the pod's events with kubectl describe pod; or for its node, {rebuild_node()}",
+        f"{_DESCRIBE_POD}; or for its node, {rebuild_node()}",
         stuck_pods,
         (
             *NODE_CAUSES,

@@ -42,11 +42,12 @@ def cut_power(lab, hosts, damaged, kind):
 
 
 def first_error(site):
-    """The first error of check.yml, a warning about a pod that does not start, or None."""
+    """The first error of check.yml, a warning about a pod that does not start on its node, or None."""
     report = site.folder / "damage.json"
     site.run("check.yml", f"--extra-vars=kube_check_json={report}")
     troubles = json.loads(report.read_text())["troubles"]
-    return next((one for one in troubles if one["state"] == "error" or one["condition"] == "PodsStart"), None)
+    found = (one for one in troubles if one["state"] == "error" or (one["condition"] == "PodsStart" and one["hosts"]))
+    return next(found, None)
 
 
 def follow(site, trouble):

@@ -298,3 +298,11 @@ def test_one_command_rebuilds_all_damaged_hosts() -> None:
 def test_a_shared_machine_id_is_removed_from_d_bus_too() -> None:
     world = world_with(*(fact(host, "machine", {"swap": [], "machine_id": "4e51"}) for host in ("w1", "w2")))
     assert "/var/lib/dbus/machine-id" in world.look()[0].fix
+
+
+@pytest.mark.parametrize("node", ["w1", ""])
+def test_a_rebuild_is_advised_only_for_a_pod_that_has_a_node(node):
+    world = World()
+    waiting("shop/web", node)(world)
+    (problem,) = world.look()
+    assert ("kube_rebuild_hosts" in (problem.fault.fix or problem.condition.fix)) == bool(node)
