@@ -56,7 +56,11 @@ CHANGES = (
         "flannel-has-the-wrong-image", "E2763", {"kube_flannel_image": "registry.k8s.io/e2e-test-images/agnhost:2.59"}
     ),
     replace(MISSING_RUNTIME, name="killed-containerd", kill=("w1", "grep -q nvidia /etc/containerd/config.toml")),
-    replace(API_SERVER, name="killed-api-server", kill=("cp1", "grep -rq audit-policy-file /etc/kubernetes/manifests")),
+    replace(
+        API_SERVER,
+        name="killed-api-server",
+        kill=("cp1", f"grep -rq policy-file={NOT_A_POLICY} /etc/kubernetes/manifests"),
+    ),
 )
 
 
